@@ -15,6 +15,7 @@ import org.mesohub.proto.v1.EditStamp;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationFields;
 import org.mesohub.proto.v1.StationHistory;
+import org.mesohub.proto.v1.StationJoin;
 import org.mesohub.proto.v1.StationPeriod;
 import org.mesohub.proto.v1.StationSensor;
 import org.mesohub.proto.v1.ValueAdjustment;
@@ -25,6 +26,7 @@ import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
+import org.mesohub.station.Join;
 import org.mesohub.station.Period;
 import org.mesohub.station.Stamp;
 
@@ -63,7 +65,10 @@ public final class EditCodec {
     } else if (change instanceof Change.Note note) {
       return message.setNote(note.text());
     } else if (change instanceof Change.Rename rename) {
-      return message.setRename(rename.id());
+      Join join = rename.join();
+      return (join == null ? message : message.setJoin(write(join))).setRename(rename.id());
+    } else if (change instanceof Change.Release release) {
+      return message.setReleaseFromUs(release.fromMicros());
     } else if (change instanceof Change.Flag flag) {
       return message.setFlag(
           ValueFlag.newBuilder()
@@ -87,7 +92,10 @@ public final class EditCodec {
           case DESCRIBE -> read(message.getDescribe());
           case SENSOR -> read(message.getSensor());
           case NOTE -> new Change.Note(message.getNote());
-          case RENAME -> new Change.Rename(message.getRename());
+          case RENAME ->
+              new Change.Rename(
+                  message.getRename(), message.hasJoin() ? read(message.getJoin()) : null);
+          case RELEASE_FROM_US -> new Change.Release(message.getReleaseFromUs());
           case REMOVE -> removal(message.getRemove());
           case FLAG -> read(message.getFlag());
           case ADJUST -> read(message.getAdjust());
@@ -103,6 +111,20 @@ public final class EditCodec {
         message.getReason(),
         stamp,
         message.getIndex());
+  }
+
+  private static StationJoin.Builder write(Join join) {
+    return StationJoin.newBuilder()
+        .setSourceFromUs(join.source().fromMicros())
+        .setSourceToUs(join.source().toMicros())
+        .setTargetFromUs(join.target().fromMicros())
+        .setTargetToUs(join.target().toMicros());
+  }
+
+  private static Join read(StationJoin join) {
+    return new Join(
+        range(true, join.getSourceFromUs(), true, join.getSourceToUs()),
+        range(true, join.getTargetFromUs(), true, join.getTargetToUs()));
   }
 
   private static Change removal(boolean set) {

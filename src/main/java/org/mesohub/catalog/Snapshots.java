@@ -15,6 +15,8 @@ import org.mesohub.proto.internal.v1.Snapshot;
 import org.mesohub.proto.internal.v1.SnapshotDay;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
 import org.pcollections.HashTreePSet;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePVector;
@@ -31,9 +33,9 @@ public final class Snapshots {
    * members; level 5 from when it has registers, level 6 from when it has objects. Entries of
    * levels 7 to 9 and 12 leave a state that older releases can read. Level 10 is used once there
    * are deletions of other clusters, level 11 while there are reverts, level 13 once there are
-   * edits of stations.
+   * edits of stations, level 14 once stations are joined or ids released.
    */
-  public static final int FEATURE_LEVEL = 13;
+  public static final int FEATURE_LEVEL = 14;
 
   /** Level that every voter must know before the catalogue names the members. */
   public static final int WITH_MEMBERS = 4;
@@ -66,6 +68,10 @@ public final class Snapshots {
   /** Level that every voter must know before a station has a record or a rule. */
   @Internal(shared = true)
   public static final int WITH_EDITS = 13;
+
+  /** Level that every voter must know before stations are joined or an id is released. */
+  @Internal(shared = true)
+  public static final int WITH_DATED_IDS = 14;
 
   private static final int WITH_PARTS = 3;
   private static final int WITHOUT_PARTS = 2;
@@ -140,7 +146,10 @@ public final class Snapshots {
   /** Level that a release must know to read a state. */
   public static int levelOf(CatalogueState state) {
     if (!state.edits().isEmpty()) {
-      return WITH_EDITS;
+      return state.edits().batches().stream()
+          .mapToInt(batch -> levelOf(batch.inline()))
+          .max()
+          .orElseThrow();
     }
     if (!state.retention().reversals().list().isEmpty()
         || state.tombstones().stream().anyMatch(Tombstone::retracts)) {
@@ -159,6 +168,19 @@ public final class Snapshots {
       return WITH_MEMBERS;
     }
     return state.restore().isNone() ? WITHOUT_PARTS : WITH_PARTS;
+  }
+
+  /** Level that a release must know to store some edits. */
+  @Internal(shared = true)
+  public static int levelOf(List<Edit> edits) {
+    return edits.stream()
+            .map(Edit::change)
+            .anyMatch(
+                change ->
+                    change instanceof Change.Release
+                        || (change instanceof Change.Rename rename && rename.join() != null))
+        ? WITH_DATED_IDS
+        : WITH_EDITS;
   }
 
   /** The state in some bytes; fails with a clear text when they are of an unknown format. */

@@ -57,6 +57,10 @@ public final class EditCheck {
           "'" + change.kind() + "' applies to all times; leave out the period");
       if (change instanceof Change.Rename rename) {
         id("new id", rename.id());
+      } else if (change instanceof Change.Release release) {
+        require(
+            TimeRange.ALL.contains(release.fromMicros()),
+            "the time of the release is out of range; give one from 1800 to 2199");
       } else if (change instanceof Change.Withdraw withdraw) {
         id("id to withdraw", withdraw.target());
       }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.station.Description.Field;
 
@@ -88,9 +89,25 @@ public sealed interface Change {
   @Internal(shared = true)
   record Remove() implements Entry {}
 
-  /** Gives a station another id in its network, see {@link Renames}. */
+  /** A change of which station an id means, see {@link Renames}. */
   @Internal(shared = true)
-  record Rename(String id) implements Change {}
+  sealed interface Identity extends Change {}
+
+  /**
+   * Gives a station another id in its network.
+   *
+   * @param join null unless another station had that id
+   */
+  @Internal(shared = true)
+  record Rename(String id, @Nullable Join join) implements Identity {
+    public Rename(String id) {
+      this(id, null);
+    }
+  }
+
+  /** Frees a former id: the rows under it from a time on are those of a new station. */
+  @Internal(shared = true)
+  record Release(long fromMicros) implements Identity {}
 
   /** A person's verdict on values. */
   @Internal(shared = true)

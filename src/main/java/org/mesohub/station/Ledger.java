@@ -37,6 +37,9 @@ public final class Ledger {
           || edit.stamp().batch().isEmpty()
           || Edit.ORDER.compare(distinct.get(distinct.size() - 1), edit) != 0) {
         distinct.add(edit);
+      } else if (edit.change() instanceof Change.Rename rename && rename.join() != null) {
+        // A cluster below feature level 14 stores its copy without the join.
+        distinct.set(distinct.size() - 1, distinct.get(distinct.size() - 1).with(rename));
       }
     }
     // A withdrawal follows what it undoes, so the newest edit is always in force.
@@ -55,7 +58,7 @@ public final class Ledger {
     Collections.reverse(active);
     this.all = Collections.unmodifiableList(distinct);
     this.inForce = Collections.unmodifiableList(active);
-    this.renames = new Renames(active);
+    this.renames = new Renames(distinct);
   }
 
   /** In {@link Edit#ORDER}. */

@@ -1,61 +1,229 @@
 package org.mesohub.station;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 
 /**
- * The ids that denote one station. Rows stay stored under the id that they were put with, and are
- * read under the current one. Immutable.
+ * Which station an id means at a time. Rows stay stored under the id that they were put with, and
+ * are read under their station's current one. An id <i>names</i> one station in requests, but once
+ * it is released, its earlier rows belong to another. Immutable.
  */
 @Internal(shared = true)
 public final class Renames {
   public static final Renames NONE = new Renames(List.of());
 
-  /** Of every id of a renamed station: the current one first, then the others in order. */
-  private final Map<StationKey, List<StationKey>> ids = new HashMap<>();
+  /**
+   * A station that has other rows than all those of one id.
+   *
+   * @param ids see {@link #idsOf}
+   * @param stored see {@link #storedIds}
+   */
+  private record Station(List<StationKey> ids, List<StoredId> stored, boolean joined) {}
+
+  private final Map<StationKey, IdFamily> families = new HashMap<>();
+  private final Map<StationKey, Station> byName = new HashMap<>();
+  private final Set<StationKey> released = new HashSet<>();
+  private final Set<StationKey> mixed = new HashSet<>();
+  private final List<Edit> conflicts = new ArrayList<>();
 
   /**
-   * @param edits in force, in {@link Edit#ORDER}
+   * @param edits in {@link Edit#ORDER}, with the withdrawn ones and their withdrawals
    */
   public Renames(List<Edit> edits) {
+    var withdrawals = new Withdrawals(edits);
+    byFamily(edits).forEach(own -> add(new IdFamily(own, withdrawals)));
     for (Edit edit : edits) {
-      if (edit.change() instanceof Change.Rename rename) {
-        var current = new StationKey(edit.station().network(), rename.id());
-        var former = new TreeSet<>(idsOf(edit.station()));
-        former.addAll(idsOf(current));
-        former.remove(current);
-        var all = new ArrayList<>(List.of(current));
-        all.addAll(former);
-        List<StationKey> group = List.copyOf(all);
-        group.forEach(id -> ids.put(id, group));
+      EditScope scope = edit.change() instanceof Change.Rule ? scope(edit) : null;
+      if (scope != null && scope.isPartial()) {
+        mixed.addAll(scope.stations());
       }
     }
   }
 
+  /** Groups the renames and releases whose ids are connected, by union-find. */
+  private static Collection<List<Edit>> byFamily(List<Edit> edits) {
+    var parents = new HashMap<StationKey, StationKey>();
+    UnaryOperator<StationKey> find =
+        id -> {
+          StationKey root = id;
+          for (StationKey above; (above = parents.get(root)) != null; root = above) {
+            parents.put(root, parents.getOrDefault(above, above));
+          }
+          return root;
+        };
+    List<Edit> changes =
+        edits.stream().filter(one -> one.change() instanceof Change.Identity).toList();
+    for (Edit edit : changes) {
+      if (edit.change() instanceof Change.Rename rename) {
+        StationKey source = find.apply(edit.station());
+        StationKey target = find.apply(new StationKey(source.network(), rename.id()));
+        if (!source.equals(target)) {
+          parents.put(target, source);
+        }
+      }
+    }
+    return changes.stream()
+        .collect(Collectors.groupingBy(one -> find.apply(one.station())))
+        .values();
+  }
+
+  private void add(IdFamily family) {
+    conflicts.addAll(family.conflicts);
+    var byRoot = new HashMap<Lineage, List<StoredId>>();
+    family.uses.forEach(
+        (id, nodes) -> {
+          families.put(id, family);
+          if (nodes.size() > 1) {
+            released.add(id);
+          }
+          for (Lineage node : nodes) {
+            Lineage root = node.root();
+            List<StoredId> stored = byRoot.computeIfAbsent(root, absent -> new ArrayList<>());
+            stored.add(root.name == node ? 0 : stored.size(), node.rows);
+          }
+        });
+    byRoot.forEach(
+        (root, stored) -> {
+          List<StationKey> ids =
+              stored.stream().filter(one -> !one.isReleased()).map(StoredId::id).toList();
+          if (stored.size() > 1 || released.contains(ids.get(0))) {
+            var station = new Station(ids, List.copyOf(stored), root.junction != null);
+            ids.forEach(id -> byName.put(id, station));
+          }
+        });
+  }
+
   public boolean isEmpty() {
-    return ids.isEmpty();
+    return byName.isEmpty();
   }
 
-  /** All ids, current and former, of the stations that have several. */
+  /** All ids of the stations that have several, or that share one with an earlier station. */
   public Set<StationKey> renamed() {
-    return Collections.unmodifiableSet(ids.keySet());
+    return Collections.unmodifiableSet(byName.keySet());
   }
 
-  /** All ids of the station that has or had one, the current one first. */
+  /** The ids that have several periods. */
+  public Set<StationKey> released() {
+    return Collections.unmodifiableSet(released);
+  }
+
+  /** All ids that name the same station as one, the current id first and the others ascending. */
   public List<StationKey> idsOf(StationKey id) {
-    List<StationKey> group = ids.get(id);
-    return group == null ? List.of(id) : group;
+    Station station = byName.get(id);
+    return station == null ? List.of(id) : station.ids;
   }
 
+  /** Where the rows of a named station are stored, in the order of {@link #idsOf}. */
+  public List<StoredId> storedIds(StationKey id) {
+    Station station = byName.get(id);
+    return station == null ? List.of(new StoredId(id, TimeRange.ALL)) : station.stored;
+  }
+
+  /** The periods of a stored id that are not empty, in time order. */
+  public List<TimeRange> periods(StationKey id) {
+    return released.contains(id)
+        ? Objects.requireNonNull(family(id).uses.get(id)).stream()
+            .map(node -> node.rows.period())
+            .filter(period -> !period.isEmpty())
+            .toList()
+        : List.of(TimeRange.ALL);
+  }
+
+  /** The current id of the station that an id names. */
   public StationKey current(StationKey id) {
-    List<StationKey> group = ids.get(id);
-    return group == null ? id : group.get(0);
+    Station station = byName.get(id);
+    return station == null ? id : station.ids.get(0);
+  }
+
+  /** The current id of the station of a stored row. */
+  public StationKey current(StationKey id, long timeMicros) {
+    return released.contains(id)
+        ? family(id).at(id, timeMicros).root().name.rows.id()
+        : current(id);
+  }
+
+  /** An id and all that renames have ever connected it with, ascending. */
+  public SortedSet<StationKey> related(StationKey id) {
+    IdFamily family = families.get(id);
+    return Collections.unmodifiableSortedSet(
+        family == null ? new TreeSet<>(Set.of(id)) : family.uses.navigableKeySet());
+  }
+
+  /** The renames and releases of the {@link #related} ids, with their withdrawals, in order. */
+  public Collection<Edit> events(StationKey id) {
+    IdFamily family = families.get(id);
+    return family == null ? List.of() : Collections.unmodifiableSet(family.events);
+  }
+
+  IdFamily family(StationKey id) {
+    return Objects.requireNonNull(families.get(id));
+  }
+
+  /** Whether the station that an id names was made of several. */
+  public boolean isJoined(StationKey id) {
+    Station station = byName.get(id);
+    return station != null && station.joined;
+  }
+
+  /** Whether the rules or counters of a station depend on the {@link #provenance} of its values. */
+  public boolean isMixed(StationKey current) {
+    return mixed.contains(current) || isJoined(current);
+  }
+
+  /** Identifies the id under which a stored row was measured, among the {@link #related} ones. */
+  public int provenance(StationKey id, long timeMicros) {
+    return family(id).at(id, timeMicros).measuring(timeMicros).number;
+  }
+
+  /** The first id of the station that measured the values of a {@link #provenance}. */
+  public StoredId measuredBy(StationKey id, int provenance) {
+    return family(id).nodes.get(provenance).part().rows;
+  }
+
+  /** The rows for which an edit was made; null if they are all rows of its id and no others. */
+  public @Nullable EditScope scope(Edit edit) {
+    IdFamily family = families.get(edit.station());
+    return family == null ? null : family.scope(edit);
+  }
+
+  /** A record or a rule as it concerns each station now, under that station's current id. */
+  public List<Edit> byStation(Edit edit) {
+    EditScope scope = scope(edit);
+    return scope == null || edit.change() instanceof Change.Identity
+        ? List.of(edit)
+        : scope.byStation(edit);
+  }
+
+  /**
+   * The edits in force that take a former id of another station without a join, or that release an
+   * id which is not a former one then. Such a release has no effect.
+   */
+  public List<Edit> conflicts() {
+    return Collections.unmodifiableList(conflicts);
+  }
+
+  /** Whether an edit names an id that meant another station, by a release that is withdrawn. */
+  public boolean hasLostItsStation(Edit edit) {
+    IdFamily family = families.get(edit.station());
+    return family != null
+        && (family.wasReleased(edit.station(), edit)
+            || (edit.change() instanceof Change.Rename rename
+                && family.wasReleased(
+                    new StationKey(edit.station().network(), rename.id()), edit)));
   }
 }

@@ -32,6 +32,9 @@ record EditText(ZoneId zone) {
     if (change instanceof Change.Rename rename) {
       return lead + "renamed to " + rename.id();
     }
+    if (change instanceof Change.Release release) {
+      return lead + "id released from " + time(release.fromMicros()) + " on";
+    }
     if (change instanceof Change.Remove) {
       return lead + "records removed";
     }

@@ -105,7 +105,7 @@ record EditUnion(Ledger local, Ledger union, Map<String, Days> disputed) {
   Collection<Days> unfiltered() {
     var days = new TreeMap<>(disputed);
     union.inForce().stream()
-        .filter(edit -> edit.change() instanceof Change.Rename)
+        .filter(edit -> edit.change() instanceof Change.Identity)
         .forEach(edit -> add(days, days(edit)));
     return days.values();
   }

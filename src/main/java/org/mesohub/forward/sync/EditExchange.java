@@ -103,7 +103,7 @@ public final class EditExchange {
   /** Whether an edit is a rule or a rename that concerns some replicated rows. */
   public static boolean changesCopies(Edit edit, Choice choice) {
     DaysPart days = days(edit);
-    return (edit.change() instanceof Change.Rule || edit.change() instanceof Change.Rename)
+    return (edit.change() instanceof Change.Rule || edit.change() instanceof Change.Identity)
         && choice.has(edit.station().network())
         && days.firstDay() <= choice.lastDay()
         && choice.firstDay() <= days.lastDay();

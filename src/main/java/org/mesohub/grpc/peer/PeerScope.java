@@ -118,7 +118,8 @@ final class PeerScope {
   List<Edit> edits(List<Edit> all) {
     all.stream()
         .filter(
-            edit -> edit.change() instanceof Change.Rule || edit.change() instanceof Change.Rename)
+            edit ->
+                edit.change() instanceof Change.Rule || edit.change() instanceof Change.Identity)
         .forEach(edit -> scope.require(edit.station().network()));
     return all.stream().filter(edit -> scope.permits(edit.station().network())).toList();
   }

@@ -36,7 +36,7 @@ public record EditCopies(EditWriter writer) {
    * @return false if a member of this cluster cannot store edits
    */
   public boolean store(List<Edit> edits, String from) {
-    return writer.isSupported(writer.catalogue().state())
+    return writer.isSupported(writer.catalogue().state(), edits)
         && (edits.isEmpty() || writer.retrying(state -> attempt(state, edits, from)));
   }
 

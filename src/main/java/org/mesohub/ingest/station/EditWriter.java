@@ -110,13 +110,24 @@ public record EditWriter(
     return !state.edits().isEmpty() || featureLevel.getAsInt() >= Snapshots.WITH_EDITS;
   }
 
-  /** Throws UNAVAILABLE unless {@link #isSupported}. */
+  /** Whether every member can store some edits. */
+  boolean isSupported(CatalogueState state, List<Edit> edits) {
+    int level = Snapshots.levelOf(edits);
+    return featureLevel.getAsInt() >= level || Snapshots.levelOf(state) >= level;
+  }
+
+  /** Throws UNAVAILABLE unless every member can store edits. */
   public void requireSupport(CatalogueState state) {
-    if (!isSupported(state)) {
+    requireSupport(state, List.of());
+  }
+
+  private void requireSupport(CatalogueState state, List<Edit> edits) {
+    if (!isSupported(state, edits)) {
       throw new ApiException(
           Reason.UNAVAILABLE,
-          "not every member is known to support dated records and rules of stations; nothing was"
-              + " stored: start and upgrade all members");
+          "not every member is known to support %s of stations; nothing was stored: start and upgrade all members"
+              .formatted(
+                  isSupported(state) ? "joins and released ids" : "dated records and rules"));
     }
   }
 
@@ -145,7 +156,7 @@ public record EditWriter(
       Map<Stamp, List<Edit>> shortened,
       CommitRows.Builder command,
       CommitRecord.Builder record) {
-    requireSupport(state);
+    requireSupport(state, edits);
     Map<Stamp, List<Edit>> batches =
         edits.stream().collect(groupingBy(Edit::stamp, LinkedHashMap::new, toList()));
     withNetworks(record, edits.stream().map(edit -> edit.station().network()).toList());

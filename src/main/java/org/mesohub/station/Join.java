@@ -1,0 +1,61 @@
+package org.mesohub.station;
+
+import org.mesohub.Internal;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * The periods of record that two stations had when a rename made them one. The period of a station
+ * without rows is {@link #NO_ROWS}.
+ *
+ * @param source of the station that was renamed
+ * @param target of the station that had the id
+ */
+@Internal(shared = true)
+public record Join(TimeRange source, TimeRange target) {
+  public static final TimeRange NO_ROWS = new TimeRange(0, 0);
+
+  /** A client's consent to a join; the node fills in the periods. */
+  public static final Join REQUESTED = new Join(NO_ROWS, NO_ROWS);
+
+  /** Whether the target continues the source. Otherwise the source continues the target. */
+  public boolean targetSucceeds() {
+    return source.isEmpty() || target.isEmpty() || target.toMicros() >= source.toMicros();
+  }
+
+  /** When the records of the predecessor apply; those of the successor apply at all other times. */
+  public TimeRange predecessorPeriod() {
+    TimeRange earlier = targetSucceeds() ? source : target;
+    TimeRange later = targetSucceeds() ? target : source;
+    if (earlier.isEmpty()) {
+      return new TimeRange(TimeRange.TIME_MIN_MICROS, TimeRange.TIME_MIN_MICROS);
+    }
+    if (later.fromMicros() < earlier.fromMicros() && earlier.toMicros() < later.toMicros()) {
+      return earlier;
+    }
+    return new TimeRange(
+        TimeRange.TIME_MIN_MICROS, later.isEmpty() ? earlier.toMicros() : later.fromMicros());
+  }
+
+  /** The times at which one of the stations may have rows: all before or after the other's. */
+  TimeRange reach(boolean ofSource) {
+    TimeRange own = ofSource ? source : target;
+    TimeRange other = ofSource ? target : source;
+    if (other.isEmpty()) {
+      return TimeRange.ALL;
+    }
+    return own.isEmpty()
+        ? own
+        : new TimeRange(
+            own.fromMicros() <= other.fromMicros()
+                ? TimeRange.TIME_MIN_MICROS
+                : Math.min(own.fromMicros(), other.toMicros()),
+            own.toMicros() >= other.toMicros()
+                ? TimeRange.TIME_END_MICROS
+                : Math.max(own.toMicros(), other.fromMicros()));
+  }
+
+  /** Whether a row under the target's id can only be a correction or a copy of the source's. */
+  boolean isOnlySourceAt(long timeMicros) {
+    return source.contains(timeMicros) && !target.contains(timeMicros);
+  }
+}

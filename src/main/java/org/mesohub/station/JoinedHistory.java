@@ -1,0 +1,112 @@
+package org.mesohub.station;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Description.Field;
+
+/** Folds the records of a renamed station. Of two joined stations, each keeps its own period. */
+@Internal(shared = true)
+public final class JoinedHistory {
+  private record Scoped(Lineage node, Edit edit) {}
+
+  private JoinedHistory() {}
+
+  /**
+   * @param id names the station, and has {@link Renames#events}
+   * @param entries of its related ids, in order; those of other stations are ignored
+   */
+  public static History of(Renames renames, StationKey id, List<Edit> entries) {
+    IdFamily family = renames.family(id);
+    var byPart = new HashMap<Lineage, List<Scoped>>();
+    Lineage root = family.at(id, Long.MAX_VALUE).root();
+    for (Edit edit : entries) {
+      var named = new StationKey(id.network(), edit.station().station());
+      for (Lineage node : family.scope(edit.of(named)).nodes) {
+        if (node.root() != root) {
+          continue;
+        }
+        List<Scoped> own = byPart.computeIfAbsent(node.part(), absent -> new ArrayList<>());
+        if (edit.change() instanceof Change.Remove && node.junction == null) {
+          own.removeIf(earlier -> earlier.node.isWithin(Set.of(node)));
+        } else {
+          own.add(new Scoped(node, edit));
+        }
+      }
+    }
+    var histories = new HashMap<Lineage, History>();
+    for (Lineage node : family.nodes) {
+      Lineage.Junction both = node.junction;
+      History base =
+          both == null
+              ? History.NONE
+              : joined(
+                  both.join(),
+                  Objects.requireNonNull(histories.remove(both.source())),
+                  Objects.requireNonNull(histories.remove(both.target())));
+      List<Scoped> own = byPart.get(node);
+      histories.put(
+          node, own == null ? base : base.withAll(own.stream().map(Scoped::edit).toList()));
+    }
+    return Objects.requireNonNull(histories.get(root));
+  }
+
+  private static History joined(Join join, History source, History target) {
+    History predecessor = join.targetSucceeds() ? source : target;
+    History successor = join.targetSucceeds() ? target : source;
+    TimeRange earlier = join.predecessorPeriod();
+    var bounds = new TreeSet<>(List.of(earlier.fromMicros(), earlier.toMicros()));
+    Stream.concat(source.periods().stream(), target.periods().stream())
+        .forEach(period -> bounds.add(period.range().toMicros()));
+    var periods = new ArrayList<Period>();
+    long from = TimeRange.TIME_MIN_MICROS;
+    for (long to : bounds.tailSet(from, false)) {
+      Period facts =
+          earlier.contains(from)
+              ? filled(predecessor.at(from), successor.at(from))
+              : filled(successor.at(from), predecessor.at(from));
+      if (!periods.isEmpty() && periods.get(periods.size() - 1).hasFactsOf(facts)) {
+        from = periods.remove(periods.size() - 1).range().fromMicros();
+      }
+      periods.add(facts.during(new TimeRange(from, to)));
+      from = to;
+    }
+    return new History(List.copyOf(periods), target.notes(), List.of()).withAll(source.notes());
+  }
+
+  /** Takes unknown facts from the other station, but no retirement or other site's elevation. */
+  private static Period filled(Period own, Period other) {
+    Description theirs = other.description();
+    boolean elsewhere =
+        own.hasPosition()
+            && Stream.of(Field.LATITUDE, Field.LONGITUDE)
+                .anyMatch(field -> own.description().isChangedBy(theirs, field));
+    boolean retired = theirs.get(Field.STATUS).equalsIgnoreCase("INACTIVE");
+    Description shared =
+        Description.from(
+            field ->
+                (field == Field.STATUS && retired) || (field.isCoordinate() && elsewhere)
+                    ? ""
+                    : theirs.get(field));
+    return new Period(
+        own.range(),
+        own.description().orElse(shared),
+        filled(own.identifiers(), other.identifiers()),
+        filled(own.attributes(), other.attributes()),
+        own.sensors().isEmpty() ? other.sensors() : own.sensors());
+  }
+
+  private static Map<String, String> filled(Map<String, String> own, Map<String, String> other) {
+    var all = new HashMap<>(other);
+    all.putAll(own);
+    return Map.copyOf(all);
+  }
+}
