@@ -16,10 +16,12 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.Selection;
+import org.mesohub.query.StationPositions;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Description;
 import org.mesohub.station.History;
 import org.mesohub.station.Located;
+import org.mesohub.station.Period;
 
 /** Lists the stations that a read may return, with their timelines. */
 final class SelectedStations {
@@ -52,7 +54,10 @@ final class SelectedStations {
     return listed.items().stream()
         .filter(
             one ->
-                box == null || asOfCommit != 0 || one.history().hasMoved() || isInside(one, box));
+                box == null
+                    || asOfCommit != 0
+                    || !StationTimeline.isPlain(one.history(), one.description(), one.places())
+                    || isInside(one, box));
   }
 
   private static Future<Stream<Entry>> timelines(
@@ -86,11 +91,20 @@ final class SelectedStations {
             .findFirst()
             .map(histories::get)
             .orElse(History.NONE);
+    // The listed position may be that of a later move.
+    Located rows =
+        now.history().hasMoved()
+            ? Period.always(
+                new StationPositions(History.NONE, now.places())
+                    .stays().stream()
+                        .map(StationPositions.Stay::position)
+                        .reduce(Description.NONE, (earlier, later) -> later))
+            : now;
     Description observed =
         Description.of(
-            now.places().isEmpty() ? "" : now.latitude(),
-            now.places().isEmpty() ? "" : now.longitude(),
-            now.elevation().equals(now.listed().elevationMetres()) ? "" : now.elevation());
+            now.places().isEmpty() ? "" : rows.latitude(),
+            now.places().isEmpty() ? "" : rows.longitude(),
+            rows.elevation().equals(now.listed().elevationMetres()) ? "" : rows.elevation());
     return entry(now, history, observed.orElse(history.listedAt(now.lastMicros())));
   }
 
@@ -103,18 +117,18 @@ final class SelectedStations {
   }
 
   private static Entry entry(StationInfo info, History history, Description listed) {
-    return new Entry(
-        info,
-        history.periods().size() == 1 && history.periods().get(0).sensors().isEmpty()
-            ? StationTimeline.of(listed)
-            : StationTimeline.of(history, listed, info.places()));
+    return new Entry(info, StationTimeline.of(history, listed, info.places()));
   }
 
   private static List<Entry> inside(Stream<Entry> all, @Nullable BoundingBox box) {
     return box == null
         ? all.toList()
         : all.map(one -> new Entry(one.info, one.timeline.where(period -> isInside(period, box))))
-            .filter(one -> !one.timeline.selected().isEmpty())
+            .filter(
+                one ->
+                    !one.timeline.selected().isEmpty()
+                        || one.timeline.unplaced().periods().stream()
+                            .anyMatch(period -> isInside(period, box)))
             .toList();
   }
 

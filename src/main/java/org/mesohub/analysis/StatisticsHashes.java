@@ -72,7 +72,8 @@ final class StatisticsHashes {
     for (StationFacts one : facts) {
       if (listsEmpty || overlaps(range, one.firstMicros(), one.lastMicros())) {
         var variables = new TreeSet<>(listsEmpty ? one.variables() : List.<String>of());
-        of.apply(one.key()).add(List.of(one.key(), one.zone(), one.longitude(), variables));
+        of.apply(one.key())
+            .add(List.of(one.key(), one.zone(), one.longitude(), one.zoneChanged(), variables));
       }
     }
     for (SelectedStations.Entry one : elevated) {

@@ -109,7 +109,14 @@ public record StatisticsPlan(
             Stream.concat(
                 Stream.of(request.cacheKey()),
                 stations.items().stream()
-                    .map(one -> List.of(one.key(), one.zone(), one.longitude(), one.variables()))));
+                    .map(
+                        one ->
+                            List.of(
+                                one.key(),
+                                one.zone(),
+                                one.longitude(),
+                                one.zoneChanged(),
+                                one.variables()))));
     return DerivedReads.prepareResolved(node, query, false, request.derived())
         .map(rows -> new DependentRead(rows, variant, stations.peers(), null));
   }

@@ -17,6 +17,7 @@ import org.mesohub.routing.Ticket;
  * @param alone whether no other cluster is queried for these rows, so that they need no stamps
  * @param sums the partial sums that may replace single rows; null for none
  * @param knowsEdits whether the caller's release has rules and renames
+ * @param knowsMoves whether it applies moves to the coordinates of versions
  */
 public record RelayedQuery(
     Ticket ticket,
@@ -26,7 +27,8 @@ public record RelayedQuery(
     long patienceMillis,
     boolean alone,
     @Nullable SumGrid sums,
-    @Internal(shared = true) boolean knowsEdits) {
+    @Internal(shared = true) boolean knowsEdits,
+    @Internal(shared = true) boolean knowsMoves) {
   @Internal(shared = true)
   public RelayedQuery {
     parts = List.copyOf(parts);
@@ -41,7 +43,7 @@ public record RelayedQuery(
       long patienceMillis,
       boolean alone,
       @Nullable SumGrid sums) {
-    this(ticket, query, latest, parts, patienceMillis, alone, sums, true);
+    this(ticket, query, latest, parts, patienceMillis, alone, sums, true, true);
   }
 
   /** Without partial sums. */

@@ -188,6 +188,7 @@ public final class FederationCodec {
             .setLatest(relayed.latest())
             .setPatienceMs(relayed.patienceMillis())
             .setAlone(relayed.alone())
+            .setKnowsMoves(relayed.knowsMoves())
             .setRules(
                 relayed.knowsEdits()
                     ? Rules.valueOf(relayed.query().rules().name())
@@ -277,7 +278,8 @@ public final class FederationCodec {
         Math.max(0, message.getPatienceMs()),
         message.getAlone(),
         sums(message),
-        message.getRules() != Rules.RULES_UNSPECIFIED);
+        message.getRules() != Rules.RULES_UNSPECIFIED,
+        message.getKnowsMoves());
   }
 
   /**

@@ -12,6 +12,8 @@ import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.check.Site;
 import org.mesohub.query.StationPlace;
+import org.mesohub.query.StationPositions;
+import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Description;
 import org.mesohub.station.History;
 import org.mesohub.station.Located;
@@ -36,8 +38,6 @@ public record Listing(
     List<StationPlace> places,
     History history)
     implements Located {
-  /** A listing has at most this many places; a station with that many is mobile. */
-  private static final int PLACES_MAX = 20;
 
   private record Position(long fromMicros, double latitude, double longitude, double elevation) {
     boolean isAt(Position other) {
@@ -102,38 +102,22 @@ public record Listing(
     return sites;
   }
 
-  /** In time order. Coordinates in rows take precedence over records. */
+  /** In time order; unknown for a station with too many places to list. */
   private List<Position> positions() {
-    if (places.size() >= PLACES_MAX) {
+    if (new StationPositions(history, places).isTruncated()) {
       return List.of(new Position(0, Double.NaN, Double.NaN, Double.NaN));
     }
     var positions = new ArrayList<Position>();
-    if (places.size() > 1) {
-      for (int i = 0; i < places.size(); i++) {
-        StationPlace place = places.get(i);
-        // The listed elevation is that of the last place.
-        String elevation =
-            i == places.size() - 1
-                ? elevation()
-                : history.hasMoved() ? history.at(place.sinceMicros()).elevation() : "";
-        positions.add(
-            new Position(
-                place.sinceMicros(), place.latitude(), place.longitude(), number(elevation)));
+    for (Period period : StationTimeline.of(history, description, places).selected()) {
+      var position =
+          new Position(
+              period.range().fromMicros(),
+              number(period.latitude()),
+              number(period.longitude()),
+              number(period.elevation()));
+      if (positions.isEmpty() || !position.isAt(positions.get(positions.size() - 1))) {
+        positions.add(position);
       }
-    } else if (history.hasMoved()) {
-      for (Period period : history.periods()) {
-        var position =
-            new Position(
-                period.range().fromMicros(),
-                places.isEmpty() ? number(period.latitude()) : places.get(0).latitude(),
-                places.isEmpty() ? number(period.longitude()) : places.get(0).longitude(),
-                number(period.elevation()));
-        if (positions.isEmpty() || !position.isAt(positions.get(positions.size() - 1))) {
-          positions.add(position);
-        }
-      }
-    } else {
-      positions.add(new Position(0, number(latitude()), number(longitude()), number(elevation())));
     }
     return positions;
   }

@@ -1,10 +1,12 @@
 package org.mesohub.query;
 
+import java.util.List;
 import java.util.Set;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Edit;
 
 /**
  * Where station lists say that stations are: it counts for rows without a position of their own.
@@ -29,5 +31,21 @@ public interface ListedStations {
   default InsideStations periodsInside(
       CatalogueState at, long commit, BoundingBox box, TimeRange range) {
     return InsideStations.of(inside(at, box, range));
+  }
+
+  /**
+   * The moves that prevail over coordinates in the rows of a selection, by the records after a
+   * commit. Equal moves have equal ids in all clusters. May block on storage.
+   */
+  @Internal(shared = true)
+  default List<Edit> moves(
+      CatalogueState at, long commit, Selection selection, StoredStations rows) {
+    return List.of();
+  }
+
+  /** False only if {@link #moves} would return none at once; never blocks. */
+  @Internal(shared = true)
+  default boolean mayHaveMoves(CatalogueState at) {
+    return false;
   }
 }

@@ -21,6 +21,7 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.quality.Coverage;
 import org.mesohub.quality.Rules;
 import org.mesohub.quality.Target;
+import org.mesohub.query.result.Moves;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.station.Change;
@@ -106,6 +107,15 @@ public final class QueryEdits {
             .map(id -> new Column(id, "", 0, 0, "", ValueKind.DECIMAL))
             .toList();
     return target.variable().equals(Target.ALL) || !Projection.named(variables, covered).isEmpty();
+  }
+
+  /** Whether moves can change the result of a query: it returns or tests coordinates. */
+  static boolean heedsMoves(Query query) {
+    return query.rules() != RuleMode.RAW
+        && !query.history()
+        && (query.variables().isEmpty()
+            || query.selection().bbox() != null
+            || !Projection.named(new QueryEdits(query).variables, Moves.COLUMNS).isEmpty());
   }
 
   /** A query that names all ids of the stations that it names by one. */

@@ -46,6 +46,7 @@ import org.mesohub.query.plan.ResultFingerprint;
 import org.mesohub.query.plan.SortedKeys;
 import org.mesohub.query.plan.StationMatcher;
 import org.mesohub.query.result.ColumnList;
+import org.mesohub.query.result.Moves;
 import org.mesohub.query.result.PartialSums;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
@@ -78,6 +79,7 @@ import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
 import org.mesohub.segment.VersionRank;
+import org.mesohub.station.Edit;
 import org.mesohub.station.Renames;
 
 /**
@@ -200,7 +202,7 @@ public final class QueryEngine {
       var all = new Selection(range, List.of(), Set.of(), null, List.of());
       Query raw = Query.builder(all).rules(RuleMode.RAW).build();
       return ResultFingerprint.of(
-          at, raw, false, rank.owned(), runNames, RenamedIds.of(Renames.NONE, all));
+          at, raw, false, rank.owned(), runNames, RenamedIds.of(Renames.NONE, all), List.of());
     }
 
     @Override
@@ -464,7 +466,7 @@ public final class QueryEngine {
         plan.columns().stream().allMatch(query.hint()::needs)
             ? plan.columns()
             : ColumnList.of(plan.columns().stream().filter(query.hint()::needs).toList());
-    Projection projection = ResultColumns.projection(query, Review.of(at, query), needed, empty);
+    Projection projection = ResultColumns.projection(query, review(at, query), needed, empty);
     if (versions == null) {
       return new Shape(predicate, projection, null);
     }
@@ -483,18 +485,41 @@ public final class QueryEngine {
 
   /**
    * The name of an answer: answers that share it have the same rows, and what changes one of them
-   * changes it. Reads nothing.
+   * changes it. Reads only what {@link #moves} needs.
    *
    * @param latest the latest row of each station instead of all rows
    */
   public String fingerprint(CatalogueState at, Query query, boolean latest) {
     RenamedIds renamed = RenamedIds.of(at, query);
-    return ResultFingerprint.of(at, query, latest, rank.owned(), runNames, renamed);
+    return ResultFingerprint.of(
+        at, query, latest, rank.owned(), runNames, renamed, moves(at, query));
+  }
+
+  /** The {@link ListedStations#moves} that can change the result of a query. */
+  @Internal(shared = true)
+  public List<Edit> moves(CatalogueState at, Query query) {
+    return stations == null || at.edits().isEmpty() || !QueryEdits.heedsMoves(query)
+        ? List.of()
+        : listed.moves(
+            at,
+            query.asOfCommit() == 0 ? at.commit() : query.asOfCommit(),
+            query.selection(),
+            stations);
+  }
+
+  private Review review(CatalogueState at, Query query) {
+    List<Edit> moves = moves(at, query);
+    Review review = Review.of(at, query);
+    return moves.isEmpty()
+        ? review
+        : review.with(
+            new Moves(moves, at.edits().ledgerAsOf(commit(at, query.asOfCommit())).renames()));
   }
 
   /** Whether {@link #fingerprint} takes no more than some microseconds, as any event loop may. */
   public boolean isQuicklyNamed(CatalogueState at, Query query) {
-    return ResultFingerprint.isQuick(at, query);
+    return ResultFingerprint.isQuick(at, query)
+        && !(listed.mayHaveMoves(at) && QueryEdits.heedsMoves(query));
   }
 
   /**
@@ -873,7 +898,7 @@ public final class QueryEngine {
                 commit(at, query.asOfCommit()),
                 box,
                 selection.range().intersect(TimeRange.ALL));
-    Review review = Review.of(at, query);
+    Review review = review(at, query);
     return PredicateCompiler.compile(selection, plan.columns(), inside)
         .checking(review, plan.columns())
         .withHint(query, review, at.edits().ledger().renames(), plan.columns());

@@ -3,6 +3,8 @@ package org.mesohub.query;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.mesohub.Internal;
+import org.mesohub.station.Located;
 
 /**
  * Where a station was from some time on.
@@ -10,8 +12,13 @@ import java.util.List;
  * @param sinceMicros first observation there, microseconds since 1970
  * @param latitude degrees north
  * @param longitude degrees east
+ * @param elevation metres as decimal text, of the first row there that has it; else empty
  */
-public record StationPlace(long sinceMicros, double latitude, double longitude) {
+public record StationPlace(
+    long sinceMicros,
+    double latitude,
+    double longitude,
+    @Internal(shared = true) String elevation) {
   /**
    * Degrees by which a station must have moved: networks tell positions to two decimals, and each
    * other's stations with another rounding.
@@ -19,7 +26,22 @@ public record StationPlace(long sinceMicros, double latitude, double longitude) 
   private static final double MOVE_DEGREES = 0.011;
 
   /** Places remembered of a station: one on wheels or at sea has more, and they say little. */
-  private static final int PLACES_MAX = 20;
+  static final int PLACES_MAX = 20;
+
+  @Internal(shared = true)
+  public StationPlace {}
+
+  /** Without an elevation. */
+  public StationPlace(long sinceMicros, double latitude, double longitude) {
+    this(sinceMicros, latitude, longitude, "");
+  }
+
+  boolean isNear(Located site) {
+    return site.hasPosition()
+        && isNear(
+            new StationPlace(
+                0, Double.parseDouble(site.latitude()), Double.parseDouble(site.longitude())));
+  }
 
   boolean isNear(StationPlace other) {
     return Math.abs(latitude - other.latitude) < MOVE_DEGREES
@@ -34,6 +56,10 @@ public record StationPlace(long sinceMicros, double latitude, double longitude) 
     }
     if (last < 0 || !places.get(last).isNear(this)) {
       places.add(this);
+    } else if (places.get(last).elevation.isEmpty() && !elevation.isEmpty()) {
+      StationPlace same = places.get(last);
+      places.set(
+          last, new StationPlace(same.sinceMicros, same.latitude, same.longitude, elevation));
     }
   }
 
@@ -42,11 +68,16 @@ public record StationPlace(long sinceMicros, double latitude, double longitude) 
    *
    * @param b put later: it corrects what is of the same time
    */
-  static List<StationPlace> merged(List<StationPlace> a, List<StationPlace> b) {
-    if (a.isEmpty()
-        || b.isEmpty()
-        || (a.size() == 1 && b.size() == 1 && a.get(0).isNear(b.get(0)))) {
-      return a.isEmpty() || (!b.isEmpty() && b.get(0).sinceMicros < a.get(0).sinceMicros) ? b : a;
+  @Internal(shared = true)
+  public static List<StationPlace> merged(List<StationPlace> a, List<StationPlace> b) {
+    if (a.isEmpty() || b.isEmpty()) {
+      return a.isEmpty() ? b : a;
+    }
+    if (a.size() == 1
+        && b.size() == 1
+        && a.get(0).isNear(b.get(0))
+        && a.get(0).elevation.equals(b.get(0).elevation)) {
+      return b.get(0).sinceMicros <= a.get(0).sinceMicros ? b : a;
     }
     var all = new ArrayList<StationPlace>(a);
     all.addAll(b);

@@ -51,7 +51,10 @@ final class StationSegment {
       StationPlace place = one.places().get(i);
       places[i] =
           new StationPlace(
-              place.sinceMicros() - one.firstMicros() + first, place.latitude(), place.longitude());
+              place.sinceMicros() - one.firstMicros() + first,
+              place.latitude(),
+              place.longitude(),
+              place.elevation());
     }
     return new StationSummary(
         one.key(),

@@ -159,7 +159,7 @@ public record StationSummary(
   }
 
   /** The latest value of one coordinate by station. */
-  private static final class Position {
+  static final class Position {
     final String[] text;
 
     /** Number of the row that tells it, -1 for none: later rows and versions come later. */
@@ -198,7 +198,7 @@ public record StationSummary(
     }
 
     /** Empty for a number that is too long in the other unit. */
-    private static String textOf(ColumnVector cells, int row, Units.Conversion conversion) {
+    static String textOf(ColumnVector cells, int row, Units.Conversion conversion) {
       if (cells instanceof ColumnVector.Floats floats) {
         return Float.toString((float) conversion.apply(floats.values()[row]));
       }

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.segment.Chunk;
@@ -87,6 +88,14 @@ final class StationSummaryCollector {
   void addPlaces(List<ColumnVector> coordinates, int[] station, long[] time) {
     ColumnVector.Decimals[] latitudes = inDegrees(coordinates, POSITION.get(0));
     ColumnVector.Decimals[] longitudes = inDegrees(coordinates, POSITION.get(1));
+    List<ColumnVector> elevations =
+        coordinates.stream()
+            .filter(
+                cells ->
+                    cells.column().variable().equals(POSITION.get(2))
+                        && cells.column().kind() != ValueKind.TEXT
+                        && Units.convertible(cells.column().unit(), "m"))
+            .toList();
     for (int row = 0; row < station.length; row++) {
       if (row == 0
           || station[row] != station[row - 1]
@@ -95,10 +104,22 @@ final class StationSummaryCollector {
         double latitude = degrees(latitudes, row);
         double longitude = degrees(longitudes, row);
         if (!Double.isNaN(latitude) && !Double.isNaN(longitude)) {
-          new StationPlace(time[row], latitude, longitude).addTo(places.get(station[row]));
+          new StationPlace(time[row], latitude, longitude, metres(elevations, row))
+              .addTo(places.get(station[row]));
         }
       }
     }
+  }
+
+  /** Empty if a row has no elevation. */
+  private static String metres(List<ColumnVector> elevations, int row) {
+    for (ColumnVector cells : elevations) {
+      if (cells.isPresent(row)) {
+        return StationSummary.Position.textOf(
+            cells, row, Units.conversion(cells.column().unit(), "m"));
+      }
+    }
+    return "";
   }
 
   private static ColumnVector.Decimals[] inDegrees(

@@ -1,52 +1,47 @@
 package org.mesohub.query;
 
-import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.Edit;
 import org.mesohub.station.History;
 import org.mesohub.station.Located;
 import org.mesohub.station.Period;
 
 /**
- * The description that applies to a station's rows at each time. A row's own coordinates come
- * first, then the record of its time; otherwise they are unknown. The status is that of the record.
- * Any other field that a record lacks, such as the zone, is the listed one.
+ * The description of a station at each time. The position is that of {@link StationPositions}, and
+ * the status is that of the record. Any other field that a record lacks, such as the zone, is the
+ * listed one.
  *
  * <p>It has neither notes nor attributes, and equal timelines have equal texts, for cache keys.
  *
  * @param selected the periods that a request concerns, in time order; at first all
+ * @param unplaced the positions of rows without coordinates: the recorded ones, else the station's
  */
 @Internal(shared = true)
-public record StationTimeline(History history, List<Period> selected) {
+public record StationTimeline(History history, List<Period> selected, History unplaced) {
   /** Of a station of which nothing is known. */
   public static final StationTimeline NONE = of(Description.NONE);
 
   private static final ValueRange POSSIBLE_METRES =
       VariableDictionary.range(Column.decimal("surface_altitude", 0, "m")).orElseThrow();
 
-  private static final StationKey ANY = new StationKey("", "");
-
   private StationTimeline(History history) {
-    this(history, history.periods());
+    this(history, history.periods(), history);
   }
 
   /** Of a station that has always had one description. */
@@ -60,43 +55,76 @@ public record StationTimeline(History history, List<Period> selected) {
    */
   public static StationTimeline of(
       History recorded, Description listed, List<StationPlace> places) {
-    boolean moved = recorded.hasMoved();
+    if (isPlain(recorded, listed, places)) {
+      return of(listed);
+    }
+    var positions = new StationPositions(recorded, withLastElevation(recorded, listed, places));
+    // Without a move, the listed coordinates are the latest spelling of the last place.
+    long listedSince =
+        recorded.hasMoved()
+            ? TimeRange.TIME_END_MICROS
+            : places.size() > 1
+                ? places.get(places.size() - 1).sinceMicros()
+                : TimeRange.TIME_MIN_MICROS;
     var periods = new ArrayList<Period>();
-    for (Period period : (moved ? observed(recorded, listed, places) : recorded).periods()) {
-      Description own = period.description();
-      Description filled = own.orElse(listed).withPositionOf(moved ? own : listed);
-      periods.add(
-          new Period(
-              period.range(),
-              recorded.periods().size() == 1 ? listed : withStatus(filled, period.status()),
-              Collections.unmodifiableMap(new TreeMap<>(period.identifiers())),
-              Map.of(),
-              period.sensors()));
+    var unplaced = new ArrayList<Period>();
+    for (StationPositions.Stay stay : positions.stays()) {
+      Period record = stay.record();
+      Description position = stay.range().fromMicros() >= listedSince ? listed : stay.position();
+      Description filled =
+          recorded.periods().size() == 1
+              ? listed
+              : withStatus(record.description().orElse(listed), record.status());
+      append(periods, stay, filled.withPositionOf(positions.isTruncated() ? listed : position));
+      append(unplaced, stay, filled.withPositionOf(record.description().orElse(position)));
     }
-    return new StationTimeline(new History(List.copyOf(periods), List.of(), recorded.formerIds()));
+    var history = new History(List.copyOf(periods), List.of(), recorded.formerIds());
+    return new StationTimeline(
+        history,
+        history.periods(),
+        unplaced.equals(periods)
+            ? history
+            : new History(List.copyOf(unplaced), List.of(), List.of()));
   }
 
-  /** Overrides records with the positions of rows. Of their elevations only the last is known. */
-  private static History observed(History recorded, Description listed, List<StationPlace> places) {
+  /**
+   * Release 0.3.0 lists places without elevations; a listed one that no record has is of the last.
+   */
+  private static List<StationPlace> withLastElevation(
+      History recorded, Description listed, List<StationPlace> places) {
     String metres = listed.get(Field.ELEVATION);
-    boolean isRecorded = recorded.periods().stream().anyMatch(p -> p.elevation().equals(metres));
-    History history = recorded;
-    for (int i = 0; i < places.size(); i++) {
-      StationPlace place = places.get(i);
-      Description position =
-          i == places.size() - 1
-              ? Description.of(
-                  listed.get(Field.LATITUDE), listed.get(Field.LONGITUDE), isRecorded ? "" : metres)
-              : Description.of(text(place.latitude()), text(place.longitude()));
-      var since = new TimeRange(place.sinceMicros(), TimeRange.TIME_END_MICROS);
-      var change = new Change.Describe(position, Set.of(), Map.of(), Map.of(), false);
-      history = history.with(new Edit(ANY, since, change, ""));
+    if (places.isEmpty()
+        || places.stream().anyMatch(place -> !place.elevation().isEmpty())
+        || recorded.periods().stream().anyMatch(period -> period.elevation().equals(metres))) {
+      return places;
     }
-    return history;
+    var all = new ArrayList<>(places);
+    StationPlace last = all.remove(all.size() - 1);
+    all.add(new StationPlace(last.sinceMicros(), last.latitude(), last.longitude(), metres));
+    return all;
   }
 
-  private static String text(double degrees) {
-    return BigDecimal.valueOf(degrees).toPlainString();
+  /** Whether records and rows say no more than the listed description, apart from rounding. */
+  public static boolean isPlain(History recorded, Description listed, List<StationPlace> places) {
+    Period record = recorded.periods().get(0);
+    return !recorded.isDetailed()
+        && places.size() <= 1
+        && (places.isEmpty() || !record.hasPosition() || places.get(0).isNear(record))
+        && !(Math.abs(metres(record) - metres(Period.always(listed))) >= 1);
+  }
+
+  /** Extends the last period if it has the same facts. */
+  private static void append(
+      List<Period> periods, StationPositions.Stay stay, Description description) {
+    Map<String, String> identifiers =
+        Collections.unmodifiableMap(new TreeMap<>(stay.record().identifiers()));
+    Function<TimeRange, Period> during =
+        range -> new Period(range, description, identifiers, Map.of(), stay.record().sensors());
+    int last = periods.size() - 1;
+    boolean continues =
+        last >= 0 && periods.get(last).equals(during.apply(periods.get(last).range()));
+    long from = (continues ? periods.remove(last).range() : stay.range()).fromMicros();
+    periods.add(during.apply(new TimeRange(from, stay.range().toMicros())));
   }
 
   public static Description withStatus(Description description, String status) {
@@ -132,7 +160,7 @@ public record StationTimeline(History history, List<Period> selected) {
 
   /** Selects only the periods that pass a test. */
   public StationTimeline where(Predicate<Period> test) {
-    return new StationTimeline(history, selected.stream().filter(test).toList());
+    return new StationTimeline(history, selected.stream().filter(test).toList(), unplaced);
   }
 
   public boolean isSelected(long timeMicros) {
@@ -168,42 +196,29 @@ public record StationTimeline(History history, List<Period> selected) {
   }
 
   /**
-   * A period whose zone the station had throughout a range of local times. Throws {@link
-   * InvalidQueryException} if there is none: local days cannot follow a change of zone.
+   * The last selected period in the zone that the station had longest in a range. Local days cannot
+   * follow a change of zone, so a request uses this one throughout.
    *
    * @param zone of a period
    * @param range the requested times in a zone
    */
-  public Period inOneZone(
-      StationKey station, Function<Period, ZoneId> zone, Function<ZoneId, TimeRange> range) {
-    List<Period> periods = selected.isEmpty() ? history.periods() : selected;
-    Period before = periods.get(0);
-    Period after = before;
-    for (Period candidate : periods) {
-      ZoneId own = zone.apply(candidate);
-      Period other =
-          during(range.apply(own)).selected.stream()
-              .filter(period -> !zone.apply(period).normalized().equals(own.normalized()))
-              .findFirst()
-              .orElse(null);
-      if (other == null) {
-        return candidate;
-      }
-      if (before.equals(after) && periods.indexOf(other) > periods.indexOf(candidate)) {
-        before = candidate;
-        after = other;
-      } else if (before.equals(after)) {
-        before = other;
-        after = candidate;
+  public Period inMainZone(Function<Period, ZoneId> zone, Function<ZoneId, TimeRange> range) {
+    var micros = new HashMap<ZoneId, Long>();
+    Period main = selected.isEmpty() ? at(TimeRange.TIME_END_MICROS) : selected.get(0);
+    long longest = 0;
+    for (Period period : selected) {
+      ZoneId own = zone.apply(period);
+      TimeRange part = period.range().intersect(range.apply(own));
+      long total =
+          part.isEmpty()
+              ? -1
+              : micros.merge(own.normalized(), part.toMicros() - part.fromMicros(), Long::sum);
+      if (total >= longest) {
+        main = period;
+        longest = total;
       }
     }
-    throw new InvalidQueryException(
-        "zone: station %s changed from %s to %s at %s, and local periods cannot span that; request the times before and after it separately, or name one zone"
-            .formatted(
-                station,
-                zone.apply(before),
-                zone.apply(after),
-                Timestamps.format(after.range().fromMicros())));
+    return main;
   }
 
   /** The height of a variable's sensor, if it is the same in all selected periods; else empty. */

@@ -23,7 +23,7 @@ final class SummaryCodec {
    * Files outlive a release. Increase this when their layout changes, or when {@link
    * StationSummary} would make other summaries of the same chunks.
    */
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
 
   private static final int NEW = -1;
 
@@ -85,6 +85,7 @@ final class SummaryCodec {
         out.writeLong(place.sinceMicros());
         out.writeDouble(place.latitude());
         out.writeDouble(place.longitude());
+        text(place.elevation());
       }
     }
 
@@ -155,7 +156,7 @@ final class SummaryCodec {
     private List<StationPlace> places() {
       var places = new StationPlace[in.getInt()];
       for (int i = 0; i < places.length; i++) {
-        places[i] = new StationPlace(in.getLong(), in.getDouble(), in.getDouble());
+        places[i] = new StationPlace(in.getLong(), in.getDouble(), in.getDouble(), text());
       }
       return List.of(places);
     }

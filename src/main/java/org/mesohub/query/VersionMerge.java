@@ -27,6 +27,7 @@ import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.result.BatchHits;
 import org.mesohub.query.result.ColumnList;
 import org.mesohub.query.result.Hits;
+import org.mesohub.query.result.Moves;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.ResultSlicer;
@@ -80,6 +81,7 @@ public final class VersionMerge implements RowMerge {
   private final Set<StationKey> inside;
   private final Renames renames;
   private final Rules rules;
+  private final Moves moves;
   private final Fold deletions;
   private final Fold fold;
   private final RowPredicate predicate;
@@ -119,7 +121,8 @@ public final class VersionMerge implements RowMerge {
             AnswerMerge.union(inputs.stream().map(Input::columns).toList(), List.of()).stream()
                 .filter(column -> !column.equals(Quality.FAILED_CHECKS))
                 .toList());
-    Review review = Review.of(QueryEdits.withAllIds(query, renames), Rules.of(ledger));
+    this.moves = new Moves(ledger.inForce(), renames);
+    Review review = Review.of(QueryEdits.withAllIds(query, renames), Rules.of(ledger)).with(moves);
     this.rules = review.rules();
     this.predicate =
         folds
@@ -158,11 +161,15 @@ public final class VersionMerge implements RowMerge {
     return context;
   }
 
-  /** Whether rules or renames may make a station's rows differ from those of any single cluster. */
+  /**
+   * Whether rules, moves or renames may make a station's rows differ from those of any single
+   * cluster.
+   */
   @Internal(shared = true)
   public boolean isEdited(StationKey station) {
     var selector = new StationSelector(station.network(), station.station());
     return renames.renamed().contains(station)
+        || moves.covers(station)
         || !rules.select(TimeRange.ALL, List.of(selector), Set.of()).isEmpty();
   }
 

@@ -24,7 +24,10 @@ final class PositionIndex {
   private final Map<String, List<StationKey>> byNetwork = new HashMap<>();
   private final Map<Spelling, List<Stay>> stays = new ConcurrentHashMap<>();
 
+  final MoveIndex moves;
+
   PositionIndex(DescribedStations described) {
+    this.moves = new MoveIndex(described);
     this.described = described;
     for (StationKey key : described.keys()) {
       byNetwork.computeIfAbsent(key.network(), absent -> new ArrayList<>()).add(key);

@@ -175,22 +175,26 @@ public final class Retrieval {
     return freshness
         .get()
         .compose(
-            ignored ->
-                engine.isQuicklyNamed(catalogue.state(), query)
-                    ? Future.succeededFuture(pinned(query, latest))
-                    : workers.executeBlocking(() -> pinned(query, latest), false));
+            ignored -> {
+              var newest = pins.pin(catalogue::rows);
+              if (newest.handTo(held -> engine.isQuicklyNamed(held.state(), query))) {
+                return Future.succeededFuture(named(newest, query, latest));
+              }
+              newest.close();
+              return workers.executeBlocking(
+                  () -> named(pins.pin(catalogue::rows), query, latest), false);
+            });
   }
 
-  private PreparedRead pinned(Query query, boolean latest) {
+  private PreparedRead named(Pins.Pinned snapshot, Query query, boolean latest) {
     report(ReadProfile.Count.PREPARED, 1);
-    return pins.pin(catalogue::rows)
-        .handTo(
-            pinned ->
-                new PinnedRead(
-                    pinned,
-                    query.asOfCommit() == 0 ? pinned.state().commit() : query.asOfCommit(),
-                    engine.fingerprint(pinned.state(), query, latest),
-                    (held, wanted) -> ApiErrors.translated(open(held, query, latest, wanted))));
+    return snapshot.handTo(
+        pinned ->
+            new PinnedRead(
+                pinned,
+                query.asOfCommit() == 0 ? pinned.state().commit() : query.asOfCommit(),
+                engine.fingerprint(pinned.state(), query, latest),
+                (held, wanted) -> ApiErrors.translated(open(held, query, latest, wanted))));
   }
 
   /** Without a name: nobody else gets this answer. */

@@ -1,6 +1,7 @@
 package org.mesohub.statistics;
 
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 
 /**
@@ -9,6 +10,7 @@ import org.mesohub.observation.StationKey;
  * @param zone empty if unknown
  * @param longitude NaN if unknown
  * @param variables those that it has values of at any time
+ * @param zoneChanged whether it also had another zone in the range of the request
  */
 public record StationFacts(
     StationKey key,
@@ -16,4 +18,19 @@ public record StationFacts(
     double longitude,
     long firstMicros,
     long lastMicros,
-    List<String> variables) {}
+    List<String> variables,
+    @Internal(shared = true) boolean zoneChanged) {
+  @Internal(shared = true)
+  public StationFacts {}
+
+  /** Of a station with one zone. */
+  public StationFacts(
+      StationKey key,
+      String zone,
+      double longitude,
+      long firstMicros,
+      long lastMicros,
+      List<String> variables) {
+    this(key, zone, longitude, firstMicros, lastMicros, variables, false);
+  }
+}

@@ -2,6 +2,7 @@ package org.mesohub.statistics;
 
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Function;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -16,6 +17,9 @@ public final class StationZones {
   /** The option {@code zone} that chooses as {@link #recordedOrUtc} does. */
   public static final String RECORDED_OR_UTC = "station,UTC";
 
+  /** The word in the basis of a station whose zone changed in the range. */
+  public static final String ASSUMED = "zone_assumed";
+
   private static final ZoneChoice CHOICE = ZoneChoice.parse(RECORDED_OR_UTC);
 
   private StationZones() {}
@@ -26,7 +30,7 @@ public final class StationZones {
   }
 
   /**
-   * Throws {@link InvalidQueryException} if the requested zone of the station changed in the range.
+   * The facts of a station, with the zone that it had longest in the range.
    *
    * @param rows from its first row to its last
    */
@@ -39,18 +43,37 @@ public final class StationZones {
     Timing timing = request.timing();
     ZoneChoice choice = timing.zone();
     Period site = timeline.at(rows.toMicros() - 1);
+    boolean changed = false;
     if (timeline.varies() && choice.dependsOnStation()) {
-      StationTimeline read = timeline.during(rows.intersect(timing.widest()));
+      StationTimeline read =
+          timeline
+              .during(rows.intersect(timing.widest()))
+              .where(
+                  period ->
+                      period.hasPosition() || (choice.listed() && !period.timeZone().isEmpty()));
       if (!read.selected().isEmpty()) {
-        site =
-            read.inOneZone(
-                key,
-                period -> choice.of(key, period.timeZone(), longitude(period)),
-                zone -> timing.in(zone).range());
+        Function<Period, ZoneId> zones =
+            period -> choice.of(key, period.timeZone(), longitude(period));
+        site = read.inMainZone(zones, zone -> timing.in(zone).range().intersect(rows));
+        ZoneId main = zones.apply(site);
+        changed =
+            read.during(timing.in(main).range()).selected().stream()
+                .anyMatch(period -> !zones.apply(period).normalized().equals(main.normalized()));
       }
     }
     return new StationFacts(
-        key, site.timeZone(), longitude(site), rows.fromMicros(), rows.toMicros() - 1, variables);
+        key,
+        site.timeZone(),
+        longitude(site),
+        rows.fromMicros(),
+        rows.toMicros() - 1,
+        variables,
+        changed);
+  }
+
+  /** The zone of a site by the option {@code zone}. Throws {@link InvalidQueryException}. */
+  public static ZoneId of(String option, StationKey key, Period site) {
+    return ZoneChoice.parse(option).of(key, site.timeZone(), longitude(site));
   }
 
   private static double longitude(Period site) {

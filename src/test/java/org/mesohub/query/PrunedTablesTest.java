@@ -188,7 +188,8 @@ class PrunedTablesTest {
                 world.pick(List.of("37", "40", "40.5")), "10", world.pick(List.of("", "50")));
         periods.add(new Period(range, place, Map.of(), Map.of(), List.of()));
       }
-      var timeline = new StationTimeline(new History(periods, List.of(), List.of()), periods);
+      var history = new History(periods, List.of(), List.of());
+      var timeline = new StationTimeline(history, periods, history);
       sites.add(new Site(World.STATIONS.get(i), Description.NONE, 0, 0, 0, List.of(), timeline));
     }
     return new Places(sites);

@@ -31,6 +31,7 @@ import org.mesohub.quality.Target;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Channels;
 import org.mesohub.query.RuleNames;
+import org.mesohub.query.StationPositions;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
@@ -76,7 +77,7 @@ final class StationTables {
     Csv stations = PackageTable.stations.empty();
     Csv records = PackageTable.station_history.empty();
     Map<StationKey, History> histories = histories(List.copyOf(contents.stations.keySet()));
-    Map<StationKey, Description> positions = positionsInRows(contents);
+    Map<StationKey, Description> positions = positionsInRows(contents, histories);
     contents.stations.forEach(
         (key, times) -> {
           History history = histories.getOrDefault(key, History.NONE);
@@ -191,13 +192,15 @@ final class StationTables {
   }
 
   /** The last coordinates in each station's rows, which need not be among the exported columns. */
-  private Map<StationKey, Description> positionsInRows(ExportContents contents) {
+  private Map<StationKey, Description> positionsInRows(
+      ExportContents contents, Map<StationKey, History> histories) {
     var request =
         QueryRequest.newBuilder()
             .setSelection(query.getSelection().toBuilder().clearWhere())
             .addAllVariables(POSITION.stream().map(Column::variable).toList())
             .setAsOfCommit(query.getAsOfCommit())
             .setScope(Scope.SCOPE_LOCAL)
+            .setRaw(query.getRaw())
             .build();
     Map<StationKey, String[]> found = new HashMap<>();
     try (var result = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, request)) {
@@ -206,7 +209,7 @@ final class StationTables {
       }
       var channels = new Channels(result.columns(), POSITION);
       for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
-        addPositions(channels.apply(batch.rows()), contents, found);
+        addPositions(channels.apply(batch.rows()), contents, histories, found);
       }
     }
     Map<StationKey, Description> positions = new HashMap<>();
@@ -215,7 +218,10 @@ final class StationTables {
   }
 
   private static void addPositions(
-      ObservationBatch rows, ExportContents contents, Map<StationKey, String[]> found) {
+      ObservationBatch rows,
+      ExportContents contents,
+      Map<StationKey, History> histories,
+      Map<StationKey, String[]> found) {
     for (int i = 0; i < POSITION.size(); i++) {
       var cells = (ColumnVector.Decimals) rows.columns().get(i);
       var done = new boolean[rows.stations().size()];
@@ -226,6 +232,12 @@ final class StationTables {
         LongSummaryStatistics times = contents.stations.get(rows.stationAt(row));
         if (times != null && rows.timeMicros()[row] <= times.getMax()) {
           done[rows.station()[row]] = true;
+          History history = histories.getOrDefault(rows.stationAt(row), History.NONE);
+          Period last = history.at(times.getMax());
+          if (last.hasPosition()
+              && StationPositions.isMove(history.at(rows.timeMicros()[row]), last)) {
+            continue;
+          }
           found.computeIfAbsent(rows.stationAt(row), key -> new String[] {"", "", ""})[i] =
               new Decimal(cells.unscaled()[row], cells.states()[row]).toString();
         }

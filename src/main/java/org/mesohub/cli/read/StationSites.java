@@ -1,14 +1,11 @@
 package org.mesohub.cli.read;
 
 import java.util.List;
-import org.mesohub.catalog.EditCodec;
+import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.overview.Listing;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.quality.check.Site;
-import org.mesohub.query.StationPlace;
-import org.mesohub.station.Description;
-import org.mesohub.station.History;
 
 /** Divides a listed station into the sites at which it has stood. */
 final class StationSites {
@@ -35,17 +32,16 @@ final class StationSites {
 
   /** Empty for a station without rows. */
   static List<Site> of(StationInfo station) {
+    var info = ListCodec.station(station);
     return new Listing(
-            key(station),
-            Description.of(station.getLatitude(), station.getLongitude(), station.getElevationM()),
-            station.getFirstUs(),
-            station.getLastUs(),
-            station.getRows(),
-            station.getVariablesList(),
-            station.getPlacesList().stream()
-                .map(at -> new StationPlace(at.getSinceUs(), at.getLatitude(), at.getLongitude()))
-                .toList(),
-            station.hasHistory() ? EditCodec.read(station.getHistory()) : History.NONE)
+            info.key(),
+            info.description(),
+            info.firstMicros(),
+            info.lastMicros(),
+            info.rows(),
+            info.variables(),
+            info.places(),
+            info.history())
         .sites();
   }
 }

@@ -3,18 +3,16 @@ package org.mesohub.cli.read;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
-import org.mesohub.query.StationPlace;
 import org.mesohub.query.StationTimeline;
-import org.mesohub.station.Description;
 import org.mesohub.station.History;
 
 /** Looks up the positions, identifiers and sensors that an output format adds to rows. */
@@ -43,13 +41,8 @@ final class StationTimelines {
     return key -> timelines.getOrDefault(key, History.NONE);
   }
 
-  private static History timeline(StationInfo station) {
-    return StationTimeline.of(
-            station.hasHistory() ? EditCodec.read(station.getHistory()) : History.NONE,
-            Description.of(station.getLatitude(), station.getLongitude(), station.getElevationM()),
-            station.getPlacesList().stream()
-                .map(at -> new StationPlace(at.getSinceUs(), at.getLatitude(), at.getLongitude()))
-                .toList())
-        .history();
+  static History timeline(StationInfo station) {
+    var info = ListCodec.station(station);
+    return StationTimeline.of(info.history(), info.description(), info.places()).history();
   }
 }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -20,6 +19,7 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.Csv;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListOutput;
+import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.Circle;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -29,8 +29,8 @@ import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationPlace;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
+import org.mesohub.query.StationPositions;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.History;
 import org.mesohub.station.Period;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -249,6 +249,11 @@ public final class StationsCommand implements Callable<Integer> {
       listing.row(cells(station));
       return;
     }
+    var info = ListCodec.station(station);
+    if (new StationPositions(info.history(), info.places()).followsMoves()) {
+      addRecordedMoves(listing, station);
+      return;
+    }
     for (StationPlace place : station.getPlacesList()) {
       listing.row(
           station.getStation().getNetwork(),
@@ -257,15 +262,11 @@ public final class StationsCommand implements Callable<Integer> {
           Double.toString(place.getLatitude()),
           Double.toString(place.getLongitude()));
     }
-    if (station.getPlacesCount() == 0 && station.hasHistory()) {
-      addRecordedMoves(listing, station);
-    }
   }
 
   private static void addRecordedMoves(ListOutput listing, StationInfo station) {
-    History history = EditCodec.read(station.getHistory());
     List<String> previous = List.of();
-    for (Period period : history.hasMoved() ? history.periods() : List.<Period>of()) {
+    for (Period period : StationTimelines.timeline(station).periods()) {
       List<String> site =
           List.of(
               period.description().get(Field.LATITUDE), period.description().get(Field.LONGITUDE));

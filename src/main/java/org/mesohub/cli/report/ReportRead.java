@@ -125,7 +125,7 @@ final class ReportRead {
   }
 
   private StatsRequest statistics(ReportRequest request, Site site) {
-    StatisticsOptions daily = request.statistics(site.key());
+    StatisticsOptions daily = request.statistics(site);
     return PeerStatisticsCodec.write(daily).toBuilder()
         .setSelection(Selection.newBuilder().addStations(site.key().toString()))
         .setScope(scope)

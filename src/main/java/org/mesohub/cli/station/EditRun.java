@@ -1,5 +1,6 @@
 package org.mesohub.cli.station;
 
+import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Consumer;
 import org.mesohub.catalog.EditCodec;
@@ -20,6 +21,11 @@ record EditRun(Console console, NodeClient client, EditText text, String reason,
     implements AutoCloseable {
   /** A station list or a check may have thousands of edits. */
   private static final int WITHDRAWN_SHOWN_MAX = 20;
+
+  /** The same run, which shows times in another zone. */
+  EditRun in(ZoneId zone) {
+    return new EditRun(console, client, new EditText(zone), reason, dryRun);
+  }
 
   Edit edit(StationKey station, TimeRange period, Change change) {
     return new Edit(station, period, change, reason);

@@ -1,5 +1,6 @@
 package org.mesohub.cli.station;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +9,7 @@ import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.client.StationCalls;
+import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
@@ -16,8 +18,12 @@ import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
-import org.mesohub.station.Description;
+import org.mesohub.query.StationPositions;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.station.Edit;
 import org.mesohub.station.History;
+import org.mesohub.statistics.StationZones;
+import org.mesohub.statistics.index.IndexRequest;
 
 /**
  * The records of a station, and what its rows say.
@@ -67,24 +73,23 @@ record KnownStation(StationKey key, History history, StationInfo listed) {
   }
 
   private static History history(StationInfo info) {
-    if (info.hasHistory()) {
-      return EditCodec.read(info.getHistory());
-    }
-    boolean ofRows = info.getPlacesCount() > 0;
-    return History.of(
-        Description.from(
-            field ->
-                switch (field) {
-                  case LATITUDE -> ofRows ? "" : info.getLatitude();
-                  case LONGITUDE -> ofRows ? "" : info.getLongitude();
-                  case ELEVATION -> ofRows ? "" : info.getElevationM();
-                  case NAME -> info.getName();
-                  case STATE -> info.getState();
-                  case COUNTRY -> info.getCountry();
-                  case NETWORK_NAME -> info.getNetworkName();
-                  case STATUS -> info.getStatus();
-                  case TIME_ZONE -> info.getTimeZone();
-                }));
+    return ListCodec.station(info).history();
+  }
+
+  /** Its positions after some further edits. */
+  StationPositions positions(List<Edit> edits) {
+    return new StationPositions(
+        history.withAll(edits), hasRows() ? ListCodec.station(listed).places() : List.of());
+  }
+
+  /** The zone of its reports at a time: the recorded one, else that of its longitude, else UTC. */
+  ZoneId zoneAt(long timeMicros) {
+    StationTimeline timeline =
+        StationTimeline.of(
+            history,
+            hasRows() ? ListCodec.station(listed).description() : history.listedAt(timeMicros),
+            positions(List.of()).places());
+    return StationZones.of(IndexRequest.DEFAULT_ZONE, key, timeline.at(timeMicros));
   }
 
   boolean hasRows() {

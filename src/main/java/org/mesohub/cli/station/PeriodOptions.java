@@ -39,6 +39,11 @@ abstract class PeriodOptions {
       return from;
     }
 
+    /** Whether it begins on a date, and no zone is given. */
+    boolean isBareDate() {
+      return zone.isEmpty() && from != null && from.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}");
+    }
+
     /** The period, from now unless it has a bound. */
     TimeRange orFromNow() {
       from = isDated() ? from : "now";

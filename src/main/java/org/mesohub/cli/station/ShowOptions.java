@@ -109,7 +109,11 @@ final class ShowOptions {
 
   private static void explain(Console console, KnownStation.Found found) {
     for (KnownStation known : found.stations()) {
-      if (known.hasOwnCoordinates()) {
+      if (known.hasOwnCoordinates() && known.positions(List.of()).followsMoves()) {
+        console.message(
+            "%s has rows with their own coordinates; its moves replace those that they repeat, except with --raw"
+                .formatted(known.key()));
+      } else if (known.hasOwnCoordinates()) {
         StationInfo rows = known.listed();
         console.message(
             "%s has rows with their own coordinates, which take precedence over its records; the latest are %s"

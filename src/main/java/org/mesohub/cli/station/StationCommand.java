@@ -1,5 +1,6 @@
 package org.mesohub.cli.station;
 
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -99,7 +101,7 @@ public final class StationCommand implements Runnable {
       mixinStandardHelpOptions = true,
       description =
           "Record a move. Rows before --from keep the old position and elevation, and later ones"
-              + " take the new.")
+              + " take the new. A date without --zone is the station's local day.")
   void move(
       @Mixin StationArguments station,
       @Mixin PositionOptions position,
@@ -116,10 +118,19 @@ public final class StationCommand implements Runnable {
       throw CliException.usage(
           "a move needs its time; add --from TIME, or correct a wrong position with 'mesohub station set'");
     }
-    TimeRange asked = times.period();
+    long dayBefore = times.period().fromMicros() - Day.MICROS;
     fields.putIfAbsent(Field.ELEVATION, "");
-    try (EditRun run = options.connect(console, times.zone())) {
-      KnownStation known = existing(run, key);
+    try (EditRun connected = options.connect(console, times.zone())) {
+      KnownStation known = existing(connected, key);
+      ZoneId local = known.zoneAt(dayBefore);
+      if (times.isBareDate() && !local.normalized().equals(ZoneOffset.UTC)) {
+        times.zone = local.getId();
+        console.message(
+            "%s is taken as the station's local day, in %s; --zone names another zone"
+                .formatted(times.from, local));
+      }
+      EditRun run = connected.in(times.zone());
+      TimeRange asked = times.period();
       TimeRange period = times.to == null ? untilNextMove(known.history(), asked) : asked;
       commit(run, key, known, period, List.of(FieldOptions.describe(fields, Map.of(), Map.of())));
       if (!period.equals(asked)) {
@@ -301,8 +312,13 @@ public final class StationCommand implements Runnable {
               }
             });
     if (known.hasOwnCoordinates() && stored.stream().anyMatch(StationCommand::setsCoordinate)) {
+      boolean prevails =
+          known.positions(stored).stays().stream()
+              .anyMatch(stay -> stay.move() != null && stay.range().contains(period.fromMicros()));
       console.message(
-          "warning: %s has rows with their own coordinates, which take precedence; this applies only to rows without them"
+          (prevails
+                  ? "this replaces the coordinates that the rows of %s repeat; --raw returns the stored ones"
+                  : "warning: %s has rows with their own coordinates, which take precedence; this applies only to rows without them")
               .formatted(known.key()));
     }
     return replaced;

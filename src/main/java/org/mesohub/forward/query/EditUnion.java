@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,15 +22,20 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 
 /**
- * The rules and renames of a federated read, as far as its clusters have reported them. A cluster
- * resolves and filters its rows by its own edits, which is wrong where those differ from the union.
- * Immutable.
+ * The rules, moves and renames of a federated read, as far as its clusters have reported them. A
+ * cluster resolves and filters its rows by its own edits, which is wrong where those differ from
+ * the union. Immutable.
  *
  * @param local all edits of this cluster
+ * @param moves finds the moves of this cluster for a query, and may block; null without records
  * @param union the edits that count for the read
  * @param disputed by network, the days on which a cluster with rows differs from the union
  */
-record EditUnion(Ledger local, Ledger union, Map<String, Days> disputed) {
+record EditUnion(
+    Ledger local,
+    @Nullable Function<Query, List<Edit>> moves,
+    Ledger union,
+    Map<String, Days> disputed) {
   /**
    * What one cluster has.
    *
@@ -44,8 +50,8 @@ record EditUnion(Ledger local, Ledger union, Map<String, Days> disputed) {
   }
 
   /** Before any query is known. */
-  static EditUnion of(Ledger local) {
-    return new EditUnion(local, Ledger.EMPTY, Map.of());
+  static EditUnion of(Ledger local, @Nullable Function<Query, List<Edit>> moves) {
+    return new EditUnion(local, moves, Ledger.EMPTY, Map.of());
   }
 
   /**
@@ -60,7 +66,11 @@ record EditUnion(Ledger local, Ledger union, Map<String, Days> disputed) {
       Predicate<Edit> accepted) {
     var all = new ArrayList<>(union.all());
     peers.forEach(peer -> peer.edits.stream().filter(accepted).forEach(all::add));
-    List<Edit> own = QueryEdits.of(local, QueryEdits.withAllIds(query, new Ledger(all).renames()));
+    Query named = QueryEdits.withAllIds(query, new Ledger(all).renames());
+    var own = new ArrayList<>(QueryEdits.of(local, named));
+    if (moves != null) {
+      own.addAll(moves.apply(named));
+    }
     all.addAll(own);
     var next = new Ledger(all);
     var days = new HashMap<>(disputed);
@@ -71,7 +81,7 @@ record EditUnion(Ledger local, Ledger union, Map<String, Days> disputed) {
                     .map(EditUnion::days)
                     .filter(report::mayHold)
                     .forEach(some -> add(days, some)));
-    return new EditUnion(local, next, days);
+    return new EditUnion(local, moves, next, days);
   }
 
   private static Stream<Edit> differences(Ledger one, Ledger other) {

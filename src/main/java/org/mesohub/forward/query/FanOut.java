@@ -141,7 +141,7 @@ public final class FanOut {
 
   private Future<FanOutPlan> informed(
       Request request, FanOutPlan plan, List<EditUnion.Report> reports) {
-    return plan.edits().local().all().isEmpty()
+    return plan.edits().moves() == null
             && reports.stream().allMatch(report -> report.edits().isEmpty())
         ? Future.succeededFuture(plan)
         : workers.executeBlocking(

@@ -56,7 +56,7 @@ public record FanOutPlan(
           false,
           false,
           Collections.emptySortedMap(),
-          EditUnion.of(Ledger.EMPTY),
+          EditUnion.of(Ledger.EMPTY, null),
           Set.of(),
           "");
 
@@ -67,7 +67,7 @@ public record FanOutPlan(
       boolean hasLists,
       boolean olderRules,
       boolean olderHub,
-      Ledger edits,
+      EditUnion edits,
       Set<String> owned) {
     List<DaysPart> parts = Copies.of(shares, local).parts();
     VersionRead overlap =
@@ -87,7 +87,7 @@ public record FanOutPlan(
         olderRules,
         olderHub,
         local,
-        EditUnion.of(edits),
+        edits,
         owned,
         shares.stream().map(Share::name).collect(Collectors.joining(" ")));
   }

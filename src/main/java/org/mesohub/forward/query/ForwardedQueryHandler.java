@@ -175,6 +175,11 @@ public final class ForwardedQueryHandler {
                     own ->
                         ResultWithEdits.of(
                             rows, query, own, relayed.knowsEdits(), settings.cluster()))
+                .map(
+                    all ->
+                        relayed.knowsMoves()
+                            ? all
+                            : ResultWithEdits.requireNoMoves(all, query, settings.cluster()))
                 .onFailure(e -> rows.close()));
   }
 

@@ -44,6 +44,21 @@ record ResultWithEdits(AnswerStream result, AnswerHeader header) implements Answ
     return new ResultWithEdits(result, new AnswerHeader(header.commit(), header.columns(), sent));
   }
 
+  /** Throws INVALID if a result has versions whose coordinates the caller would have to replace. */
+  static AnswerStream requireNoMoves(AnswerStream result, Query query, String cluster) {
+    if (query.versions() != null) {
+      requireNoMoves(
+          Objects.requireNonNullElse(result.header().context(), Context.NONE).edits(), cluster);
+    }
+    return result;
+  }
+
+  private static void requireNoMoves(List<Edit> edits, String cluster) {
+    if (edits.stream().anyMatch(edit -> edit.change() instanceof Change.Describe)) {
+      throw tooOld(cluster, "has recorded a move that replaces the coordinates of these rows");
+    }
+  }
+
   private static List<Edit> bounded(List<Edit> sent) {
     if (sent.size() > QueryEdits.EDITS_MAX) {
       throw new ApiException(
@@ -74,6 +89,7 @@ record ResultWithEdits(AnswerStream result, AnswerHeader header) implements Answ
     if (ledger.inForce().stream().anyMatch(edit -> edit.change() instanceof Change.Rule)) {
       throw tooOld(cluster, "has flags or adjustments for these rows");
     }
+    requireNoMoves(ledger.inForce(), cluster);
     if (context.inside().crossing(selection.range()).anyMatch(selection::covers)) {
       throw tooOld(cluster, "has a station that moved into or out of this box");
     }

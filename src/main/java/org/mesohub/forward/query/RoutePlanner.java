@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.CatalogueState;
@@ -104,7 +105,7 @@ public record RoutePlanner(
         !state.stationPages().isEmpty() || !state.edits().isEmpty(),
         targets.stream().anyMatch(PeerTracker::hasOlderRules),
         targets.stream().anyMatch(PeerTracker::mayBeOlderHub),
-        state.edits().ledger(),
+        EditUnion.of(state.edits().ledger(), state.edits().isEmpty() ? null : this::moves),
         relation.owned(settings.owned(), settings.cluster(), wanted));
   }
 
@@ -120,7 +121,17 @@ public record RoutePlanner(
     Edits edits = commits.now().edits();
     return edits.isEmpty()
         ? Future.succeededFuture(List.of())
-        : workers.executeBlocking(() -> QueryEdits.of(edits.ledger(), query), false);
+        : workers.executeBlocking(
+            () ->
+                Stream.concat(QueryEdits.of(edits.ledger(), query).stream(), moves(query).stream())
+                    .toList(),
+            false);
+  }
+
+  private List<Edit> moves(Query query) {
+    try (LocalCommits.Kept pinned = commits.keep()) {
+      return commits.engine().moves(pinned.state(), query);
+    }
   }
 
   /**

@@ -54,7 +54,8 @@ final class PeerScope {
         asked.patienceMillis(),
         asked.alone(),
         asked.sums(),
-        asked.knowsEdits());
+        asked.knowsEdits(),
+        asked.knowsMoves());
   }
 
   Listed<StationInfo> stations(Listed<StationInfo> all) {

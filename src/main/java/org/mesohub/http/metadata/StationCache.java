@@ -59,7 +59,7 @@ public final class StationCache {
    * @param peers outcomes of the peers that were listed
    * @param places station list positions, for rows without coordinates
    * @param readable {@code own}, with the days that it lacks because chunks are lost
-   * @param tracks the positions in the rows of those stations whose rows have several
+   * @param tracks the positions in the rows of those stations that have moved
    */
   public record Known(
       AnswerName name,
@@ -239,7 +239,7 @@ public final class StationCache {
     List<Dataset> datasets = datasets(sites, readable);
     Map<StationKey, List<StationPlace>> tracks =
         list.stream()
-            .filter(info -> info.places().size() > 1)
+            .filter(info -> info.places().size() > (info.history().hasMoved() ? 0 : 1))
             .collect(Collectors.toMap(StationInfo::key, StationInfo::places));
     return new Known(
         name,
@@ -292,8 +292,8 @@ public final class StationCache {
         info.lastMicros(),
         info.rows(),
         info.variables(),
-        info.history().isDetailed()
-            ? StationTimeline.of(info.history(), info.description(), info.places())
-            : StationTimeline.NONE);
+        StationTimeline.isPlain(info.history(), info.description(), info.places())
+            ? StationTimeline.NONE
+            : StationTimeline.of(info.history(), info.description(), info.places()));
   }
 }

@@ -88,7 +88,7 @@ public final class ReportRoutes {
               List.of(request.nowMicros(), site, network, isAnonymous).toString(),
               null,
               node ->
-                  StatisticsQuery.of(node, request.statistics(site.key()), now)
+                  StatisticsQuery.of(node, request.statistics(site), now)
                       .compose(
                           query ->
                               Content.of(

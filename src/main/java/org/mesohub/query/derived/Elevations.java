@@ -26,7 +26,7 @@ public final class Elevations {
   /** Must not be called once it is in use. */
   public Elevations add(StationKey station, StationTimeline timeline) {
     var steps = new ArrayList<Step>();
-    for (Period period : timeline.history().periods()) {
+    for (Period period : timeline.unplaced().periods()) {
       steps.add(new Step(period.range().toMicros(), StationTimeline.metres(period)));
     }
     if (steps.size() > 1) {

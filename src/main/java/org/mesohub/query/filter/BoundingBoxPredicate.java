@@ -10,35 +10,50 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.InsideStations;
 import org.mesohub.query.result.ColumnarRows;
+import org.mesohub.query.result.Moves;
 
 /**
  * Tests whether a row lies inside a bounding box: by its own coordinates (the first of several
- * columns that has a value), else by its station's record of its time. Rows without any are
- * outside, unless {@link #keepsUnplaced}.
+ * columns that has a value) after any move, else by its station's record of its time. Rows without
+ * any are outside, unless {@link #keepsUnplaced}.
  *
  * @param latitudes columns of the latitude in degrees
  * @param longitudes columns of the longitude in degrees
  * @param inside decides for rows without coordinates
  * @param keepsUnplaced whether all rows without a position pass, as another cluster may list their
  *     stations
+ * @param isEntered whether a move leads into the box, whatever the bounds of stored coordinates
  */
 public record BoundingBoxPredicate(
     BoundingBox box,
     List<Column> latitudes,
     List<Column> longitudes,
     InsideStations inside,
-    boolean keepsUnplaced) {
+    boolean keepsUnplaced,
+    Moves moves,
+    boolean isEntered) {
   public static final String LATITUDE = "latitude";
   public static final String LONGITUDE = "longitude";
 
   /** The test over those columns of a plan that hold positions. */
   static BoundingBoxPredicate of(BoundingBox box, List<Column> columns, InsideStations inside) {
     return new BoundingBoxPredicate(
-        box, degrees(LATITUDE, columns), degrees(LONGITUDE, columns), inside, false);
+        box,
+        degrees(LATITUDE, columns),
+        degrees(LONGITUDE, columns),
+        inside,
+        false,
+        Moves.NONE,
+        false);
   }
 
   BoundingBoxPredicate keepingUnplaced() {
-    return new BoundingBoxPredicate(box, latitudes, longitudes, inside, true);
+    return new BoundingBoxPredicate(box, latitudes, longitudes, inside, true, moves, isEntered);
+  }
+
+  BoundingBoxPredicate after(Moves others) {
+    return new BoundingBoxPredicate(
+        box, latitudes, longitudes, inside, keepsUnplaced, others, others.enters(box));
   }
 
   private static List<Column> degrees(String variable, List<Column> columns) {
@@ -53,7 +68,7 @@ public record BoundingBoxPredicate(
         (!keepsUnplaced && (station == null ? inside.isEmpty() : !inside.contains(station)))
             || (latitudes.stream().anyMatch(stats::isFull)
                 && longitudes.stream().anyMatch(stats::isFull));
-    return !placed || mayBeInside(stats);
+    return !placed || (isEntered && moves.covers(station)) || mayBeInside(stats);
   }
 
   private boolean mayBeInside(ZoneMap stats) {
@@ -74,7 +89,7 @@ public record BoundingBoxPredicate(
   /** Whether every row of one station is surely inside. */
   private boolean allMatch(ZoneMap stats) {
     StationKey station = stats.onlyStation();
-    if (station == null) {
+    if (station == null || moves.covers(station)) {
       return false;
     }
     for (int i = 0; i < latitudes.size() + longitudes.size(); i++) {
@@ -116,11 +131,12 @@ public record BoundingBoxPredicate(
         : inside.contains(station, cells.timeMicros()[row]);
   }
 
-  private static double[] values(List<Column> columns, ColumnarRows cells, int rows) {
+  private double[] values(List<Column> columns, ColumnarRows cells, int rows) {
     var values = new double[rows];
     Arrays.fill(values, Double.NaN);
     for (int i = columns.size() - 1; i >= 0; i--) {
-      ColumnVector vector = cells.column(columns.get(i));
+      ColumnVector stored = cells.column(columns.get(i));
+      ColumnVector vector = stored == null ? null : moves.apply(stored, rows, cells, null);
       if (vector instanceof ColumnVector.Decimals decimals) {
         for (int row = 0; row < rows; row++) {
           int state = decimals.states()[row];

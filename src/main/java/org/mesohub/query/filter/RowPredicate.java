@@ -56,13 +56,13 @@ public record RowPredicate(
 
   /** Tests values after the review of a query over some stored columns. */
   public RowPredicate checking(Review all, List<Column> stored) {
-    if (all.isIdentity() || clauses.isEmpty()) {
+    if (all.isIdentity() || (clauses.isEmpty() && (box == null || all.moves().isEmpty()))) {
       return this;
     }
     Set<Column> tested = columns();
     return new RowPredicate(
         clauses,
-        box,
+        box == null ? null : box.after(all.moves()),
         exempt,
         all.covering(tested),
         all.quality() == Quality.REMOVE
@@ -161,6 +161,9 @@ public record RowPredicate(
   }
 
   private boolean mayMatch(ColumnPredicate test, ZoneMap stats) {
+    if (review.moves().covers(stats.onlyStation(), test.column())) {
+      return true;
+    }
     double min = stats.min(test.column());
     double max = stats.max(test.column());
     if (review.rules().isEmpty() || Double.isNaN(min)) {
@@ -259,6 +262,8 @@ public record RowPredicate(
       @Nullable ColumnVector vector, ColumnarRows cells, Coverage coverage, int rows) {
     return vector == null || review.isIdentity()
         ? vector
-        : ValueChecks.reviewed(review, coverage, cells, vector, rows);
+        : review
+            .moves()
+            .apply(ValueChecks.reviewed(review, coverage, cells, vector, rows), rows, cells, null);
   }
 }

@@ -113,7 +113,7 @@ public final class ShownColumn {
       }
       own = review.rules().isEmpty() ? own : stats.reviewed(own, column, review.rules());
       double error = FLOAT_ERROR * Math.max(-own.lower(), own.upper()) + BINARY_ROUNDING;
-      if (!Double.isFinite(error)) {
+      if (!Double.isFinite(error) || review.moves().covers(stats.onlyStation())) {
         return Bounds.of(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
       }
       Units.Conversion conversion = conversions.get(i);
@@ -131,7 +131,9 @@ public final class ShownColumn {
   /** Whether every row surely has a value. */
   @SuppressWarnings("ReferenceEquality")
   public boolean isFull(ZoneMap stats) {
-    if (stored.size() != 1 || review.quality() == Quality.REMOVE) {
+    if (stored.size() != 1
+        || review.moves().covers(stats.onlyStation())
+        || review.quality() == Quality.REMOVE) {
       return false;
     }
     Column column = stored.get(0);
@@ -149,6 +151,7 @@ public final class ShownColumn {
     if (stored.size() == 1
         && conversions.get(0).isIdentity()
         && coverage.isEmpty()
+        && review.moves().isEmpty()
         && cells.numbers(stored.get(0)) instanceof ColumnVector.Decimals only) {
       ColumnVector checked = ValueChecks.reviewed(review, coverage, cells, only, rows);
       Values values = of((ColumnVector.Decimals) checked, numbers);
@@ -162,7 +165,13 @@ public final class ShownColumn {
       vectors.add(
           vector == null
               ? EmptyVectors.absent(column, rows)
-              : ValueChecks.reviewed(review, coverage, cells, vector, rows));
+              : review
+                  .moves()
+                  .apply(
+                      ValueChecks.reviewed(review, coverage, cells, vector, rows),
+                      rows,
+                      cells,
+                      null));
     }
     if (vectors.size() == 1
         && vectors.get(0) instanceof ColumnVector.Decimals only

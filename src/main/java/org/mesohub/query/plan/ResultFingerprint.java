@@ -23,6 +23,7 @@ import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.result.Review;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Edit;
 
 /**
  * Computes the cache key of a result: a hash of the query and of the runs and tombstones of the
@@ -53,6 +54,7 @@ public final class ResultFingerprint {
    * @param owned (network, cluster) pairs whose versions win
    * @param runs hashes of days
    * @param renamed the query's renamed stations
+   * @param moves those that replace coordinates in its rows
    */
   public static String of(
       CatalogueState at,
@@ -60,7 +62,8 @@ public final class ResultFingerprint {
       boolean latest,
       Set<String> owned,
       DayHashCache runs,
-      RenamedIds renamed) {
+      RenamedIds renamed,
+      List<Edit> moves) {
     var name = new ResultFingerprint();
     name.add(at.clusterId());
     name.add(latest ? 1 : 0);
@@ -68,6 +71,7 @@ public final class ResultFingerprint {
     name.sorted(owned);
     name.box(at, query.selection().bbox());
     name.rules(Review.of(at, query));
+    moves.forEach(move -> name.add(move.id()));
     boolean past = query.history() || query.asOfCommit() != 0;
     name.add(past ? at.floor() : -1);
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);

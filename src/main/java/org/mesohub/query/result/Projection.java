@@ -209,7 +209,13 @@ public record Projection(
           CellConversion.apply(
               review.isIdentity()
                   ? picked
-                  : ValueChecks.reviewedOfPicked(review, coverage, hits, picked, rows),
+                  : review
+                      .moves()
+                      .apply(
+                          ValueChecks.reviewedOfPicked(review, coverage, hits, picked, rows),
+                          rows,
+                          hits,
+                          hits.picks()),
               rows,
               target);
       result = result == null ? converted : Vectors.coalesce(result, converted, rows);

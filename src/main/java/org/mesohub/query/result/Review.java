@@ -11,13 +11,21 @@ import org.mesohub.query.RuleMode;
 
 /**
  * What a query does to stored values before it tests or returns them: first the adjustments, then
- * the checks and flags.
+ * the checks and flags, then the moves.
  *
  * @param rules only those that can change the result
  * @param withoutBad see {@link RuleMode#WITHOUT_BAD}
  */
-public record Review(Quality quality, Rules rules, boolean withoutBad) {
+public record Review(Quality quality, Rules rules, boolean withoutBad, Moves moves) {
   public static final Review NONE = new Review(Quality.KEEP, Rules.NONE, false);
+
+  public Review(Quality quality, Rules rules, boolean withoutBad) {
+    this(quality, rules, withoutBad, Moves.NONE);
+  }
+
+  public Review with(Moves others) {
+    return new Review(quality, rules, withoutBad, others);
+  }
 
   public static Review of(CatalogueState at, Query query) {
     long commit = query.asOfCommit() == 0 ? at.commit() : query.asOfCommit();
@@ -41,12 +49,14 @@ public record Review(Quality quality, Rules rules, boolean withoutBad) {
 
   /** Without the rules of other columns. */
   public Review covering(Collection<Column> columns) {
-    return rules.isEmpty() ? this : new Review(quality, rules.covering(columns), withoutBad);
+    return rules.isEmpty() && moves.isEmpty()
+        ? this
+        : new Review(quality, rules.covering(columns), withoutBad, moves.covering(columns));
   }
 
   /** Whether every value is returned as it is stored. */
   public boolean isIdentity() {
-    return quality != Quality.REMOVE && rules.isEmpty();
+    return quality != Quality.REMOVE && rules.isEmpty() && moves.isEmpty();
   }
 
   public Coverage cover(ColumnarRows cells, int rows) {

@@ -65,7 +65,8 @@ final class DistinctRows {
     cut = cut < 0 ? -cut - 1 : cut;
     boolean plain =
         (cut == hint.cutsMicros().size() || hint.cutsMicros().get(cut) > block.lastMicros())
-            && block.cover(review).isEmpty();
+            && block.cover(review).isEmpty()
+            && !review.moves().covers(block.key());
     for (int column : returned) {
       TileBlock cells = block.cells(column);
       plain &= cells == null || !cells.hasOwnSources();

@@ -36,7 +36,9 @@ final class SumScan implements HitCursor {
     /** Null unless blocks can be summed as they are stored. */
     static @Nullable Plan of(@Nullable PartialSums sums, Review review) {
       List<Column> stored = sums == null ? null : sums.storedColumns();
-      return sums == null || stored == null ? null : new Plan(sums.hint(), stored, review);
+      return sums == null || stored == null || !review.moves().isEmpty()
+          ? null
+          : new Plan(sums.hint(), stored, review);
     }
   }
 

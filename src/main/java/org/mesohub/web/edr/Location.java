@@ -12,7 +12,7 @@ import org.mesohub.web.Site;
 /**
  * A station with its positions over time.
  *
- * @param track the latest positions in its rows, if they vary; else empty
+ * @param track the latest positions in its rows, if it has moved; else empty
  */
 record Location(Site site, List<StationPlace> track) {
   /** {@code NETWORK:STATION}; proxies do not preserve an encoded slash. */
@@ -43,36 +43,29 @@ record Location(Site site, List<StationPlace> track) {
 
   /** The position of a row that has no coordinates of its own; null if it is unknown. */
   @Nullable Point at(long timeMicros) {
-    if (track.isEmpty() || site.timeline().history().hasMoved()) {
-      return Point.of(site.asAt(timeMicros));
-    }
-    Point point = null;
-    for (StationPlace place : track) {
-      point =
-          place.sinceMicros() <= timeMicros
-              ? new Point(place.longitude(), place.latitude())
-              : point;
-    }
-    return point;
+    return Point.of(
+        site.timeline().equals(StationTimeline.NONE)
+            ? site
+            : site.timeline().unplaced().at(timeMicros));
   }
 
   /** The first time after another at which {@link #at} may change. */
   long nextChange(long timeMicros) {
-    long end = site.timeline().at(timeMicros).range().toMicros();
-    long next = end > timeMicros ? end : Long.MAX_VALUE;
-    for (StationPlace place : track) {
-      next = place.sinceMicros() > timeMicros ? Math.min(next, place.sinceMicros()) : next;
-    }
-    return next;
+    long end = site.timeline().unplaced().at(timeMicros).range().toMicros();
+    return end > timeMicros ? end : Long.MAX_VALUE;
   }
 
-  /** Its known positions in a range, in time order. */
+  /**
+   * Its known positions in a range: those of rows without coordinates, then its own in time order.
+   */
   Stream<Point> during(TimeRange range) {
-    if (track.isEmpty() && !site.timeline().varies()) {
+    if (site.timeline().equals(StationTimeline.NONE)) {
       return Stream.ofNullable(range.isEmpty() ? null : Point.of(site));
     }
-    return Stream.iterate(range.fromMicros(), time -> time < range.toMicros(), this::nextChange)
-        .flatMap(time -> Stream.ofNullable(at(time)));
+    return Stream.of(site.timeline().unplaced(), site.timeline().history())
+        .flatMap(history -> history.periods().stream())
+        .filter(period -> !period.range().intersect(range).isEmpty())
+        .flatMap(period -> Stream.ofNullable(Point.of(period)));
   }
 
   /** All that a response may show of it, for cache keys. */

@@ -151,10 +151,10 @@ public final class Places {
   }
 
   /**
-   * @param elsewhere has a value in rows that are not to be filled: a place of their own; or null
+   * @param latitudes of the rows, if those at another place are not to be filled; else null
    */
   private Cells filled(
-      Cells.Numbers said, int part, ObservationBatch batch, @Nullable Cells elsewhere) {
+      Cells.Numbers said, int part, ObservationBatch batch, @Nullable Cells latitudes) {
     if (isFull(said, batch.rows())) {
       return said;
     }
@@ -168,6 +168,7 @@ public final class Places {
     int[] station = batch.station();
     long[] times = batch.timeMicros();
     Decimal place = null;
+    Decimal latitude = null;
     long until = 0;
     for (int row = 0; row < batch.rows(); row++) {
       if (row == 0
@@ -176,14 +177,23 @@ public final class Places {
           || times[row] < times[row - 1]) {
         Stay stay = at(stays.get(station[row]), times[row]);
         place = stay == null ? null : stay.position.get(part);
+        latitude = stay == null ? null : stay.position.get(0);
         until = stay == null ? Long.MAX_VALUE : stay.toMicros;
       }
-      if (states[row] < 0 && place != null && (elsewhere == null || !elsewhere.has(row))) {
+      if (states[row] < 0 && place != null && !isElsewhere(latitudes, row, latitude)) {
         states[row] = (byte) place.state();
         unscaled[row] = place.unscaled();
       }
     }
     return new Cells.Numbers(states, unscaled);
+  }
+
+  private static boolean isElsewhere(
+      @Nullable Cells latitudes, int row, @Nullable Decimal recorded) {
+    return latitudes instanceof Cells.Numbers own
+        && own.has(row)
+        && (recorded == null
+            || recorded.toDouble() != Decimal.toDouble(own.unscaled()[row], own.states()[row]));
   }
 
   private static @Nullable Stay at(List<Stay> stays, long timeMicros) {

@@ -133,6 +133,10 @@ final class DerivedSensors {
   private static Elevations elevation(Site site) {
     StationTimeline timeline = site.timeline();
     return new Elevations(Map.of())
-        .add(site.key(), timeline.varies() ? timeline : StationTimeline.of(site.description()));
+        .add(
+            site.key(),
+            timeline.equals(StationTimeline.NONE)
+                ? StationTimeline.of(site.description())
+                : timeline);
   }
 }

@@ -8,6 +8,7 @@ import java.time.ZonedDateTime;
 import java.util.function.Function;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.station.Described;
 import org.mesohub.web.Site;
 
@@ -21,20 +22,37 @@ final class Times {
   private Times() {}
 
   /**
-   * The zone in which a station's daily counters reset. Throws InvalidQueryException if it has such
-   * a counter and its zone changed in the requested period.
+   * The zone in which a station's daily counters reset. Throws {@link InvalidQueryException} if it
+   * has such a counter and its zone changed in the requested period: rain would count twice.
    */
   static ZoneId zone(Site site) {
-    return site.variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT)
-        ? zone(site, any -> TimeRange.ALL)
-        : recorded(site);
+    if (site.variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT)
+        && changesZone(site, TimeRange.ALL)) {
+      throw new InvalidQueryException(
+          "station %s has a daily rain counter, and its zone changed in this period; request the times before and after the change separately, or use /stats"
+              .formatted(site.key()));
+    }
+    return recorded(site);
   }
 
-  /** Throws InvalidQueryException if the zone changed in a range, which depends on the zone. */
+  /** Whether the selected periods of a station have several zones in a range. */
+  static boolean changesZone(Site site, TimeRange range) {
+    return site.timeline().during(range).selected().stream()
+            .map(period -> recorded(period).normalized())
+            .distinct()
+            .count()
+        > 1;
+  }
+
+  /** The zone that its rows had longest in a range, which depends on the zone. */
   static ZoneId zone(Site site, Function<ZoneId, TimeRange> range) {
     return recorded(
         site.timeline().varies()
-            ? site.timeline().inOneZone(site.key(), Times::recorded, range)
+            ? site.timeline()
+                .inMainZone(
+                    Times::recorded,
+                    range.andThen(
+                        new TimeRange(site.firstMicros(), site.lastMicros() + 1)::intersect))
             : site);
   }
 

@@ -15,6 +15,9 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.station.Period;
+import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.index.IndexRequest;
 import org.mesohub.web.Params;
@@ -123,8 +126,13 @@ public record ReportRequest(
    * The daily statistics of a station's whole record. All figures are computed from this one read,
    * and so from one snapshot.
    */
-  public StatisticsOptions statistics(StationKey key) {
+  public StatisticsOptions statistics(Site site) {
+    StationKey key = site.key();
     StatisticsOptions daily = ofRecord("day").statistics();
+    if (changesZone(site)) {
+      daily.zone =
+          zone(site, located(site).inMainZone(period -> zone(site, period), this::range)).getId();
+    }
     daily.selection =
         new Selection(
             TimeRange.ALL,
@@ -134,6 +142,34 @@ public record ReportRequest(
             List.of());
     daily.statistics = Stream.concat(daily.statistics.stream(), Stream.of("trace")).toList();
     return daily;
+  }
+
+  /** Whether the requested zone of a station varies over its record. */
+  boolean changesZone(Site site) {
+    return located(site).selected().stream()
+            .map(period -> zone(site, period).normalized())
+            .distinct()
+            .count()
+        > 1;
+  }
+
+  private static StationTimeline located(Site site) {
+    return site.timeline()
+        .during(new TimeRange(site.firstMicros(), site.lastMicros() + 1))
+        .where(period -> period.hasPosition() || !period.timeZone().isEmpty());
+  }
+
+  private ZoneId zone(Site site, Period period) {
+    return StationZones.of(zone.isEmpty() ? IndexRequest.DEFAULT_ZONE : zone, site.key(), period);
+  }
+
+  /** The month or year. */
+  private TimeRange range(ZoneId local) {
+    var start =
+        YearMonth.parse(period(local) + (isYear() ? "-01" : "")).atDay(1).atStartOfDay(local);
+    return new TimeRange(
+        start.toEpochSecond() * 1_000_000,
+        start.plusMonths(isYear() ? 12 : 1).toEpochSecond() * 1_000_000);
   }
 
   /** The position of {@code trace} in the values of the {@link #statistics}. */

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Target;
 import org.mesohub.query.AnswerSources.Source;
@@ -70,9 +71,11 @@ final class ReportText {
     return Stream.of(parts).filter(not(String::isEmpty)).collect(Collectors.joining(separator));
   }
 
-  /** The station as it was at the end of the period. */
+  /**
+   * The station as it was at noon of the last day, so that a move dated in UTC counts by its date.
+   */
   private Located site() {
-    return provenance.site().asAt(whole.range().toMicros() - 1);
+    return provenance.site().asAt(whole.range().toMicros() - Day.MICROS / 2);
   }
 
   List<String> heading() {
@@ -169,10 +172,13 @@ final class ReportText {
   }
 
   private String days() {
-    return "Days begin at %s, %s; daily tables keep their own days. A day without enough reports is missing.%s"
+    return "Days begin at %s, %s; daily tables keep their own days. A day without enough reports is missing.%s%s"
         .formatted(
             climate.request.dayStarts().isEmpty() ? "00:00" : climate.request.dayStarts(),
             climate.zone,
+            climate.request.changesZone(provenance.site())
+                ? " The station's recorded or estimated zone has changed; this one is assumed for its whole record."
+                : "",
             climate.has(Figure.MEAN)
                 ? " The mean temperature is that of the maximum and the minimum."
                 : "");

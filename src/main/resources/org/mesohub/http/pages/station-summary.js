@@ -70,10 +70,11 @@ export function findings(health, zone) {
 
 /** @type {(station: Station, context: import("./station.js").Context) => HTMLElement} */
 export function metadata(station, { range, units, zone }) {
-  const { latitude, longitude, elevation, first, last } = sitedAt(station, range.to);
+  const { latitude, longitude, elevation, first, last } = sitedAt(station, range.to - 1);
   // The first row brings a position, but is no move.
   const moves = station.sitings?.slice(1).filter(({ from }) => from > (first ?? -Infinity)) ?? [];
-  const changes = moves.map(({ from }) => localDate(from, zone));
+  // A move at midnight UTC was entered as a date.
+  const changes = moves.map(({ from }) => localDate(from, from % 86_400 === 0 ? UTC : zone));
   const local = stationZone(station);
   const degrees = (/** @type {number} */ value, /** @type {string} */ sides) => `${Math.abs(value).toFixed(3)}° ${sides[Number(value < 0)]}`;
   const facts = [

@@ -37,6 +37,12 @@ class FanOutPlanTest {
 
   private static FanOutPlan plan(boolean olderRules) {
     return FanOutPlan.of(
-        List.of(), new TreeMap<>(), false, olderRules, false, Ledger.EMPTY, Set.of());
+        List.of(),
+        new TreeMap<>(),
+        false,
+        olderRules,
+        false,
+        EditUnion.of(Ledger.EMPTY, null),
+        Set.of());
   }
 }
