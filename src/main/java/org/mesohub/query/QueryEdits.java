@@ -19,6 +19,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Rules;
 import org.mesohub.quality.Target;
 import org.mesohub.query.result.Moves;
@@ -80,7 +81,7 @@ public final class QueryEdits {
   private boolean matters(Edit edit, Renames ever) {
     Selection selection = query.selection();
     return !(edit.change() instanceof Change.Entry)
-        && edit.overlaps(selection.range())
+        && !RulePeriod.reach(edit).intersect(selection.range()).isEmpty()
         && (selection.networks().isEmpty()
             || selection.networks().contains(edit.station().network()))
         && (named.isEmpty() || ever.idsOf(edit.station()).stream().anyMatch(this::isNamed))
@@ -106,7 +107,9 @@ public final class QueryEdits {
         target.variables().stream()
             .map(id -> new Column(id, "", 0, 0, "", ValueKind.DECIMAL))
             .toList();
-    return target.variable().equals(Target.ALL) || !Projection.named(variables, covered).isEmpty();
+    return target.variable().equals(Target.ALL)
+        || !Projection.named(variables, covered).isEmpty()
+        || variables.stream().anyMatch(target::mayChange);
   }
 
   /** Whether moves can change the result of a query: it returns or tests coordinates. */

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEdits;
 import org.mesohub.query.VersionRead.Days;
@@ -95,8 +96,8 @@ record EditUnion(
 
   private static Days days(Edit edit) {
     return new Days(
-        edit.period().firstDay().epochDay(),
-        edit.period().lastDay().epochDay(),
+        RulePeriod.reach(edit).firstDay().epochDay(),
+        RulePeriod.reach(edit).lastDay().epochDay(),
         Set.of(edit.station().network()));
   }
 

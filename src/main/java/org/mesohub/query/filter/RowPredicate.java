@@ -64,7 +64,7 @@ public record RowPredicate(
         clauses,
         box == null ? null : box.after(all.moves()),
         exempt,
-        all.covering(tested),
+        all.covering(tested, stored),
         all.quality() == Quality.REMOVE
             ? tested.stream().map(VariableDictionary::flags).filter(stored::contains).toList()
             : List.of(),
@@ -125,6 +125,7 @@ public record RowPredicate(
       columns.addAll(box.longitudes());
     }
     columns.addAll(flags);
+    columns.addAll(review.speeds());
     intervals.forEach(test -> columns.addAll(test.column().columns()));
     return columns;
   }

@@ -91,7 +91,8 @@ public final class ShownColumn {
     if (review.quality() == Quality.REMOVE) {
       stored.stream().map(VariableDictionary::flags).filter(planned::contains).forEach(read::add);
     }
-    this.review = review.covering(stored);
+    this.review = review.covering(stored, planned);
+    read.addAll(this.review.speeds());
     this.channels = Channels.withPlainNames(stored, List.of(quantity));
     this.trace = Trace.of(quantity);
   }

@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.EmptyVectors;
+import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
@@ -56,7 +59,9 @@ public record Projection(
     if (query.quality().marks(query.variables())) {
       targets.put(Quality.FAILED_CHECKS, List.of());
     }
-    Review own = review.covering(GaugeRules.reviewed(query, returned));
+    Review own = review.covering(GaugeRules.reviewed(query, returned), stored);
+    // The cluster that merges versions may have rules that this one lacks.
+    flags.addAll(query.versions() == null ? own.speeds() : Calms.speedsOfAll(returned, stored));
     GaugeRules.columns(query, returned, own.rules())
         .forEach(column -> targets.putIfAbsent(column, List.of()));
     if (!(query.hint() instanceof ScanHint.Sums sums && !sums.marksAdjusted())
@@ -83,6 +88,11 @@ public record Projection(
               : VariableDictionary.named(name).orElse(null);
       String variable = named == null ? name : named.variable().id();
       stored.stream().filter(c -> c.variable().equals(variable)).forEach(columns::add);
+      if (IntervalExtremes.includes(variable)) {
+        stored.stream()
+            .filter(c -> LoggedStatistic.asExtreme(c).variable().equals(variable))
+            .forEach(columns::add);
+      }
       String flagged = PlainNames.flagged(variable);
       if ((named == null || named.column().intervalSeconds() == 0)
           && !PlainNames.related(flagged == null ? variable : flagged).isEmpty()) {

@@ -1,6 +1,8 @@
 package org.mesohub.query.result;
 
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
 import org.mesohub.quality.Coverage;
@@ -15,16 +17,18 @@ import org.mesohub.query.RuleMode;
  *
  * @param rules only those that can change the result
  * @param withoutBad see {@link RuleMode#WITHOUT_BAD}
+ * @param speeds stored columns that must be read to recognize calms
  */
-public record Review(Quality quality, Rules rules, boolean withoutBad, Moves moves) {
+public record Review(
+    Quality quality, Rules rules, boolean withoutBad, Moves moves, List<Column> speeds) {
   public static final Review NONE = new Review(Quality.KEEP, Rules.NONE, false);
 
   public Review(Quality quality, Rules rules, boolean withoutBad) {
-    this(quality, rules, withoutBad, Moves.NONE);
+    this(quality, rules, withoutBad, Moves.NONE, List.of());
   }
 
   public Review with(Moves others) {
-    return new Review(quality, rules, withoutBad, others);
+    return new Review(quality, rules, withoutBad, others, speeds);
   }
 
   public static Review of(CatalogueState at, Query query) {
@@ -48,10 +52,17 @@ public record Review(Quality quality, Rules rules, boolean withoutBad, Moves mov
   }
 
   /** Without the rules of other columns. */
-  public Review covering(Collection<Column> columns) {
-    return rules.isEmpty() && moves.isEmpty()
-        ? this
-        : new Review(quality, rules.covering(columns), withoutBad, moves.covering(columns));
+  public Review covering(Collection<Column> columns, Collection<Column> stored) {
+    if (rules.isEmpty() && moves.isEmpty()) {
+      return this;
+    }
+    List<Column> needed = rules.speeds(columns, stored);
+    return new Review(
+        quality,
+        rules.covering(Stream.concat(columns.stream(), needed.stream()).toList()),
+        withoutBad,
+        moves.covering(columns),
+        needed);
   }
 
   /** Whether every value is returned as it is stored. */
@@ -62,7 +73,9 @@ public record Review(Quality quality, Rules rules, boolean withoutBad, Moves mov
   public Coverage cover(ColumnarRows cells, int rows) {
     return rules.isEmpty()
         ? Coverage.NONE
-        : rules.cover(rows, cells::stationAt, cells.station(), cells.timeMicros());
+        : rules
+            .cover(rows, cells::stationAt, cells.station(), cells.timeMicros())
+            .withSpeeds(speeds, cells::column);
   }
 
   /** For the cells at {@link Hits#picks}. */
@@ -71,10 +84,12 @@ public record Review(Quality quality, Rules rules, boolean withoutBad, Moves mov
     if (rules.isEmpty() || picks == null) {
       return cover(hits, hits.count());
     }
-    return rules.cover(
-        picks.length,
-        row -> hits.stationAt(picks[row]),
-        SelectionVector.gather(hits.station(), picks),
-        SelectionVector.gather(hits.timeMicros(), picks));
+    return rules
+        .cover(
+            picks.length,
+            row -> hits.stationAt(picks[row]),
+            SelectionVector.gather(hits.station(), picks),
+            SelectionVector.gather(hits.timeMicros(), picks))
+        .withSpeeds(speeds, hits::picked);
   }
 }

@@ -26,8 +26,7 @@ final class Times {
    * has such a counter and its zone changed in the requested period: rain would count twice.
    */
   static ZoneId zone(Site site) {
-    if (site.variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT)
-        && changesZone(site, TimeRange.ALL)) {
+    if (site.variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT) && changesZone(site)) {
       throw new InvalidQueryException(
           "station %s has a daily rain counter, and its zone changed in this period; request the times before and after the change separately, or use /stats"
               .formatted(site.key()));
@@ -35,9 +34,9 @@ final class Times {
     return recorded(site);
   }
 
-  /** Whether the selected periods of a station have several zones in a range. */
-  static boolean changesZone(Site site, TimeRange range) {
-    return site.timeline().during(range).selected().stream()
+  /** Whether the selected periods of a station have several zones. */
+  private static boolean changesZone(Site site) {
+    return site.timeline().selected().stream()
             .map(period -> recorded(period).normalized())
             .distinct()
             .count()
