@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Ticket;
 import org.mesohub.station.Edit;
@@ -75,22 +77,23 @@ public record NetworkView(NetworkScope scope, SortedSet<String> restricted) {
   }
 
   /**
-   * Fails as FORBIDDEN if a selection names a hidden network: an empty result would look right.
-   *
-   * @return whether it selects only networks that it names
+   * Replaces the aliases in a selection. Fails as FORBIDDEN if it names a hidden network, since an
+   * empty result would look right. The failure has the caller's name for it, not the one behind an
+   * alias.
    */
-  boolean checkNamed(Selection selection) {
-    List<String> ofStations = selection.stations().stream().map(StationSelector::network).toList();
+  Selection resolve(Selection asked, UnaryOperator<Selection> canonical) {
     Stream.concat(
-            selection.networks().stream(),
-            ofStations.stream().filter(network -> !network.isEmpty()))
-        .filter(network -> !shows(network))
-        .findFirst()
-        .ifPresent(
-            network -> {
-              throw scope.forbidden("network '" + network + "'");
+            asked.networks().stream(),
+            asked.stations().stream().map(StationSelector::network).filter(name -> !name.isEmpty()))
+        .distinct()
+        .forEach(
+            name -> {
+              var alone = new Selection(TimeRange.ALL, List.of(), Set.of(name), null, List.of());
+              if (!canonical.apply(alone).networks().stream().allMatch(this::shows)) {
+                throw scope.forbidden("network '" + name + "'");
+              }
             });
-    return !selection.networks().isEmpty() || (!ofStations.isEmpty() && !ofStations.contains(""));
+    return canonical.apply(asked);
   }
 
   /** The selection with the visible ones of some networks in place of its own. */

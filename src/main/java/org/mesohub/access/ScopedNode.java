@@ -122,10 +122,11 @@ public final class ScopedNode implements NodeApi {
   }
 
   private Future<Selection> narrow(NetworkView view, Selection asked, boolean withPeers) {
-    return Future.succeededFuture(node.canonical(asked))
+    return Future.succeededFuture(asked)
+        .map(named -> view.resolve(named, node::canonical))
         .compose(
             selection -> {
-              if (view.showsAll() || view.checkNamed(selection)) {
+              if (view.showsAll() || !selection.namedNetworks().isEmpty()) {
                 return Future.succeededFuture(selection);
               }
               Future<Set<String>> candidates =
@@ -222,14 +223,13 @@ public final class ScopedNode implements NodeApi {
 
   /** Lists are filtered afterwards: they have no limit, and include networks without rows. */
   private Future<Selection> listed(Selection asked) {
-    return Future.succeededFuture(node.canonical(asked))
+    return Future.succeededFuture(asked)
+        .map(named -> view().resolve(named, node::canonical))
         .map(
-            selection -> {
-              NetworkView view = view();
-              return view.checkNamed(selection) || scope().publicOnly()
-                  ? selection
-                  : view.select(selection, scope().networks());
-            });
+            selection ->
+                !selection.namedNetworks().isEmpty() || scope().publicOnly()
+                    ? selection
+                    : view().select(selection, scope().networks()));
   }
 
   @Override
@@ -377,6 +377,6 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   public void checkAccess(Selection selection) {
-    view().checkNamed(node.canonical(selection));
+    view().resolve(selection, node::canonical);
   }
 }

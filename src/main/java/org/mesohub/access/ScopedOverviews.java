@@ -13,8 +13,8 @@ import org.mesohub.overview.OverviewRequest;
 record ScopedOverviews(NodeApi node, NetworkView view) implements Overviews {
   @Override
   public Future<Overview> list(OverviewRequest request, Predicate<String> networks) {
-    return Future.succeededFuture(node.canonical(request.selection()))
-        .map(view::checkNamed)
+    return Future.succeededFuture(request.selection())
+        .map(asked -> view.resolve(asked, node::canonical))
         .compose(named -> node.overviews().list(request, networks.and(view::shows)));
   }
 

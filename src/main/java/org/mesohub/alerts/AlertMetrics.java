@@ -20,7 +20,9 @@ final class AlertMetrics {
     this.rules = rules;
     this.dropped = registry.counter("mesohub.alerts.dropped");
     gauge("mesohub.alerts.firing", rule -> rule.firing().size());
-    gauge("mesohub.alerts.problems", rule -> rule.problems().size());
+    gauge(
+        "mesohub.alerts.problems",
+        rule -> rule.problems().size() + Math.min(1, rule.evaluation().failures().size()));
     gauge(
         "mesohub.alerts.pending",
         rule -> rule.destinations().stream().mapToLong(DestinationState::pending).sum());

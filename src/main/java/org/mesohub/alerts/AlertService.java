@@ -387,7 +387,7 @@ public final class AlertService implements Alerts {
         name,
         rule.when(),
         rule.lasting(),
-        evaluator.selection(rule).namedNetworks(),
+        evaluator.networks(rule, ledger),
         ledger.firing(),
         destinations,
         problems,

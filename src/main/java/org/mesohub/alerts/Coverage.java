@@ -71,11 +71,13 @@ final class Coverage {
                           + (rule.margin().toPlainString() + " " + ConditionProbe.unit(condition))
                               .strip()));
     }
-    return new Evaluation(observed == 0 ? "idle" : "ok", warnings, String.join("; ", notes));
+    return new Evaluation(
+        observed == 0 ? "idle" : "ok", warnings, String.join("; ", notes), facts.failures());
   }
 
   private static boolean isObserved(
       Rule rule, Health station, Set<StationKey> firing, RuleMachine.Facts facts) {
+
     if (rule.condition() != null) {
       Reading reading = facts.readings().get(station.station());
       return reading != null && Judge.isCurrent(facts.now() - reading.timeMicros(), station);

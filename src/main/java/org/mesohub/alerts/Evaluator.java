@@ -1,20 +1,20 @@
 package org.mesohub.alerts;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.mesohub.alerts.Readings.Reading;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Alerts.Evaluation;
 import org.mesohub.api.NodeApi;
-import org.mesohub.concurrent.Futures;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -26,7 +26,6 @@ import org.mesohub.station.Renames;
 
 /** Gathers the facts for each rule's machine, and steps it. Blocks; not thread-safe. */
 final class Evaluator {
-  private static final int READ_TIMEOUT_S = 60;
 
   /** Unchanged rows are read again after this time, as some may no longer be in the future. */
   private static final long REREAD_MICROS = MINUTES.toMicros(1);
@@ -38,18 +37,19 @@ final class Evaluator {
    */
   record Round(NodeApi.Version version, List<Health> stations, Renames renames) {}
 
-  private record Read(List<?> key, Map<StationKey, Reading> readings) {}
+  private record Read(List<?> key, ValueReader values) {}
 
-  private final Context context;
+  private final NodeCalls calls;
   private final NodeApi node;
   private final Supplier<Future<List<Health>>> health;
   private final String cluster;
   private final Map<String, RuleMachine> machines = new HashMap<>();
   private final Map<String, Read> reads = new HashMap<>();
   private final Map<String, Evaluation> evaluations = new HashMap<>();
+  private final Map<String, Set<String>> coveredNetworks = new HashMap<>();
 
   Evaluator(Context context, NodeApi node, Supplier<Future<List<Health>>> health, String cluster) {
-    this.context = context;
+    this.calls = new NodeCalls(context);
     this.node = node;
     this.health = health;
     this.cluster = cluster;
@@ -60,10 +60,11 @@ final class Evaluator {
     machines.keySet().retainAll(rules);
     reads.keySet().retainAll(rules);
     evaluations.keySet().retainAll(rules);
+    coveredNetworks.keySet().retainAll(rules);
   }
 
   Round begin(Supplier<Renames> renames) {
-    return new Round(await(node::version), await(health), renames.get());
+    return new Round(calls.await(node::version), calls.await(health), renames.get());
   }
 
   Ledger step(Rule rule, Ledger ledger, Round round, Timeline time) {
@@ -71,7 +72,22 @@ final class Evaluator {
     Selection selection = asked.withAllIds(round.renames());
     List<Health> covered =
         round.stations().stream().filter(one -> selection.covers(one.station())).toList();
-    Map<StationKey, Reading> readings = readings(rule, covered, round.version(), time.now());
+    coveredNetworks.put(
+        rule.name(),
+        covered.stream().map(one -> one.station().network()).collect(Collectors.toSet()));
+    RuleMachine machine = machines.computeIfAbsent(rule.name(), name -> new RuleMachine(cluster));
+    Map<StationKey, Long> starts = machine.starts(ledger, round.renames()::current);
+    ValueReader values = values(rule, covered, starts, round.version(), time.now());
+    var failures = new TreeMap<>(unlisted(starts.keySet(), round));
+    covered.stream()
+        .filter(Health::unreadable)
+        .forEach(
+            one ->
+                failures.put(
+                    one.station(), "its last rows cannot be read, see 'mesohub overview'"));
+    if (values != null) {
+      failures.putAll(values.failures);
+    }
     var facts =
         new RuleMachine.Facts(
             time.now(),
@@ -80,11 +96,10 @@ final class Evaluator {
             round.stations(),
             selection::covers,
             round.renames()::current,
-            readings);
-    Ledger next =
-        machines
-            .computeIfAbsent(rule.name(), name -> new RuleMachine(cluster))
-            .step(rule, ledger, facts);
+            values == null ? Map.of() : values.readings,
+            values == null ? Set.of() : values.withdrawn,
+            failures);
+    Ledger next = machine.step(rule, ledger, facts);
     List<String> unmatched = Coverage.unmatched(asked, covered, round.renames()::idsOf);
     evaluations.put(rule.name(), Coverage.of(rule, next.firing().keySet(), facts, unmatched));
     return next;
@@ -95,8 +110,41 @@ final class Evaluator {
     return evaluations.getOrDefault(rule.name(), Evaluation.UNKNOWN);
   }
 
+  /**
+   * The alerted stations that a round may lack only because their rows are lost, with the causes.
+   */
+  private Map<StationKey, String> unlisted(Set<StationKey> alerted, Round round) {
+    var gone = new HashSet<>(alerted);
+    round.stations().forEach(one -> gone.remove(one.station()));
+    return calls.isolate(
+        gone,
+        some ->
+            node.stations(
+                Selection.ALL.withStations(
+                    some.stream()
+                        .map(key -> new StationSelector(key.network(), key.station()))
+                        .toList())));
+  }
+
+  /**
+   * The networks whose readers may see a rule; null for all. A bare id counts for the networks in
+   * which it was found.
+   */
+  @Nullable Set<String> networks(Rule rule, Ledger ledger) {
+    Selection selection = selection(rule);
+    if (selection.stations().isEmpty() && selection.networks().isEmpty()) {
+      return null;
+    }
+    var networks = new HashSet<>(selection.namedNetworks());
+    if (networks.isEmpty()) {
+      networks.addAll(coveredNetworks.getOrDefault(rule.name(), Set.of()));
+      ledger.firing().keySet().forEach(station -> networks.add(station.network()));
+    }
+    return networks;
+  }
+
   /** With the stored names of networks. */
-  Selection selection(Rule rule) {
+  private Selection selection(Rule rule) {
     return node.canonical(
         new Selection(
             TimeRange.ALL,
@@ -106,26 +154,26 @@ final class Evaluator {
             List.of()));
   }
 
-  private Map<StationKey, Reading> readings(
-      Rule rule, List<Health> covered, NodeApi.Version version, long now) {
+  /** Null for a rule without a condition. */
+  private @Nullable ValueReader values(
+      Rule rule,
+      List<Health> covered,
+      Map<StationKey, Long> starts,
+      NodeApi.Version version,
+      long now) {
     Condition condition = rule.condition();
     if (condition == null) {
-      return Map.of();
+      return null;
     }
-    List<?> key = List.of(rule, version, covered.size(), now / REREAD_MICROS);
+    List<?> key = List.of(rule, version, covered.size(), starts, now / REREAD_MICROS);
     Read read = reads.get(rule.name());
     if (read == null || !read.key().equals(key)) {
-      read = new Read(key, await(() -> ValueReader.read(node, rule, condition, covered, now)));
+      var values = new ValueReader(calls, node, rule, condition, covered, now);
+      values.readLatest();
+      values.findWithdrawn(starts);
+      read = new Read(key, values);
       reads.put(rule.name(), read);
     }
-    return read.readings();
-  }
-
-  private <T> T await(Supplier<Future<T>> call) {
-    var result = new CompletableFuture<T>();
-    context.runOnContext(
-        started ->
-            Futures.attempt(call).onComplete(result::complete, result::completeExceptionally));
-    return result.orTimeout(READ_TIMEOUT_S, SECONDS).join();
+    return read.values();
   }
 }

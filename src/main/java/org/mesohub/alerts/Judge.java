@@ -97,6 +97,9 @@ final class Judge {
 
   private @Nullable Change bySilence(
       Rule rule, Health station, @Nullable Long since, long now, Outage outage) {
+    if (station.unreadable()) {
+      return null;
+    }
     long age = now - station.lastMicros();
     long lasting = MICROSECONDS.convert(rule.lasting());
     if (!isArchive(rule, station, now)) {

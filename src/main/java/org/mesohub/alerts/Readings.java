@@ -21,12 +21,14 @@ final class Readings {
    * @param marginal whether it would, were the threshold moved by the margin
    * @param sinceMicros the first of the consecutive values, without a silence between them, that
    *     agree with it in {@code holds}
+   * @param heldMicros the time of the last value that met the condition; Long.MIN_VALUE for none
    */
   record Reading(
       long timeMicros,
       boolean holds,
       boolean marginal,
       long sinceMicros,
+      long heldMicros,
       ConditionProbe.Value value) {}
 
   private static final ConditionProbe.Value UNSET = new ConditionProbe.Value("", "");
@@ -96,7 +98,8 @@ final class Readings {
                         != State.SILENT
                 ? last.sinceMicros()
                 : time;
-        last = new Reading(time, holds[row], marginal == null || marginal[row], since, UNSET);
+        long held = holds[row] ? time : last == null ? Long.MIN_VALUE : last.heldMicros();
+        last = new Reading(time, holds[row], marginal == null || marginal[row], since, held, UNSET);
         lastRow = row;
       }
     }
@@ -108,6 +111,7 @@ final class Readings {
               last.holds(),
               last.marginal(),
               last.sinceMicros(),
+              last.heldMicros(),
               exact.value(batch, lastRow)));
     }
   }

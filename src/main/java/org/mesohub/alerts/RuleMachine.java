@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -55,6 +56,9 @@ final class RuleMachine {
    * @param stations all of the cluster
    * @param covered whether the rule selects a station
    * @param currentId the id of a station that may have been renamed
+   * @param withdrawn the stations of {@link #starts} that have no valid value left that meets the
+   *     condition
+   * @param failures the stations whose values are unknown, with the causes
    */
   record Facts(
       long now,
@@ -63,7 +67,9 @@ final class RuleMachine {
       List<Health> stations,
       Predicate<StationKey> covered,
       UnaryOperator<StationKey> currentId,
-      Map<StationKey, Reading> readings) {}
+      Map<StationKey, Reading> readings,
+      Set<StationKey> withdrawn,
+      SortedMap<StationKey, String> failures) {}
 
   /**
    * @param dueAt in elapsed time
@@ -105,6 +111,18 @@ final class RuleMachine {
     return ledger;
   }
 
+  /** The start of each alert that is firing or waits for its message, by current id. */
+  Map<StationKey, Long> starts(Ledger ledger, UnaryOperator<StationKey> currentId) {
+    var starts = new HashMap<>(renamed(ledger, currentId).firing());
+    candidates.forEach(
+        (key, one) -> {
+          if (one.fires()) {
+            starts.putIfAbsent(key, one.change().since());
+          }
+        });
+    return starts;
+  }
+
   private static String subject(Rule rule) {
     Condition condition = rule.condition();
     return condition == null
@@ -140,10 +158,15 @@ final class RuleMachine {
       Candidate before = candidates.get(key);
       if (change != null) {
         next.put(key, new Candidate(since == null, facts.elapsed() + change.delay(), change));
+      } else if (facts.withdrawn().contains(key)) {
+        if (since != null) {
+          next.put(key, ended(key, facts.elapsed(), "no valid value meets the condition any more"));
+        }
       } else if (since == null && rule.condition() != null && before != null && before.fires()) {
         next.put(key, before); // a gust is reported even if it ends while its message waits
       }
     }
+    gone.removeAll(facts.failures().keySet());
     gone.forEach(key -> next.put(key, ended(key, facts.elapsed(), "retired or deleted")));
     next.replaceAll(
         (key, one) -> {

@@ -4,7 +4,10 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +20,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -25,12 +29,14 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
 import org.mesohub.query.Conditions;
+import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
+import org.mesohub.query.Unadjustable;
 import org.mesohub.query.derived.Derived;
 
-/** Reads the recent values that a condition tests. */
+/** Reads the values that a condition tests, once. They are those of the overview. Blocks. */
 final class ValueReader {
   /** Allows for a station's clock that is ahead. */
   private static final long AHEAD_MICROS = MINUTES.toMicros(10);
@@ -38,37 +44,106 @@ final class ValueReader {
   /** Of a larger group all stations are read, which is cheaper than a list of them. */
   private static final int NAMED_MAX = 1_000;
 
-  private ValueReader() {}
+  final Map<StationKey, Reading> readings = new HashMap<>();
+
+  /** The stations whose alert rests only on values that were flagged, changed or deleted since. */
+  final Set<StationKey> withdrawn = new HashSet<>();
+
+  /** The stations whose values are unknown, with the causes. */
+  final Map<StationKey, String> failures = new HashMap<>();
+
+  private final NodeCalls calls;
+  private final NodeApi node;
+  private final Rule rule;
+  private final Condition asked;
+  private final long now;
+  private final Map<StationKey, Health> covered = new HashMap<>();
+
+  ValueReader(
+      NodeCalls calls, NodeApi node, Rule rule, Condition asked, List<Health> stations, long now) {
+    this.calls = calls;
+    this.node = node;
+    this.rule = rule;
+    this.asked = asked;
+    this.now = now;
+    stations.forEach(one -> covered.put(one.station(), one));
+  }
 
   /**
    * Reads once for each group of stations with the same look-back, so that a daily station does not
-   * lengthen the read of the others. Call it on a context.
+   * lengthen the read of the others.
    */
-  static Future<Map<StationKey, Reading>> read(
-      NodeApi node, Rule rule, Condition condition, List<Health> covered, long now) {
-    var groups = new HashMap<Long, Map<StationKey, Health>>();
-    for (Health station : covered) {
-      groups
-          .computeIfAbsent(Judge.lookBack(rule, station, now), key -> new HashMap<>())
-          .put(station.station(), station);
-    }
+  void readLatest() {
+    var groups = new HashMap<Long, List<StationKey>>();
+    covered.forEach(
+        (key, station) ->
+            groups
+                .computeIfAbsent(Judge.lookBack(rule, station, now), absent -> new ArrayList<>())
+                .add(key));
     groups.remove(0L);
-    var latest = new HashMap<StationKey, Reading>();
-    Future<Void> done = Future.succeededFuture();
-    for (var group : groups.entrySet()) {
-      var range = new TimeRange(now - group.getKey(), now + AHEAD_MICROS);
-      done = done.compose(previous -> read(node, rule, condition, range, group.getValue(), latest));
-    }
-    return done.map(latest);
+    groups.forEach(
+        (lookBack, group) -> readings.putAll(read(group, now - lookBack, now + AHEAD_MICROS)));
   }
 
-  private static Future<Void> read(
-      NodeApi node,
-      Rule rule,
-      Condition asked,
-      TimeRange range,
-      Map<StationKey, Health> stations,
-      Map<StationKey, Reading> latest) {
+  /**
+   * Looks for a value that still supports each alert: among the latest, then on the day of its
+   * start, which nearly always has one, and only then in all rows since.
+   *
+   * @param starts the start of each station's alert
+   */
+  void findWithdrawn(Map<StationKey, Long> starts) {
+    var byDay = new HashMap<Day, Map<StationKey, Long>>();
+    starts.forEach(
+        (key, start) -> {
+          Reading last = readings.get(key);
+          if (covered.containsKey(key) && (last == null || !last.holds())) {
+            byDay.computeIfAbsent(Day.of(start), absent -> new HashMap<>()).put(key, start);
+          }
+        });
+    byDay.forEach(
+        (day, open) -> {
+          removeSupported(open, readings);
+          removeSupported(open, read(open.keySet(), day.startMicros(), day.endMicros()));
+          if (day.endMicros() < now + AHEAD_MICROS) {
+            removeSupported(open, read(open.keySet(), day.endMicros(), now + AHEAD_MICROS));
+          }
+          withdrawn.addAll(open.keySet());
+        });
+  }
+
+  /** An unknown value may support an alert too. */
+  private void removeSupported(Map<StationKey, Long> starts, Map<StationKey, Reading> found) {
+    starts
+        .entrySet()
+        .removeIf(
+            start -> {
+              Reading reading = found.get(start.getKey());
+              return failures.containsKey(start.getKey())
+                  || (reading != null && reading.heldMicros() >= start.getValue());
+            });
+  }
+
+  private Map<StationKey, Reading> read(Collection<StationKey> keys, long from, long to) {
+    var found = new HashMap<StationKey, Reading>();
+    failures.putAll(
+        calls.isolate(
+            keys,
+            some -> {
+              var stations = new HashMap<StationKey, Health>();
+              some.forEach(key -> stations.put(key, covered.get(key)));
+              var latest = new HashMap<StationKey, Reading>();
+              return query(new TimeRange(from, to), stations, latest)
+                  .map(
+                      done -> {
+                        found.putAll(latest);
+                        return found;
+                      });
+            }));
+    return found;
+  }
+
+  private Future<Void> query(
+      TimeRange range, Map<StationKey, Health> stations, Map<StationKey, Reading> latest) {
     List<StationSelector> named =
         stations.size() > NAMED_MAX
             ? List.of()
@@ -92,11 +167,12 @@ final class ValueReader {
               Query query =
                   Query.builder(rows)
                       .variables(variables(condition, derived))
+                      .quality(Quality.REMOVE)
                       .rules(RuleMode.WITHOUT_BAD)
                       .build();
               return DerivedReads.prepare(node, query, false, derived)
                   .compose(read -> read.begin().andThen(begun -> read.close()))
-                  .compose(result -> fold(rule, condition, result, stations, latest));
+                  .compose(result -> fold(condition, result, stations, latest));
             });
   }
 
@@ -106,20 +182,28 @@ final class ValueReader {
         : ConditionProbe.column(condition).map(Column::variable).stream().toList();
   }
 
-  private static Future<Void> fold(
-      Rule rule,
+  private Future<Void> fold(
       Condition condition,
       AnswerStream rows,
       Map<StationKey, Health> stations,
       Map<StationKey, Reading> latest) {
     Promise<Void> end = Promise.promise();
     try {
-      var readings =
+      var reduced =
           new Readings(condition, rule.margin(), rows.header().columns(), stations, latest);
       drain(
           rows,
           batch -> {
-            readings.add(batch.rows());
+            reduced.add(batch.rows());
+            Unadjustable.find(
+                batch.rows(),
+                0,
+                batch.rows().rows(),
+                (station, time, label) -> {
+                  if (stations.containsKey(station)) {
+                    failures.put(station, Unadjustable.CAUSE);
+                  }
+                });
             return true;
           },
           end);

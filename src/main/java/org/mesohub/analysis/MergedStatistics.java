@@ -175,6 +175,7 @@ public final class MergedStatistics {
         List::of,
         input.header().columns(),
         stream.removedValues(),
+        stream.notices(),
         input.sources(),
         List.of(),
         edits);
@@ -255,6 +256,7 @@ public final class MergedStatistics {
         List::of,
         withRows().flatMap(part -> part.columns().stream()).distinct().toList(),
         parts.stream().mapToLong(StatisticsPart::removedValues).sum(),
+        parts.stream().flatMap(part -> part.notices().stream()).toList(),
         sources,
         parts.stream().flatMap(part -> part.peers().stream()).toList(),
         parts.stream().flatMap(part -> part.edits().stream()).toList());

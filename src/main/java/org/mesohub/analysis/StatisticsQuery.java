@@ -328,6 +328,12 @@ public final class StatisticsQuery {
       return all == null ? fromRows.removedValues() : all.removedValues();
     }
 
+    /** Sentences that name the stations whose values are unknown. */
+    public List<String> notices() {
+      StatisticsPart all = summary();
+      return all == null ? fromRows.notices() : all.notices();
+    }
+
     /** Idempotent. */
     public void close() {
       closed = true;

@@ -157,6 +157,11 @@ public final class StatisticsStream {
         .removedValues();
   }
 
+  /** The {@link Aggregation#notices}; available from the first rows on. */
+  List<String> notices() {
+    return Objects.requireNonNull(aggregated, "no rows were requested yet").result().notices();
+  }
+
   /** Idempotent. */
   public void close() {
     closed = true;

@@ -2,9 +2,11 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 
@@ -33,7 +35,7 @@ public interface Alerts {
   /**
    * A rule and its state.
    *
-   * @param networks those that it is limited to; empty for all
+   * @param networks those whose stations it is known to select; null if it selects all
    * @param firing the start of each station's alert, in microseconds
    * @param problems other than failed deliveries; known only to the leader
    */
@@ -42,7 +44,7 @@ public interface Alerts {
       String name,
       String when,
       Duration lasting,
-      Set<String> networks,
+      @Nullable Set<String> networks,
       SortedMap<StationKey, Long> firing,
       List<DestinationState> destinations,
       List<String> problems,
@@ -55,11 +57,14 @@ public interface Alerts {
    *     "unknown"
    * @param warnings what may be a mistake in the rule
    * @param note why some stations do not fire or resolve; may be empty
+   * @param failures the stations whose values are unknown, with causes that may name other networks
    */
   @Internal(shared = true)
-  record Evaluation(String state, List<String> warnings, String note) {
+  record Evaluation(
+      String state, List<String> warnings, String note, SortedMap<StationKey, String> failures) {
     /** Before the first evaluation, after a failed one, and on a follower. */
-    public static final Evaluation UNKNOWN = new Evaluation("unknown", List.of(), "");
+    public static final Evaluation UNKNOWN =
+        new Evaluation("unknown", List.of(), "", Collections.emptySortedMap());
   }
 
   /**

@@ -14,6 +14,7 @@ import org.mesohub.statistics.StatisticsRow;
  * @param pages returns the next rows, in the order of stations, and none at the end; blocks
  * @param columns those of the rows that were aggregated
  * @param removedValues the values that failed a check and were left out
+ * @param notices sentences that name the stations whose values are unknown
  * @param peers the outcomes of the clusters that contributed
  * @param edits the rules and renames that those clusters have applied
  */
@@ -22,6 +23,7 @@ public record StatisticsPart(
     Supplier<List<StatisticsRow>> pages,
     List<Column> columns,
     long removedValues,
+    List<String> notices,
     AnswerSources sources,
     List<PeerOutcome> peers,
     List<Edit> edits) {}

@@ -20,6 +20,7 @@ import org.mesohub.proto.v1.StationPeriod;
 import org.mesohub.proto.v1.StationSensor;
 import org.mesohub.proto.v1.ValueAdjustment;
 import org.mesohub.proto.v1.ValueFlag;
+import org.mesohub.quality.check.Finding;
 import org.mesohub.station.Change;
 import org.mesohub.station.Change.Operation;
 import org.mesohub.station.Description;
@@ -41,9 +42,9 @@ public final class EditCodec {
 
   private EditCodec() {}
 
-  /** With its stamp and id. */
+  /** An edit with its stamp, its id and its {@link Finding#publishedReason}. */
   public static StationEdit write(Edit edit) {
-    StationEdit.Builder message = unstamped(edit);
+    StationEdit.Builder message = unstamped(edit).setReason(Finding.publishedReason(edit));
     return edit.stamp().equals(Stamp.NONE)
         ? message.build()
         : message.setStamp(write(edit.stamp())).setId(edit.id()).build();

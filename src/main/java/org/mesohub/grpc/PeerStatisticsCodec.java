@@ -82,7 +82,10 @@ public final class PeerStatisticsCodec {
 
   /** The message that precedes the rows. */
   public static QueryResponse header(StatisticsPart all) {
-    var message = PeerStatistics.newBuilder().setRemovedValues(all.removedValues());
+    var message =
+        PeerStatistics.newBuilder()
+            .setRemovedValues(all.removedValues())
+            .addAllNotices(all.notices());
     message
         .getHeaderBuilder()
         .addAllColumns(BatchCodec.columnsOf(all.columns()))

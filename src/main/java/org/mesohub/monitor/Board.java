@@ -1,12 +1,29 @@
 package org.mesohub.monitor;
 
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.mesohub.overview.Status;
+import org.mesohub.query.Selection;
 
 /**
  * The stations of one snapshot, retired ones included.
  *
  * @param stations in key order
  * @param timeMicros the clock by which their days were chosen
+ * @param damaged the networks that may have further stations in lost chunks, ascending
  */
-record Board(List<Status> stations, long timeMicros) {}
+record Board(List<Status> stations, long timeMicros, List<String> damaged) {
+  Board(List<Status> stations, long timeMicros) {
+    this(stations, timeMicros, List.of());
+  }
+
+  /** The damaged networks that a caller has selected and may see. */
+  List<String> damaged(Selection selection, Predicate<String> visible) {
+    Set<String> named = selection.namedNetworks();
+    return damaged.stream()
+        .filter(visible)
+        .filter(one -> named.isEmpty() || named.contains(one))
+        .toList();
+  }
+}

@@ -1,6 +1,7 @@
 package org.mesohub.monitor;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.mesohub.concurrent.Threads;
 import org.mesohub.observation.StationKey;
 import org.mesohub.overview.Checked;
 import org.mesohub.overview.Status;
+import org.mesohub.quality.check.FailedRead;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -98,7 +100,10 @@ final class Checker implements AutoCloseable {
         .filter(
             one -> {
               Checked last = results.get(one.key());
-              return last == null || !last.includes(one);
+              return last == null
+                  || !last.includes(one)
+                  || (last.hasFailed()
+                      && nowMicros - last.checkedMicros() >= Snapshot.RETRY_MICROS);
             })
         .toList();
   }
@@ -183,8 +188,16 @@ final class Checker implements AutoCloseable {
   private void check(List<Status> part, Board current) {
     long begun = System.nanoTime();
     try (Snapshot snapshot = snapshots.get()) {
-      results.putAll(
-          new SnapshotChecks(snapshot, current.timeMicros()).run(part, current.stations()));
+      var failures = new HashMap<StationKey, String>();
+      List<StationKey> keys = part.stream().map(Status::key).toList();
+      failures.putAll(
+          snapshot.isolate(keys, some -> check(Set.copyOf(some), current, snapshot, failures)));
+      for (Status one : part) {
+        String cause = failures.get(one.key());
+        if (cause != null) {
+          results.put(one.key(), Checked.failed(one, cause, current.timeMicros()));
+        }
+      }
       failed = false;
     } catch (RuntimeException e) {
       failed = true;
@@ -195,6 +208,25 @@ final class Checker implements AutoCloseable {
     }
     endedNanos = System.nanoTime();
     tookNanos = endedNanos - begun;
+  }
+
+  /**
+   * @param unreadable the stations that are neither checked nor used as neighbours; it adds those
+   *     that it finds
+   */
+  private void check(
+      Set<StationKey> keys, Board current, Snapshot snapshot, Map<StationKey, String> unreadable) {
+    while (true) {
+      List<Status> all =
+          current.stations().stream().filter(one -> !unreadable.containsKey(one.key())).toList();
+      List<Status> part = all.stream().filter(one -> keys.contains(one.key())).toList();
+      try {
+        results.putAll(new SnapshotChecks(snapshot, current.timeMicros()).run(part, all));
+        return;
+      } catch (FailedRead e) {
+        unreadable.putAll(e.culprits(snapshot::isolate));
+      }
+    }
   }
 
   private void forgetOthers(Board current) {

@@ -1,17 +1,24 @@
 package org.mesohub.monitor;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Isolation;
 import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -28,20 +35,29 @@ import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The reads of one pinned state of this cluster. They block.
  *
  * @param directory lists the stations of a state
+ * @param errors classifies a failure
  * @param pin releases the state
  */
 @Internal(shared = true)
 public record Snapshot(
     CatalogueState state,
     QueryEngine engine,
-    BiFunction<CatalogueState, Selection, List<NodeApi.StationInfo>> directory,
+    BiFunction<CatalogueState, Selection, NodeApi.ReadableStations> directory,
+    Function<Throwable, ApiException> errors,
     Runnable pin)
     implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
+
+  /** The time after which a station that has failed is read again, even if it has not changed. */
+  static final long RETRY_MICROS = TimeUnit.MINUTES.toMicros(1);
+
   /** Receives consecutive rows of one station. */
   interface StationRows {
     void accept(StationKey station, ObservationBatch batch, int from, int to);
@@ -93,8 +109,49 @@ public record Snapshot(
         List.of());
   }
 
-  List<Listing> stations(Selection selection) {
-    return directory.apply(state, selection).stream()
+  boolean concernsStations(RuntimeException failure) {
+    return Isolation.concernsStations(errors.apply(failure));
+  }
+
+  /**
+   * Runs work with {@link Isolation}, and returns the stations that failed, each with a cause for
+   * its readers. Only the log has the details, which may name other networks.
+   */
+  Map<StationKey, String> isolate(
+      Collection<StationKey> stations, Consumer<List<StationKey>> work) {
+    var failures = Isolation.run(stations, work, this::concernsStations);
+    if (!failures.isEmpty()) {
+      StationKey first = failures.firstKey();
+      LOG.warn(
+          "the overview failed for {} stations, the first being {}",
+          failures.size(),
+          first,
+          failures.get(first));
+    }
+    var causes = new HashMap<StationKey, String>();
+    failures.forEach(
+        (station, e) ->
+            causes.put(
+                station,
+                errors.apply(e).reason() == ApiException.Reason.CORRUPT
+                    ? "stored rows are lost, see 'mesohub status'"
+                    : "its rows cannot be processed, see the node's log"));
+    return causes;
+  }
+
+  /**
+   * The stations of the intact chunks.
+   *
+   * @param lostUntil receives for each network the end of the last day that could not be listed
+   */
+  List<Listing> stations(Selection selection, Map<String, Long> lostUntil) {
+    NodeApi.ReadableStations listed = directory.apply(state, selection);
+    for (Day day : listed.gaps().keySet()) {
+      Objects.requireNonNull(state.days().get(day))
+          .networks()
+          .forEach(network -> lostUntil.merge(network, day.endMicros(), Math::max));
+    }
+    return listed.stations().stream()
         .map(
             one ->
                 new Listing(
@@ -172,7 +229,7 @@ public record Snapshot(
 
   /** A view of the runs that were added after a commit. It does not own the pin. */
   Snapshot after(long commit) {
-    return new Snapshot(state.withRunsAfter(commit), engine, directory, () -> {});
+    return new Snapshot(state.withRunsAfter(commit), engine, directory, errors, () -> {});
   }
 
   @Override

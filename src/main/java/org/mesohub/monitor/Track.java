@@ -10,6 +10,7 @@ import org.mesohub.overview.Listing;
 import org.mesohub.overview.Recent;
 import org.mesohub.overview.Status;
 import org.mesohub.overview.Today;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
@@ -26,6 +27,9 @@ final class Track {
 
   /** Whether {@link #recent} must be read again. */
   boolean stale = true;
+
+  /** Why some of its rows could not be read; empty if all could. */
+  private String failure = "";
 
   private String recordedZone;
   private long changed;
@@ -45,6 +49,7 @@ final class Track {
 
   /** Discards all that was read. */
   void touch(long version) {
+    failure = "";
     stale = true;
     Stream.of(Today.Part.values()).forEach(today::invalidate);
     changed = version;
@@ -75,6 +80,15 @@ final class Track {
       today = new Today(listing.zoneAt(nowMicros), nowMicros);
       status = null;
     }
+  }
+
+  void fail(String cause) {
+    failure = cause;
+    status = null;
+  }
+
+  boolean hasFailed() {
+    return !failure.isEmpty();
   }
 
   /** Forgets the recent rows, which are then read again. */
@@ -130,7 +144,7 @@ final class Track {
   /** Totals apply a rule to the time that a report covers, and not only to its row. */
   private boolean affectsRain(Edit rule) {
     Target target = Target.parse(((Change.Rule) rule.change()).variable());
-    return rule.period().toMicros() > today.neededFromMicros()
+    return RulePeriod.reach(rule).toMicros() > today.neededFromMicros()
         && (target == null
             || Reports.VARIABLES.stream()
                 .anyMatch(id -> target.overlaps(new Target(id, null, Target.ANY, Target.ANY))));
@@ -138,14 +152,19 @@ final class Track {
 
   Status status(Current.Factory values) {
     if (status == null) {
+      boolean unreadable = hasFailed() && recent.isEmpty();
+      Stream<String> failures =
+          hasFailed() ? Stream.of("some values are unknown (" + failure + ")") : Stream.empty();
       status =
           new Status(
               listing,
-              recent.lastMicros(),
+              unreadable ? listing.lastMicros() : recent.lastMicros(),
               recent.intervalMicros(),
               values.of(recent.current()),
               today.figures(),
               rules.stream().filter(rule -> rule.change() instanceof Change.Flag).toList(),
+              Stream.concat(failures, recent.faults()).toList(),
+              unreadable,
               changed,
               revised);
     }

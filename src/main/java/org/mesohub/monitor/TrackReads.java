@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -69,8 +70,11 @@ final class TrackReads {
     return Query.builder(rows).quality(Quality.REMOVE).rules(RuleMode.WITHOUT_BAD).build();
   }
 
-  void refresh() {
-    readRecent(all.stream().filter(track -> track.stale).toList());
+  /**
+   * @param lostUntil by network, the time until which listings may lack rows
+   */
+  void refresh(Map<String, Long> lostUntil) {
+    readRecent(all.stream().filter(track -> track.stale).toList(), lostUntil);
     for (Today.Part part : Today.Part.values()) {
       var read = new ArrayList<Track>();
       for (Track track : all) {
@@ -81,7 +85,26 @@ final class TrackReads {
           }
         }
       }
-      inSlices(read, slice -> readToday(slice, part));
+      inSlices(read, slice -> isolate(slice, track -> track, some -> readTodayOrReset(some, part)));
+    }
+  }
+
+  /** Reads for some tracks, and records the failures of stations in their tracks. */
+  private <T> void isolate(List<T> items, Function<T, Track> track, Consumer<List<T>> read) {
+    var byKey = new HashMap<StationKey, T>();
+    items.forEach(item -> byKey.put(track.apply(item).key(), item));
+    Function<StationKey, T> item = key -> Objects.requireNonNull(byKey.get(key));
+    snapshot
+        .isolate(byKey.keySet(), keys -> read.accept(keys.stream().map(item).toList()))
+        .forEach((key, cause) -> track.apply(item.apply(key)).fail(cause));
+  }
+
+  private void readTodayOrReset(List<Track> tracks, Today.Part part) {
+    try {
+      readToday(tracks, part);
+    } catch (RuntimeException e) {
+      tracks.forEach(track -> track.reset(part));
+      throw e;
     }
   }
 
@@ -105,13 +128,14 @@ final class TrackReads {
   }
 
   /** Widens each station's window until it has enough rows, or all. */
-  private void readRecent(List<Track> tracks) {
+  private void readRecent(List<Track> tracks, Map<String, Long> lostUntil) {
     List<Window> pending = new ArrayList<>();
     for (Track track : tracks) {
       Listing listing = track.listing;
       long last = Math.max(listing.lastMicros(), track.recent.lastMicros());
       track.restart();
-      long end = Math.min(last + 1, Horizon.at(nowMicros));
+      long lost = lostUntil.getOrDefault(track.key().network(), Long.MIN_VALUE);
+      long end = Math.min(Math.max(last + 1, Math.min(lost, nowMicros)), Horizon.at(nowMicros));
       if (listing.hasRows() && listing.firstMicros() < end) {
         pending.add(new Window(track, end, firstLength(listing)));
       }
@@ -120,7 +144,7 @@ final class TrackReads {
       var wider = new ArrayList<Window>();
       for (List<Window> group :
           pending.stream().collect(Collectors.groupingBy(Window::group)).values()) {
-        wider.addAll(read(group));
+        isolate(group, Window::track, some -> wider.addAll(read(some)));
       }
       pending = wider;
     }
@@ -137,16 +161,16 @@ final class TrackReads {
     return meanGap < Day.MICROS / 2 ? Math.min(length, 2 * Day.MICROS) : length;
   }
 
-  /** Returns the windows that must be read next. */
+  /**
+   * Returns the windows that must be read next. A failure leaves the rows of the last windows in
+   * place.
+   */
   private List<Window> read(List<Window> windows) {
     LongSummaryStatistics ends = windows.stream().mapToLong(Window::endMicros).summaryStatistics();
     long length = windows.get(0).lengthMicros;
     long start = ends.getMin() - length;
     var recent = new HashMap<StationKey, Recent>();
-    for (Window window : windows) {
-      window.track.restart();
-      recent.put(window.track.key(), window.track.recent);
-    }
+    windows.forEach(window -> recent.put(window.track.key(), new Recent()));
     Snapshot.StationRows rows =
         (station, batch, from, to) -> {
           Recent own = recent.get(station);
@@ -159,6 +183,7 @@ final class TrackReads {
     snapshot.read(
         values(Snapshot.selection(named, new TimeRange(start, ends.getMax()))),
         batch -> rows.split(batch.rows()));
+    windows.forEach(one -> one.track.recent = Objects.requireNonNull(recent.get(one.track.key())));
     return windows.stream()
         .filter(
             one ->

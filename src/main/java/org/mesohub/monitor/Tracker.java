@@ -41,6 +41,10 @@ final class Tracker {
   /** The state that the tracks reflect; null if they reflect none. */
   private @Nullable CatalogueState basis;
 
+  /** By network, the end of the last day whose stations could not be listed. */
+  private final Map<String, Long> lostUntil = new TreeMap<>();
+
+  private long retriedMicros;
   private long horizonMicros;
   private long version;
 
@@ -53,19 +57,44 @@ final class Tracker {
     CatalogueState state = snapshot.state();
     basis = null; // stays so after a failure
     version++;
-    if (before == null || !canFollow(before, state)) {
+    if (before == null || !canFollow(before, state) || !tryFollow(before, snapshot, nowMicros)) {
       tracks.clear();
       relist(snapshot, nowMicros);
-    } else {
-      follow(before, snapshot, nowMicros);
+      retriedMicros = nowMicros;
+    } else if (Math.abs(nowMicros - retriedMicros) >= Snapshot.RETRY_MICROS) {
+      retry(snapshot, nowMicros);
     }
     tracks.values().forEach(track -> track.turnDay(nowMicros));
-    new TrackReads(snapshot, tracks.values(), workers, nowMicros).refresh();
+    new TrackReads(snapshot, tracks.values(), workers, nowMicros).refresh(lostUntil);
     horizonMicros = Horizon.at(nowMicros);
     basis = state;
     var values = new Current.Factory();
     return new Board(
-        tracks.values().stream().map(track -> track.status(values)).toList(), nowMicros);
+        tracks.values().stream().map(track -> track.status(values)).toList(),
+        nowMicros,
+        List.copyOf(lostUntil.keySet()));
+  }
+
+  /** A repair or a restored chunk need not change the state. */
+  private void retry(Snapshot snapshot, long nowMicros) {
+    retriedMicros = nowMicros;
+    tracks.values().stream().filter(Track::hasFailed).forEach(track -> track.touch(version));
+    if (!lostUntil.isEmpty()) {
+      relist(snapshot, nowMicros);
+    }
+  }
+
+  /** False if some new rows cannot be read; reading all stations again then finds theirs. */
+  private boolean tryFollow(CatalogueState before, Snapshot snapshot, long nowMicros) {
+    try {
+      follow(before, snapshot, nowMicros);
+      return true;
+    } catch (RuntimeException e) {
+      if (!snapshot.concernsStations(e)) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   /** Frees the state; the next update reads everything. */
@@ -154,7 +183,7 @@ final class Tracker {
         keys.size() <= NAMED_MAX
             && keys.stream().map(tracks::get).allMatch(one -> one != null && one.listing.hasRows());
     List<Listing> listed =
-        named ? snapshot.stations(Snapshot.selection(keys, TimeRange.ALL)) : List.of();
+        named ? snapshot.stations(Snapshot.selection(keys, TimeRange.ALL), lostUntil) : List.of();
     if (keys.equals(
         listed.stream().filter(Listing::hasRows).map(Listing::key).collect(Collectors.toSet()))) {
       listed.forEach(listing -> list(listing, nowMicros));
@@ -164,7 +193,8 @@ final class Tracker {
   }
 
   private void relist(Snapshot snapshot, long nowMicros) {
-    List<Listing> listed = snapshot.stations(Selection.ALL);
+    lostUntil.clear();
+    List<Listing> listed = snapshot.stations(Selection.ALL, lostUntil);
     tracks.keySet().retainAll(listed.stream().map(Listing::key).collect(Collectors.toSet()));
     listed.forEach(listing -> list(listing, nowMicros));
     applyRules(snapshot.state());

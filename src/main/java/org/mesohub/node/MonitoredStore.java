@@ -1,6 +1,9 @@
 package org.mesohub.node;
 
 import io.vertx.core.Future;
+import java.util.Collections;
+import org.mesohub.api.NodeApi;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.monitor.Snapshot;
@@ -10,6 +13,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.StationDirectory;
+import org.mesohub.store.StoreException;
 
 /** The read path as the station monitor uses it. */
 record MonitoredStore(
@@ -27,7 +31,20 @@ record MonitoredStore(
   @Override
   public Snapshot pin() {
     Pins.Pinned pinned = pins.pin(catalogue::rows);
-    return new Snapshot(pinned.state(), queries, directory::list, pinned::close);
+    return new Snapshot(pinned.state(), queries, this::list, ApiErrors::toApi, pinned::close);
+  }
+
+  /** Tries the complete list first, because only that one is cached. */
+  private NodeApi.ReadableStations list(CatalogueState state, Selection selection) {
+    try {
+      return new NodeApi.ReadableStations(
+          directory.list(state, selection), Collections.emptySortedMap());
+    } catch (RuntimeException e) {
+      if (!StoreException.isDamage(e)) {
+        throw e;
+      }
+      return directory.readable(state, selection);
+    }
   }
 
   @Override

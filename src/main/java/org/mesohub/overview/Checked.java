@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
 import org.mesohub.quality.check.Check;
 import org.mesohub.quality.check.Finding;
@@ -20,9 +21,11 @@ import org.mesohub.station.Edit;
  * @param checkedMicros the clock at the check
  * @param lastMicros of the station's last row at that time
  * @param findings those near that row
+ * @param failure why the check failed; empty if it did not
  */
 @Internal(shared = true)
-public record Checked(long version, long checkedMicros, long lastMicros, List<Finding> findings) {
+public record Checked(
+    long version, long checkedMicros, long lastMicros, List<Finding> findings, String failure) {
   /** The rows that are checked. They cover the longest limit of the persistence check. */
   public static final long RANGE_MICROS = TimeUnit.HOURS.toMicros(78);
 
@@ -41,7 +44,16 @@ public record Checked(long version, long checkedMicros, long lastMicros, List<Fi
         all.stream()
             .filter(one -> one.toMicros() >= station.lastMicros() - openMicros(one.check()))
             .sorted(Finding.ORDER)
-            .toList());
+            .toList(),
+        "");
+  }
+
+  public static Checked failed(Status station, String failure, long nowMicros) {
+    return new Checked(station.changed(), nowMicros, station.lastMicros(), List.of(), failure);
+  }
+
+  public boolean hasFailed() {
+    return !failure.isEmpty();
   }
 
   /** A finding is open while it ends this near to the last row. */
@@ -87,9 +99,9 @@ public record Checked(long version, long checkedMicros, long lastMicros, List<Fi
 
   private static boolean covers(Edit flag, Finding finding) {
     Target target = Target.parse(((Change.Flag) flag.change()).variable());
-    TimeRange period = flag.period();
+    TimeRange period = RulePeriod.rows(flag.period(), false, finding.column());
     // A gauge's finding ends with its last day, and a step lies between two rows.
-    boolean end = period.contains(finding.toMicros()) || period.equals(finding.wrong());
+    boolean end = period.contains(finding.toMicros()) || flag.period().equals(finding.wrong());
     return target != null
         && target.covers(finding.column())
         && (finding.check() == Check.STEP ? end || period.contains(finding.fromMicros()) : end);

@@ -12,6 +12,7 @@ import org.mesohub.observation.StationKey;
  * @param lastMicros time of its newest row that is not in the future
  * @param intervalMicros its usual time between reports; 0 if unknown
  * @param findings the open ones, each as a phrase; null while it has not been checked
+ * @param unreadable whether its last rows cannot be read, so that its silence is unknown
  */
 @Internal(shared = true)
 public record Health(
@@ -19,9 +20,11 @@ public record Health(
     String name,
     long lastMicros,
     long intervalMicros,
-    @Nullable List<String> findings) {
+    @Nullable List<String> findings,
+    boolean unreadable) {
   public State stateAt(long nowMicros) {
-    return State.of(
-        nowMicros - lastMicros, intervalMicros, findings != null && !findings.isEmpty());
+    return unreadable
+        ? State.SUSPECT
+        : State.of(nowMicros - lastMicros, intervalMicros, findings != null && !findings.isEmpty());
   }
 }

@@ -43,7 +43,19 @@ public record Overview(
 
   /** For a request that would include other clusters if it were a query. */
   public Overview withoutPeers() {
-    String notice = "only stations stored in this cluster are listed; ask each peer for its own";
+    return with("only stations stored in this cluster are listed; ask each peer for its own");
+  }
+
+  /** Adds a notice if there are networks whose stations could not all be listed. */
+  public Overview withDamaged(List<String> networks) {
+    return networks.isEmpty()
+        ? this
+        : with(
+            "stations of %s may be missing, because stored rows are lost; see 'mesohub status'"
+                .formatted(String.join(", ", networks)));
+  }
+
+  private Overview with(String notice) {
     return new Overview(
         timeMicros,
         headings,

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -47,6 +48,9 @@ public final class OverviewTable {
 
   private static final List<State> URGENCY =
       List.of(State.SILENT, State.SUSPECT, State.LATE, State.OK);
+
+  /** The failed checks that notices name. All count as unchecked. */
+  private static final int FAILURES_MAX = 10;
 
   private record Field(Heading heading, Function<Report, @Nullable Object> cell) {}
 
@@ -254,6 +258,15 @@ public final class OverviewTable {
           "the checks of %s are not done, so findings may be missing or outdated"
               .formatted(share(unchecked)));
     }
+    selected.stream()
+        .filter(row -> row.checked() != null && row.checked().hasFailed())
+        .limit(FAILURES_MAX)
+        .forEach(
+            row ->
+                notices.add(
+                    "the checks of %s failed: %s"
+                        .formatted(
+                            row.status().key(), Objects.requireNonNull(row.checked()).failure())));
     long inUtc = selected.stream().filter(row -> row.status().assumesUtc(nowMicros)).count();
     if (inUtc > 0) {
       notices.add(

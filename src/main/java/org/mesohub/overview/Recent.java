@@ -5,13 +5,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.query.Unadjustable;
 
 /** The times of a station's last rows, and the last number in each column. Not thread-safe. */
 @Internal(shared = true)
@@ -28,6 +31,10 @@ public final class Recent {
           .thenComparing(Value::column);
 
   private final Map<Column, Value> values = new HashMap<>();
+
+  /** By label, the time of the last value that could not be adjusted. */
+  private final Map<String, Long> unadjustable = new TreeMap<>();
+
   private long[] times = {};
   private long intervalMicros = -1;
 
@@ -40,6 +47,7 @@ public final class Recent {
     System.arraycopy(batch.timeMicros(), to - added, next, kept, added);
     times = next;
     intervalMicros = -1;
+    Unadjustable.find(batch, from, to, (station, time, label) -> unadjustable.put(label, time));
     for (ColumnVector cells : batch.columns()) {
       byte[] states = cells.states();
       int row = cells.column().kind() == ValueKind.TEXT ? -1 : to - 1;
@@ -78,6 +86,13 @@ public final class Recent {
   /** Allows for stations whose rows alternate between sensors. */
   private long currentFromMicros() {
     return lastMicros() - Math.max(CURRENT_MICROS_MIN, 2 * intervalMicros());
+  }
+
+  /** A phrase for each value that would be current if it could be adjusted. */
+  public Stream<String> faults() {
+    return unadjustable.entrySet().stream()
+        .filter(last -> last.getValue() >= currentFromMicros())
+        .map(last -> last.getKey() + ": unknown (" + Unadjustable.CAUSE + ")");
   }
 
   /** The values that are about as new as the last row, the preferred columns first. */

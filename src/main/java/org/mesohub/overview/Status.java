@@ -12,6 +12,9 @@ import org.mesohub.station.Edit;
  * @param lastMicros of its last row before the horizon; Long.MIN_VALUE for none
  * @param gapMicros its observed interval; 0 if unknown
  * @param flags those in force
+ * @param faults phrases that say which of its values are unknown, and why
+ * @param unreadable whether its last rows cannot be read, so that it may have later ones than
+ *     {@code lastMicros}
  * @param changed the version of its last change
  * @param revised the version of its last change that did more than append rows
  */
@@ -23,6 +26,8 @@ public record Status(
     Current current,
     Today.Figures today,
     List<Edit> flags,
+    List<String> faults,
+    boolean unreadable,
     long changed,
     long revised) {
   public StationKey key() {

@@ -16,6 +16,12 @@ public record ValueMark(String label, List<String> words) {
   public static final String BAD = "bad";
   public static final String SUSPECT = "suspect";
 
+  /**
+   * The value is missing, because an adjustment cannot be applied to it. Also in {@link
+   * Quality#ADJUSTED}.
+   */
+  public static final String UNADJUSTABLE = "unadjustable";
+
   public static List<ValueMark> parse(String cell) {
     var marks = new ArrayList<ValueMark>();
     for (String mark : cell.split(" ", -1)) {

@@ -13,6 +13,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.Unadjustable;
 import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.series.SharedWorkspace;
 
@@ -47,6 +48,7 @@ public final class Aggregation {
   private long roundBytes;
   private boolean ended;
   private volatile long removed;
+  private volatile List<String> notices = List.of();
 
   private static final class Input {
     final Supplier<ObservationBatch> source;
@@ -188,6 +190,15 @@ public final class Aggregation {
     }
     workers.forEach(partitions(), Partition::end);
     removed = partitions().stream().mapToLong(Partition::removedValues).sum();
+    var unadjustable = new Unadjustable();
+    partitions().forEach(one -> unadjustable.addAll(one.unadjustable));
+    notices = unadjustable.notices();
+  }
+
+  /** Sentences that name the stations whose values are unknown; valid after {@link #next}. */
+  @Internal(shared = true)
+  public List<String> notices() {
+    return notices;
   }
 
   /** The values in the range that failed a check and were left out; valid after {@link #next}. */

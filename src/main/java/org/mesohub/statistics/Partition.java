@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.Unadjustable;
 import org.mesohub.statistics.series.DailyCycle;
 import org.mesohub.statistics.series.PeriodResult;
 import org.mesohub.statistics.series.PeriodStore;
@@ -36,6 +37,8 @@ import org.mesohub.statistics.time.ZoneChoice;
  */
 final class Partition {
   private static final int STATION_BYTES = 200;
+
+  final Unadjustable unadjustable = new Unadjustable();
 
   private final StatisticsRequest request;
   private final SharedWorkspace workspace;
@@ -108,6 +111,7 @@ final class Partition {
       }
       if (adjusted.isPossible()) {
         adjusted.add(batch, run.from, run.to, periods(station));
+        unadjustable.add(batch, run.from, run.to, periods(station).range());
       }
     }
     assigned.clear();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -81,7 +82,8 @@ class RuleMachineTest {
                     "",
                     series.lastKey(),
                     intervals.getOrDefault(id, 5 * MINUTE),
-                    findings.get(id));
+                    findings.get(id),
+                    false);
             stations.add(health);
             if (rule.condition() != null) {
               new Readings(
@@ -93,7 +95,8 @@ class RuleMachineTest {
                   .add(batch(key, series.tailMap(now - Judge.lookBack(rule, health, now), true)));
             }
           });
-      return new RuleMachine.Facts(now, now, outage, stations, covered, currentId, readings);
+      return new RuleMachine.Facts(
+          now, now, outage, stations, covered, currentId, readings, Set.of(), new TreeMap<>());
     }
 
     void step(long pause) {

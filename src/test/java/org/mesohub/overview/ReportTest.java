@@ -25,6 +25,8 @@ class ReportTest {
         new Current.Factory().of(List.of()),
         new Today(ZoneOffset.UTC, NOW).figures(),
         List.of(),
+        List.of(),
+        false,
         changed,
         revised);
   }

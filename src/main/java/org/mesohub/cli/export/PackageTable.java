@@ -51,8 +51,8 @@ enum PackageTable {
     return name() + ".csv";
   }
 
-  /** The table with only its heading. Texts are written unchanged. */
+  /** The table with only its heading. */
   Csv empty() {
-    return new Csv(FormulaGuard.OFF, fields().stream().map(Field::name).toArray(String[]::new));
+    return new Csv(FormulaGuard.ON, fields().stream().map(Field::name).toArray(String[]::new));
   }
 }

@@ -13,6 +13,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.format.RowStyle;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -21,6 +22,7 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.quality.check.Checks;
+import org.mesohub.quality.check.FailedRead;
 import org.mesohub.quality.check.Site;
 import org.mesohub.query.VariableNames;
 import org.mesohub.station.Change.Grade;
@@ -98,15 +100,18 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
       } else if (flag) {
         new FindingFlags(console, client, flagged, dryRun).store(outcomes.findings());
       }
-      return new ReadNotices(console, client, query, style.zone(), output.quiet)
-          .print(node.end(), contents, "");
+      node.failures().forEach(console::message);
+      int code =
+          new ReadNotices(
+                  console, client, query, style.zone(), output.quiet || !node.failures().isEmpty())
+              .print(node.end(), contents, "");
+      return node.failures().isEmpty() ? code : ExitCode.PARTIAL;
     }
   }
 
   private CheckOutcomes run(NodeObservations node, QueryRequest query, Set<String> variables) {
-    var outcomes = new CheckOutcomes();
     if (!node.hasRows()) {
-      return outcomes;
+      return new CheckOutcomes();
     }
     Selection selection = query.getSelection();
     Map<StationKey, StationInfo> all = node.stations(Selection.getDefaultInstance());
@@ -124,8 +129,17 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
         selection.getFromUs() == 0 && selection.getToUs() == 0
             ? TimeRange.ALL
             : new TimeRange(selection.getFromUs(), selection.getToUs());
-    new Checks(node, sites, flags(node)).run(selected::contains, variables, range, outcomes);
-    return outcomes;
+    List<Edit> flags = flags(node);
+    while (true) {
+      var outcomes = new CheckOutcomes();
+      List<Site> readable = sites.stream().filter(site -> !node.hasFailed(site.station())).toList();
+      try {
+        new Checks(node, readable, flags).run(selected::contains, variables, range, outcomes);
+        return outcomes;
+      } catch (FailedRead e) {
+        node.isolate(e);
+      }
+    }
   }
 
   private List<Edit> flags(NodeObservations node) {

@@ -1,13 +1,18 @@
 package org.mesohub.cli.read;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Isolation;
 import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.client.ResponseReader;
@@ -33,19 +38,27 @@ import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsResponse;
 import org.mesohub.proto.v1.StatsRow;
+import org.mesohub.quality.check.FailedRead;
 import org.mesohub.quality.check.Observations;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.station.Edit;
 
 /** The reads of {@code check}, with the options of one query. */
 final class NodeObservations implements Observations {
-  /** For more stations than this, a request names none. */
+  /**
+   * For more stations than this, a request names none, unless it must avoid one that has failed.
+   */
   private static final int NAMED_MAX = 2_000;
 
   private final NodeClient client;
   private final QueryRequest query;
   private final ResultContents contents;
   private final Map<String, PeerOutcome> failedPeers = new LinkedHashMap<>();
+  private final Map<StationKey, RuntimeException> failedStations = new TreeMap<>();
+
+  /** Why the list of stations may be incomplete; null if it is complete. */
+  private @Nullable String damage;
+
   private QueryEnd end = QueryEnd.getDefaultInstance();
 
   /**
@@ -66,21 +79,74 @@ final class NodeObservations implements Observations {
             .setMaxStalenessMs(query.getMaxStalenessMs())
             .setScope(query.getScope());
     var stations = new LinkedHashMap<StationKey, StationInfo>();
-    try (var pages =
-        ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request.build())) {
+    try {
+      list(request.build(), stations);
+    } catch (CallException e) {
+      requireDamage(e);
+      damage = e.getMessage();
+      try {
+        list(request.setSkipDamaged(true).build(), stations);
+      } catch (CallException afterIntactStations) {
+        requireDamage(afterIntactStations);
+      }
+    }
+    return stations;
+  }
+
+  private static void requireDamage(CallException e) {
+    if (!e.status().equals("DATA_LOSS")) {
+      throw e;
+    }
+  }
+
+  private void list(StationsRequest request, Map<StationKey, StationInfo> stations) {
+    try (var pages = ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request)) {
       for (StationsResponse page = pages.next(); page != null; page = pages.next()) {
         page.getStationsList().forEach(one -> stations.put(StationSites.key(one), one));
         note(page.getPeersList());
       }
     }
-    return stations;
+  }
+
+  /** Records the stations for which a read fails. Throws its cause if it has another. */
+  void isolate(FailedRead failed) {
+    if (!concernsStations(failed.failure())) {
+      throw failed.failure();
+    }
+    failedStations.putAll(
+        failed.culprits(
+            (stations, read) -> Isolation.run(stations, read, NodeObservations::concernsStations)));
+  }
+
+  private static boolean concernsStations(RuntimeException e) {
+    return e instanceof CallException call
+        && Set.of("INVALID_ARGUMENT", "DATA_LOSS", "INTERNAL").contains(call.status());
+  }
+
+  boolean hasFailed(StationKey station) {
+    return failedStations.containsKey(station);
+  }
+
+  /** Lines that say what could not be read. */
+  List<String> failures() {
+    var lines = new ArrayList<String>();
+    if (damage != null) {
+      lines.add(
+          "INCOMPLETE: only this cluster's stations with intact rows were checked: " + damage);
+    }
+    failedStations.forEach(
+        (station, e) ->
+            lines.add(
+                "INCOMPLETE: %s was neither checked nor used as a neighbour: %s"
+                    .formatted(station, e.getMessage())));
+    return lines;
   }
 
   /** Reads the query's rows to find their stations, with the times and variables of each. */
   Map<StationKey, StationInfo> stationsOfRows() {
     var found = new HashMap<StationKey, StationInfo.Builder>();
     read(
-        query,
+        query.toBuilder().clearUnits().build(),
         batch -> {
           for (int row = 0; row < batch.rows(); row++) {
             long time = batch.timeMicros()[row];
@@ -150,11 +216,22 @@ final class NodeObservations implements Observations {
     end = read(selection.build(), named, rows.andThen(contents::add));
   }
 
-  /** Whether the query has any row. The node thereby validates it. */
+  /** Whether the query may have a row. The node thereby validates it. */
   boolean hasRows() {
     var rows = new ResultContents(query);
-    read(query.toBuilder().setLimit(1).build(), rows::add);
-    return rows.rows() > 0;
+    QueryRequest.Builder first = query.toBuilder().setLimit(1);
+    try {
+      read(first.build(), rows::add);
+      return rows.rows() > 0;
+    } catch (CallException e) {
+      if (!concernsStations(e)) {
+        throw e;
+      }
+      // An invalid query fails again without any station's rows.
+      first.getSelectionBuilder().clearNetworks().clearStations().addStations("(none)");
+      read(first.build(), rows::add);
+      return true;
+    }
   }
 
   private QueryEnd read(
@@ -205,10 +282,10 @@ final class NodeObservations implements Observations {
     }
   }
 
-  private static Selection.Builder selection(Set<StationKey> stations, TimeRange range) {
+  private Selection.Builder selection(Set<StationKey> stations, TimeRange range) {
     var selection = Selection.newBuilder().setFromUs(range.fromMicros()).setToUs(range.toMicros());
     // A selector cannot name a network with a slash.
-    if (stations.size() <= NAMED_MAX
+    if ((stations.size() <= NAMED_MAX || !failedStations.isEmpty())
         && stations.stream().noneMatch(station -> station.network().contains("/"))) {
       stations.forEach(station -> selection.addStations(station.toString()));
     }

@@ -27,6 +27,7 @@ public record ReadNotices(
           "some values are adjusted, which this format cannot mark; --raw returns the originals, as needed for a file that is put again");
     }
     contents.losses.forEach(console::message);
+    contents.unadjustable.notices().forEach(console::message);
     if (!quiet) {
       LicenceNotes.lines(end).forEach(console::message);
       // What a failed peer would have contributed is unknown.

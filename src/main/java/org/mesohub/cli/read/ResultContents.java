@@ -9,7 +9,9 @@ import java.util.stream.IntStream;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.query.Unadjustable;
 import org.mesohub.query.VariableNames;
 
 /**
@@ -30,6 +32,8 @@ public final class ResultContents {
 
   /** What else the output format has left out or assumed, as lines for the user. */
   final List<String> losses = new ArrayList<>();
+
+  final Unadjustable unadjustable = new Unadjustable();
 
   public ResultContents(QueryRequest request) {
     tracksStations =
@@ -66,6 +70,7 @@ public final class ResultContents {
         }
       }
     }
+    unadjustable.add(batch, 0, batch.rows(), TimeRange.ALL);
     count(batch.rows());
   }
 

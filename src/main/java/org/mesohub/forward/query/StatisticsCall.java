@@ -189,6 +189,7 @@ final class StatisticsCall {
         () -> pages.isEmpty() ? List.of() : pages.remove().get(),
         BatchCodec.columns(header.getHeader().getColumnsList()),
         header.getRemovedValues(),
+        header.getNoticesList(),
         sources,
         outcomes,
         edits);

@@ -33,6 +33,8 @@ public final class AlertApi {
   /** Keeps a response below the 4 MiB that clients accept. */
   private static final int STATIONS_MAX = 20_000;
 
+  private static final int FAILURES_MAX = 10;
+
   private static final String WITHHELD = "a token for all networks shows the cause";
 
   private final Alerts alerts;
@@ -115,6 +117,7 @@ public final class AlertApi {
         response.addProblems(
             state.name() + ": " + (unlimited ? problem : "the rule has a problem; " + WITHHELD));
       }
+      addFailures(state, view, response);
       if (unlimited) {
         state
             .evaluation()
@@ -123,6 +126,29 @@ public final class AlertApi {
       }
     }
     return response.build();
+  }
+
+  private static void addFailures(
+      RuleState state, NetworkView view, ListAlertsResponse.Builder response) {
+    var failures =
+        state.evaluation().failures().entrySet().stream()
+            .filter(one -> view.shows(one.getKey().network()))
+            .toList();
+    failures.stream()
+        .limit(FAILURES_MAX)
+        .forEach(
+            one ->
+                response.addProblems(
+                    "%s: values of %s are unknown: %s"
+                        .formatted(
+                            state.name(),
+                            one.getKey(),
+                            view.scope().isAll() ? one.getValue() : WITHHELD)));
+    if (failures.size() > FAILURES_MAX) {
+      response.addProblems(
+          "%s: values of %d more stations are unknown"
+              .formatted(state.name(), failures.size() - FAILURES_MAX));
+    }
   }
 
   private Future<TestAlertsResponse> test(Principal who, TestAlertsRequest request) {
@@ -153,7 +179,10 @@ public final class AlertApi {
     List<RuleState> all =
         alerts.rules().stream()
             .filter(
-                rule -> rule.networks().isEmpty() || rule.networks().stream().anyMatch(view::shows))
+                rule ->
+                    view.scope().isAll()
+                        || rule.networks() == null
+                        || rule.networks().stream().anyMatch(view::shows))
             .toList();
     List<RuleState> named = all.stream().filter(rule -> rule.name().equals(name)).toList();
     if (!name.isEmpty() && named.isEmpty()) {

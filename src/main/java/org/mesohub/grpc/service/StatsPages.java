@@ -71,7 +71,10 @@ final class StatsPages implements Pages {
   private void addHeader() {
     var response = StatsResponse.newBuilder();
     var header = response.getHeaderBuilder().addAllPeers(PeerFailures.among(stream.peers()));
-    header.setRemovedValues(stream.removedValues()).setAsOfCommit(asOfCommit);
+    header
+        .setRemovedValues(stream.removedValues())
+        .addAllNotices(stream.notices())
+        .setAsOfCommit(asOfCommit);
     columns.forEach(
         one -> header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
     add(response);

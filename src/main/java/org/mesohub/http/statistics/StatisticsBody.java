@@ -17,6 +17,7 @@ import org.mesohub.web.table.TableWriter;
 /** A table of statistics as a response body. Without rows it has only its heading. */
 final class StatisticsBody implements BodySource {
   private static final String REMOVED = "mesohub-removed-values";
+  private static final String NOTICE = "mesohub-notice";
 
   private final StatisticsQuery.Result stream;
   private final StatisticsTable table;
@@ -59,6 +60,11 @@ final class StatisticsBody implements BodySource {
     if (stream.removedValues() > 0) {
       trailers.put(REMOVED, Long.toString(stream.removedValues()));
       attributes.put(REMOVED.replace('-', '_'), Long.toString(stream.removedValues()));
+    }
+    if (!stream.notices().isEmpty()) {
+      String notice = String.join("; ", stream.notices());
+      trailers.put(NOTICE, ResponseMetadata.fieldValue(notice));
+      attributes.put(NOTICE.replace('-', '_'), notice);
     }
     writer.tail(text, attributes);
     return encoder.finish(text);

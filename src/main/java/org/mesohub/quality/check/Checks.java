@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Rules;
@@ -75,6 +76,8 @@ public final class Checks {
   }
 
   /**
+   * Throws {@link FailedRead}, possibly after some outcomes.
+   *
    * @param named some of {@link #variables()}
    */
   public void run(
@@ -139,15 +142,20 @@ public final class Checks {
     if (!read.isEmpty()) {
       for (TimeRange months : plan.earlierYears()) {
         if (plan.checked().stream().anyMatch(site -> !site.stored().intersect(months).isEmpty())) {
-          observations.read(checked, read, months, background::add);
+          FailedRead.<ObservationBatch>guard(
+              checked, background::add, (some, to) -> observations.read(some, read, months, to));
         }
       }
-      observations.read(stations(plan.needed()), read, plan.context(), background::add);
+      FailedRead.<ObservationBatch>guard(
+          stations(plan.needed()),
+          background::add,
+          (some, to) -> observations.read(some, read, plan.context(), to));
       background.finish(plan.checked(), range);
     }
     read.addAll(variables);
     var rows = new RowChecks(background, plan.checked(), variables, rules, outcomes);
-    observations.readSelected(checked, read, range, rows::add);
+    FailedRead.<ObservationBatch>guard(
+        checked, rows::add, (some, to) -> observations.readSelected(some, read, range, to));
     rows.finish();
     return rows;
   }
@@ -160,7 +168,8 @@ public final class Checks {
                 range.lastDay().endMicros() + Day.MICROS)
             .intersect(plan.context());
     var gauges = new Gauges(needed, days);
-    observations.readTotals(stations(needed), days, gauges::add);
+    FailedRead.<Observations.DailyTotal>guard(
+        stations(needed), gauges::add, (some, to) -> observations.readTotals(some, days, to));
     return gauges;
   }
 

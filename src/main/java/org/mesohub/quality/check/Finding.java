@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,12 @@ public record Finding(
           .thenComparing(Finding::check);
 
   private static final String REASON_PREFIX = "check ";
+  private static final String NEIGHBOURS = "; neighbours ";
+
+  /**
+   * Replaces evidence from other networks, which a reader of the flag may not be allowed to see.
+   */
+  private static final String WITHHELD = "compared with nearby stations";
 
   /** The flag of its values; null without {@link #wrong}. */
   public @Nullable Edit flag(Grade grade) {
@@ -65,15 +72,33 @@ public record Finding(
               new Target(
                   column.variable(), column.level(), column.sensor(), column.intervalSeconds());
         };
-    String reason = REASON_PREFIX + check + ": " + evidence;
-    if (!neighbours.isEmpty()) {
+    boolean ownNetwork =
+        neighbours.stream().allMatch(one -> one.network().equals(station.network()));
+    String reason = REASON_PREFIX + check + ": " + (ownNetwork ? evidence : WITHHELD);
+    if (ownNetwork && !neighbours.isEmpty()) {
       reason +=
           neighbours.stream()
               .limit(5)
               .map(StationKey::toString)
-              .collect(Collectors.joining(" ", "; neighbours ", ""));
+              .collect(Collectors.joining(" ", NEIGHBOURS, ""));
     }
     return new Edit(station, wrong, new Change.Flag(target.toString(), grade), reason);
+  }
+
+  /**
+   * The reason of an edit as clients and peers get it. Flags that {@code check} of release 0.3.0
+   * has stored name the neighbours of any network.
+   */
+  public static String publishedReason(Edit edit) {
+    String reason = edit.reason();
+    int list = isFlag(edit) ? reason.indexOf(NEIGHBOURS) : -1;
+    if (list < 0) {
+      return reason;
+    }
+    String own = "(" + Pattern.quote(edit.station().network()) + "/[^ /]++ ?)++";
+    return reason.substring(list + NEIGHBOURS.length()).matches(own)
+        ? reason
+        : reason.substring(0, reason.indexOf(':')) + ": " + WITHHELD;
   }
 
   /** Whether an edit was made by {@link #flag}. */

@@ -12,7 +12,7 @@ import org.mesohub.observation.ColumnVector;
 
 /** Builds a text column whose cells are lists of words, joining each distinct list only once. */
 final class RowLabels {
-  private static final int MARKS = 16;
+  private static final int MARKS = 32;
 
   /** The first is that of rows without words. */
   private final List<String> texts = new ArrayList<>(List.of(""));
@@ -26,7 +26,7 @@ final class RowLabels {
   /**
    * Appends a word to some rows.
    *
-   * @param marks per row 1 to 15 for a word, or 0 for none
+   * @param marks per row 1 to 31 for a word, or 0 for none
    */
   void append(byte[] marks, IntFunction<String> words) {
     var next = new HashMap<Integer, Integer>();

@@ -33,9 +33,16 @@ public final class ValueChecks {
   /** Only marked, never removed. */
   private static final int SUSPECT = 8;
 
+  private static final int UNADJUSTABLE = 16;
+
   /** By bit. */
   private static final List<String> WORDS =
-      List.of(ValueMark.RANGE, ValueMark.SOURCE, ValueMark.BAD, ValueMark.SUSPECT);
+      List.of(
+          ValueMark.RANGE,
+          ValueMark.SOURCE,
+          ValueMark.BAD,
+          ValueMark.SUSPECT,
+          ValueMark.UNADJUSTABLE);
 
   /** By the low six bits of a state: the value of the last digit; NaN for no value. */
   private static final double[] STEPS = new double[Long.SIZE];
@@ -153,6 +160,29 @@ public final class ValueChecks {
     return all;
   }
 
+  /** Marks the values that their adjustment has made missing, unless they are flagged as bad. */
+  private static byte @Nullable [] withUnadjustable(
+      byte @Nullable [] marks,
+      Coverage coverage,
+      ColumnVector stored,
+      ColumnVector adjusted,
+      int rows) {
+    if (!coverage.covers(stored.column())) {
+      return marks;
+    }
+    byte[] all = marks;
+    @Nullable Grade[] grades = coverage.grades(stored.column());
+    for (int row = 0; row < rows; row++) {
+      if (stored.isPresent(row)
+          && !adjusted.isPresent(row)
+          && (grades == null || grades[row] != Grade.BAD)) {
+        all = all == null ? new byte[rows] : all;
+        all[row] = UNADJUSTABLE;
+      }
+    }
+    return all;
+  }
+
   /** The cells, missing where they are out of range. */
   public static ColumnVector inRange(ColumnVector cells, int rows) {
     var review = new Review(Quality.REMOVE, Rules.NONE, false);
@@ -160,16 +190,28 @@ public final class ValueChecks {
         review, Coverage.NONE, none -> null, row -> new StationKey("", ""), null, cells, rows);
   }
 
-  /** One of the columns of some rows after a review: adjusted, and missing where it failed. */
+  /**
+   * One of the columns of some rows after a review: adjusted, and missing where it failed.
+   * Conditions and sums cannot name a value that they leave out, so an inapplicable adjustment
+   * throws unless the review removes failed values.
+   */
   public static ColumnVector reviewed(
       Review review, Coverage coverage, ColumnarRows all, ColumnVector cells, int rows) {
-    return reviewed(review, coverage, all::column, all::stationAt, all, cells, rows);
+    ColumnVector adjusted =
+        review.quality() == Quality.REMOVE
+            ? coverage.adjustOrMissing(cells)
+            : coverage.adjust(cells);
+    return reviewed(review, coverage, all::column, all::stationAt, all, adjusted, rows);
   }
 
-  /** As {@link #reviewed}, for cells at {@link Hits#picks}. */
+  /**
+   * The cells at {@link Hits#picks} after a review. A value that cannot be adjusted is missing, and
+   * {@link #adjusted} names it.
+   */
   static ColumnVector reviewedOfPicked(
       Review review, Coverage coverage, Hits hits, ColumnVector cells, int rows) {
-    return reviewed(review, coverage, hits::picked, pickedStations(hits), hits, cells, rows);
+    ColumnVector adjusted = coverage.adjustOrMissing(cells);
+    return reviewed(review, coverage, hits::picked, pickedStations(hits), hits, adjusted, rows);
   }
 
   /** Null unless the values are as they are stored. */
@@ -189,14 +231,13 @@ public final class ValueChecks {
       Function<Column, @Nullable ColumnVector> others,
       IntFunction<StationKey> stations,
       @Nullable ColumnarRows all,
-      ColumnVector stored,
+      ColumnVector cells,
       int rows) {
-    ColumnVector cells = coverage.adjust(stored);
     boolean removes = review.quality() == Quality.REMOVE;
     if (cells instanceof ColumnVector.Texts || !(removes || review.withoutBad())) {
       return cells;
     }
-    ValueRange bounds = bounds(all, coverage, stored.column());
+    ValueRange bounds = bounds(all, coverage, cells.column());
     byte[] automatic = removes ? failures(others, stations, cells, bounds, rows) : null;
     byte[] failures = graded(automatic, coverage, cells, rows);
     if (failures == null) {
@@ -240,13 +281,12 @@ public final class ValueChecks {
           if (stored == null) {
             return null;
           }
-          if (!checks) {
-            return graded(null, coverage, stored, rows);
-          }
-          ColumnVector cells = coverage.adjust(stored);
+          ColumnVector cells = coverage.adjustOrMissing(stored);
           ValueRange bounds = bounds(hits, coverage, source);
-          byte[] automatic = failures(hits::picked, pickedStations(hits), cells, bounds, rows);
-          return graded(automatic, coverage, cells, rows);
+          byte[] automatic =
+              checks ? failures(hits::picked, pickedStations(hits), cells, bounds, rows) : null;
+          return withUnadjustable(
+              graded(automatic, coverage, stored, rows), coverage, stored, cells, rows);
         },
         ValueChecks::words);
   }
@@ -282,9 +322,10 @@ public final class ValueChecks {
               for (int row = 0; row < rows; row++) {
                 marks[row] = (byte) (adjusted[row] && states[row] >= 0 ? 1 : 0);
               }
-              return marks;
+              return withUnadjustable(
+                  marks, coverage, cells, coverage.adjustOrMissing(cells), rows);
             },
-            mark -> "");
+            mark -> mark == UNADJUSTABLE ? words(mark) : "");
   }
 
   /**

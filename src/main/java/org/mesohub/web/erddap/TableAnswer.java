@@ -14,9 +14,12 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
+import org.mesohub.query.Unadjustable;
 import org.mesohub.web.table.RowFunction;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.SpillSpace;
@@ -42,6 +45,12 @@ public final class TableAnswer {
   /** The columns that it has listed. */
   private final Set<String> adjusted = new TreeSet<>();
 
+  /**
+   * Whether a value that cannot be adjusted would be missing without a mark or a request to remove
+   * it.
+   */
+  private final boolean hidesUnadjustable;
+
   private long written;
 
   /** A table whose functions keep their rows in memory. */
@@ -57,6 +66,8 @@ public final class TableAnswer {
       TableRequest request, TableWriter writer, @Nullable SpillSpace space, long cellsMax) {
     this.writer = writer;
     this.names = request.names();
+    this.hidesUnadjustable =
+        request.query().quality() == Quality.KEEP && !names.contains(Quality.ADJUSTED.variable());
     this.matching = new Matching(request);
     int count = request.functionsLeft().size();
     // At most two functions hold rows at a time. One more part is for merging and for the writer.
@@ -92,7 +103,22 @@ public final class TableAnswer {
             .forEach(adjusted::add);
       }
     }
+    if (marks >= 0 && hidesUnadjustable) {
+      Unadjustable.find(
+          batch.rows(),
+          0,
+          batch.rows().rows(),
+          (station, time, label) -> refuseIfShown(station, label));
+    }
     add(matching.of(batch.rows(), null, credits.of(batch)), out);
+  }
+
+  private void refuseIfShown(StationKey station, String label) {
+    if (names.contains(FailedChecks.named(label))) {
+      throw new InvalidQueryException(
+          "values of %s %s are unknown: %s; add &.qc=remove, or the variable 'adjusted', which names them"
+              .formatted(station, label, Unadjustable.CAUSE));
+    }
   }
 
   private void add(Rows matched, ByteBuilder out) {

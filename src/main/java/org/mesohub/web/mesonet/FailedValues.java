@@ -12,6 +12,7 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Quality;
+import org.mesohub.query.Unadjustable;
 import org.mesohub.query.ValueMark;
 import org.mesohub.web.mesonet.Checks.Check;
 
@@ -90,7 +91,9 @@ final class FailedValues {
     }
     for (Mark mark :
         known.computeIfAbsent(cell, position == column ? this::parse : this::parseAdjusted)) {
-      if (!channels.isMixed(mark.sensor)
+      if (mark.checks == Series.UNADJUSTABLE) {
+        series.fail(mark.sensor, row + shift, mark.checks, false);
+      } else if (!channels.isMixed(mark.sensor)
           || channels.source(mark.sensor, batch, row) == mark.source) {
         series.fail(
             mark.sensor,
@@ -118,7 +121,10 @@ final class FailedValues {
   }
 
   private List<Mark> parseAdjusted(String text) {
-    return Stream.of(text.split(" ", -1)).flatMap(label -> marks(label, Series.ADJUSTED)).toList();
+    return Stream.concat(
+            Stream.of(text.split(" ", -1)).flatMap(label -> marks(label, Series.ADJUSTED)),
+            Unadjustable.labels(text).stream().flatMap(label -> marks(label, Series.UNADJUSTABLE)))
+        .toList();
   }
 
   private Stream<Mark> marks(String label, int bits) {

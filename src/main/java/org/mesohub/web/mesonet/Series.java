@@ -33,6 +33,9 @@ final class Series {
   /** Beside the bits of the checks: the value was adjusted. */
   static final int ADJUSTED = 64;
 
+  /** Beside the bits of the checks: the value is missing, because it cannot be adjusted. */
+  static final int UNADJUSTABLE = 32;
+
   private static final int ROWS_FIRST = 2;
 
   /** Decimal places of computed values, as in statistics. */
@@ -404,15 +407,24 @@ final class Series {
 
   /** Which checks a value failed, as bits; 0 for none. */
   int failures(int sensor, int row) {
-    return marks(sensor, row) & ~ADJUSTED;
+    return marks(sensor, row) & ~(ADJUSTED | UNADJUSTABLE);
   }
 
   /** Whether some value of a sensor in a range of times was adjusted. */
   boolean isAdjusted(int sensor, TimeRange range) {
+    return hasMark(sensor, range, ADJUSTED);
+  }
+
+  /** Whether a sensor lacks a value that cannot be adjusted. */
+  boolean hasUnadjustable(int sensor) {
+    return hasMark(sensor, TimeRange.ALL, UNADJUSTABLE);
+  }
+
+  private boolean hasMark(int sensor, TimeRange range, int bit) {
     int found =
         failures[sensor] == null ? rows : Arrays.binarySearch(time, 0, rows, range.fromMicros());
     for (int row = found < 0 ? -found - 1 : found; row < rows && range.contains(time[row]); row++) {
-      if ((marks(sensor, row) & ADJUSTED) != 0) {
+      if ((marks(sensor, row) & bit) != 0) {
         return true;
       }
     }

@@ -47,11 +47,11 @@ final class StationJson {
     this.request = request;
   }
 
-  /** Positions of the sensors that have values. */
+  /** Positions of the sensors that have values, be they only unadjustable ones. */
   static List<Integer> present(Series series) {
     var present = new ArrayList<Integer>();
     for (int i = 0; i < series.sensors.size(); i++) {
-      if (series.has(i)) {
+      if (series.has(i) || series.hasUnadjustable(i)) {
         present.add(i);
       }
     }
@@ -238,6 +238,9 @@ final class StationJson {
       out.append(":{\"position\":\"" + position(sensor, series, site) + "\"");
       if (series.isAdjusted(i, TimeRange.ALL)) {
         out.append(",\"adjusted\":true");
+      }
+      if (series.hasUnadjustable(i)) {
+        out.append(",\"unadjustable\":true");
       }
       if (!sensor.derivedFrom().isEmpty()) {
         out.append(",\"derived_from\":");

@@ -66,7 +66,9 @@ class ScriptedStatisticsIT {
   }
 
   private static Reply statistics(Reply reply, int values, String network, String... stations) {
-    var all = new StatisticsPart(List::of, List.of(), 0, new AnswerSources(), List.of(), List.of());
+    var all =
+        new StatisticsPart(
+            List::of, List.of(), 0, List.of(), new AnswerSources(), List.of(), List.of());
     var numbers = new double[values];
     Arrays.fill(numbers, 77);
     var period = new TimeRange(TIME, TIME + 1);
