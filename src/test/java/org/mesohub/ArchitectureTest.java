@@ -41,15 +41,16 @@ class ArchitectureTest {
   private static final String MODULES =
       """
       hash:;
+      heap:;
       concurrent:;
       observation:;
       station: observation;
       quality: observation station;
-      format: observation station quality;
-      segment: hash observation;
+      format: heap observation station quality;
+      segment: heap hash observation;
       placement: segment;
       catalog: proto observation station quality segment placement;
-      query: hash observation station quality segment catalog;
+      query: heap hash observation station quality segment catalog;
       statistics: observation station query;
       overview: observation station quality query statistics;
       web: hash observation station quality format segment query statistics overview;
@@ -61,38 +62,38 @@ class ArchitectureTest {
       replication: proto concurrent segment placement catalog routing tls store;
       cluster: concurrent proto placement catalog;
       api: observation station format segment placement catalog query statistics overview routing store;
-      admission: api;
+      admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
       analysis: hash observation station quality query statistics api;
-      monitor: concurrent observation station quality catalog query statistics overview api analysis;
+      monitor: heap concurrent observation station quality catalog query statistics overview api analysis;
       config: observation station format query placement tls api;
-      retrieval: observation station quality segment catalog query store cluster api admission;
-      cache: concurrent hash observation query routing api;
-      ingest: proto hash concurrent observation station quality format segment catalog query store cluster api
+      retrieval: heap observation station quality segment catalog query store cluster api admission;
+      cache: heap concurrent hash observation query routing api;
+      ingest: heap proto hash concurrent observation station quality format segment catalog query store cluster api
           admission retrieval;
       objects: proto concurrent observation segment catalog query store cluster api admission
           retrieval ingest;
-      upkeep: proto concurrent observation segment catalog query store cluster api access retrieval
+      upkeep: heap proto concurrent observation segment catalog query store cluster api access retrieval
           ingest;
       deletion: proto concurrent observation segment catalog query store cluster api access retrieval
           upkeep;
       backup: proto concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep;
       alerts: proto hash concurrent observation station catalog query overview cluster api analysis config;
-      mqtt: hash concurrent observation format api config;
-      http: hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache;
-      grpc: proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http;
+      mqtt: heap hash concurrent observation format api config;
+      http: heap hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache;
+      grpc: heap proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http;
       senders: hash observation format api admission access config grpc;
       forward: proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc;
       recovery: concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: placement tls store cluster config ingest recovery;
-      service: proto observation station segment catalog query routing tls store replication cluster
+      service: heap proto observation station segment catalog query routing tls store replication cluster
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;
-      node: proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
+      node: heap proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
       cli: proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
@@ -135,6 +136,7 @@ class ArchitectureTest {
 
   private static final String[] PURE = {
     "org.mesohub.hash..",
+    "org.mesohub.heap..",
     "org.mesohub.observation..",
     "org.mesohub.station..",
     "org.mesohub.quality..",

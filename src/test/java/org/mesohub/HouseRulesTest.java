@@ -47,6 +47,14 @@ class HouseRulesTest {
   }
 
   @Test
+  void onlyTheHeapPlanReadsTheSizeOfTheHeap() throws IOException {
+    assertThat(linesWith(Pattern.compile("\\bmaxMemory\\b")))
+        .singleElement()
+        .asString()
+        .startsWith("org/mesohub/heap/HeapPlan.java:");
+  }
+
+  @Test
   void nothingIsLeftUnfinished() throws IOException {
     assertThat(linesWith(UNFINISHED)).isEmpty();
   }

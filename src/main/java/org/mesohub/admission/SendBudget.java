@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 
 /**
  * Bounds the memory that responses hold until their clients have read them, over all ports and
@@ -33,7 +35,7 @@ public final class SendBudget {
   public static final int EXEMPT_BYTES = 8 << 10;
 
   private static final int SMALL_BYTES = 96 << 10;
-  private static final int HEAP_PART = 4;
+
   private static final int DIRECT_PART = 2;
 
   /** Sixteenths of the budget; see the table above. */
@@ -100,7 +102,7 @@ public final class SendBudget {
 
   /** The budget of a process with these maximum sizes of heap and direct memory. */
   public static SendBudget of(long heapBytes, long directBytes) {
-    return new SendBudget(Math.min(heapBytes / HEAP_PART, directBytes / DIRECT_PART));
+    return new SendBudget(Math.min(HeapPlan.UNREAD.of(heapBytes), directBytes / DIRECT_PART));
   }
 
   /** What a client is told when its response does not fit. */
@@ -122,7 +124,7 @@ public final class SendBudget {
 
   /** Whether responses should buffer as little as they can. */
   public boolean isTight() {
-    return usedBytes > level(TIGHT);
+    return usedBytes > level(TIGHT) || !HeapPool.PROCESS.makeRoom(0);
   }
 
   /** Whether a response was rejected lately. */
@@ -214,7 +216,8 @@ public final class SendBudget {
         }
         long cost = cost(charges);
         long limit = begun ? limitBytes : level(parts(cost));
-        if (usedBytes + Math.min(cost, level(ANY)) > limit) {
+        boolean fitsPool = HeapPool.PROCESS.makeRoom(cost) || begun || cost <= SMALL_BYTES;
+        if (!fitsPool || usedBytes + Math.min(cost, level(ANY)) > limit) {
           rejections++;
           rejectedNanos = System.nanoTime();
           return false;

@@ -19,7 +19,7 @@ public final class Shares {
 
   private final long all;
   private final Map<Object, Long> held = new HashMap<>();
-  private long taken;
+  private volatile long taken;
   private long refusedNanos = System.nanoTime() - CROWDED_NANOS;
 
   public Shares(long all) {
@@ -87,7 +87,7 @@ public final class Shares {
   }
 
   /** How much is held by all together. */
-  public synchronized long taken() {
+  public long taken() {
     return taken;
   }
 }

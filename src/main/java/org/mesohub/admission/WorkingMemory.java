@@ -3,19 +3,24 @@ package org.mesohub.admission;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
+import org.mesohub.heap.HeapPool;
 
 /**
  * Bounds the heap that requests use outside of a query slot, such as a list of all stations. A
  * request reserves an estimate before it allocates, and waits in a fair queue while there is no
- * room. The last one admitted may exceed the limit, so none is too large. Thread-safe.
+ * room. The last one admitted may exceed the limit, as far as the {@link HeapPool} has room.
+ * Thread-safe.
  */
 public final class WorkingMemory {
   /** The unit of reservations. Smaller ones are free: the limit on calls bounds those. */
   private static final int BLOCK_BYTES = 16 << 10;
 
   private final Turns blocks;
+  private final AtomicLong reservedBytes = new AtomicLong();
 
   public WorkingMemory(long limitBytes) {
     this.blocks =
@@ -38,11 +43,32 @@ public final class WorkingMemory {
     private Reservation(Caller caller, int weight) {
       this.caller = caller;
       this.weight = weight;
-      this.granted =
-          weight == 0 ? Future.succeededFuture() : blocks.enter(caller, weight, () -> !released);
+      this.granted = weight == 0 ? Future.succeededFuture() : enter((long) weight * BLOCK_BYTES);
     }
 
-    /** Fails as OVERLOADED when there was no room in time. */
+    private Future<Void> enter(long bytes) {
+      if (bytes > HeapPool.PROCESS.requestBytesMax()) {
+        return Future.failedFuture(
+            new ApiException(
+                ApiException.Reason.TOO_LARGE,
+                HeapPool.PROCESS.exceededBy("the selected stations", "select fewer")));
+      }
+      return blocks
+          .enter(caller, weight, () -> !released)
+          .map(
+              entered -> {
+                if (bytes > HeapPool.SMALL_BYTES && !HeapPool.PROCESS.makeRoom(bytes)) {
+                  blocks.leave(caller, weight);
+                  throw new ApiException(
+                      ApiException.Reason.OVERLOADED,
+                      "other requests hold the memory that the selected stations need; try again later");
+                }
+                reservedBytes.addAndGet(bytes);
+                return entered;
+              });
+    }
+
+    /** Fails as OVERLOADED when there was no room in time, as TOO_LARGE if there never is. */
     public Future<Void> granted() {
       return granted;
     }
@@ -63,7 +89,11 @@ public final class WorkingMemory {
         }
         released = true;
       }
-      granted.onSuccess(held -> blocks.leave(caller, weight));
+      granted.onSuccess(
+          held -> {
+            reservedBytes.addAndGet(-(long) weight * BLOCK_BYTES);
+            blocks.leave(caller, weight);
+          });
     }
   }
 
@@ -72,7 +102,7 @@ public final class WorkingMemory {
   }
 
   public long reservedBytes() {
-    return (long) blocks.taken() * BLOCK_BYTES;
+    return reservedBytes.get();
   }
 
   /** Whether a request waits for memory. */

@@ -6,7 +6,10 @@ import com.github.benmanes.caffeine.cache.Scheduler;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 
 /** Parts on this node's heap; those asked for often stay when it is full (W-TinyLFU). */
 public class HeapParts implements PartStore {
@@ -18,6 +21,9 @@ public class HeapParts implements PartStore {
 
   private final LongAdder evictions = new LongAdder();
   private final Cache<String, byte[]> parts;
+
+  @SuppressWarnings("unused") // see HeapPool.lend
+  private final LongConsumer resize;
 
   /**
    * @param bytesMax heap that parts may take
@@ -32,6 +38,10 @@ public class HeapParts implements PartStore {
             .evictionListener((key, part, cause) -> evictions.increment())
             .executor(Runnable::run)
             .build();
+    var eviction = parts.policy().eviction().orElseThrow();
+    this.resize =
+        HeapPool.PROCESS.lend(
+            HeapPlan.RESULT_CACHE, limit -> eviction.setMaximum(Math.min(bytesMax, limit)));
   }
 
   @Override

@@ -22,6 +22,7 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.cache.ComputedResponse.Position;
 import org.mesohub.hash.Sha256;
+import org.mesohub.heap.HeapPlan;
 
 /**
  * Answers as messages. One that is asked for by many at the same time is made once; one that was
@@ -50,9 +51,6 @@ public final class ResultCache {
 
   /** In place of the bytes held for an answer that nobody reads any more. */
   private static final long DONE = -1;
-
-  /** Share of the heap for answers on their way, all together. */
-  private static final int SHARED_PART = 8;
 
   private static final long SHARED_BYTES_MIN = 1 << 20;
   private static final long SHARED_BYTES_MAX = 8 << 20;
@@ -119,6 +117,12 @@ public final class ResultCache {
     this.store = store;
   }
 
+  /** The heap of complete results that clients are still reading. */
+  @Internal(shared = true)
+  public long heldBytes() {
+    return keptBytes.get() + retainedBytes.get();
+  }
+
   /** A cache that shares answers on their way and keeps none. */
   public static ResultCache keepingNone(Vertx vertx) {
     return new ResultCache(vertx, new Settings("", 0, SHARED_BYTES_MIN, 0), null);
@@ -127,7 +131,8 @@ public final class ResultCache {
   /** What may be held of one answer on its way, of a heap that so many answers share. */
   public static long sharedBytesMax(long heapBytes, int answers) {
     return Math.max(
-        SHARED_BYTES_MIN, Math.min(SHARED_BYTES_MAX, heapBytes / SHARED_PART / answers));
+        SHARED_BYTES_MIN,
+        Math.min(SHARED_BYTES_MAX, HeapPlan.SHARED_RESULTS.of(heapBytes) / answers));
   }
 
   /** Lets go of what is kept. */

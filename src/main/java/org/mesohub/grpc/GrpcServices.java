@@ -33,6 +33,7 @@ import org.mesohub.grpc.service.ObservationApi;
 import org.mesohub.grpc.service.OverviewApi;
 import org.mesohub.grpc.service.Reflection;
 import org.mesohub.grpc.service.StationApi;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.WebGuard;
 
@@ -111,7 +112,7 @@ public record GrpcServices(
         readiness,
         cluster,
         federation,
-        new WebGuard(Runtime.getRuntime().maxMemory()));
+        new WebGuard(HeapPlan.HEAP_BYTES));
   }
 
   /**

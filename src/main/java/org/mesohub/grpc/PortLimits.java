@@ -1,6 +1,7 @@
 package org.mesohub.grpc;
 
 import org.mesohub.grpc.wire.Messages;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.StallWatch;
 
 /**
@@ -38,9 +39,6 @@ public record PortLimits(
   /** Heap for each call in progress, whatever it waits for. */
   private static final long HEAP_BYTES_PER_CALL = 64 << 10;
 
-  /** Share of the heap for unfinished messages. */
-  private static final int UNFINISHED_PART = 8;
-
   /** Limits for a heap. */
   public static PortLimits of(long heapBytesMax) {
     return new PortLimits(
@@ -49,7 +47,7 @@ public record PortLimits(
         FIRST_REQUEST_MS,
         NEXT_REQUEST_MS,
         IDLE_MS,
-        Math.max(4L * Messages.MESSAGE_BYTES_MAX, heapBytesMax / UNFINISHED_PART),
+        Math.max(4L * Messages.MESSAGE_BYTES_MAX, HeapPlan.MESSAGES.of(heapBytesMax)),
         StallWatch.ALLOWED_MS);
   }
 }

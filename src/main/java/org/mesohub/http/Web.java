@@ -13,6 +13,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.Refusal;
 import org.mesohub.api.Right;
 import org.mesohub.cache.ResultCache;
+import org.mesohub.heap.HeapPlan;
 
 /**
  * The services that HTTP routes share. Create one with {@link #builder}: new components get no
@@ -121,7 +122,7 @@ public record Web(
     this(
         node,
         access,
-        new WebGuard(Runtime.getRuntime().maxMemory()),
+        new WebGuard(HeapPlan.HEAP_BYTES),
         () -> false,
         () -> true,
         clockMicros,

@@ -1,6 +1,7 @@
 package org.mesohub.ingest;
 
 import org.mesohub.Internal;
+import org.mesohub.heap.HeapPlan;
 
 /**
  * Limits of the write path. Rows in memory count by their {@link #weight}.
@@ -31,7 +32,7 @@ public record IngestLimits(
   /** Rejects of one put that are kept; the rest is only counted. */
   @Internal public static final int REJECTS_KEPT_MAX = 1_000;
 
-  /** Stations that station lists may describe; about 400 bytes of heap each while one is put. */
+  /** Stations that station lists may describe, if the heap has room for them. */
   @Internal public static final int STATIONS_MAX = 250_000;
 
   /** Encoded rows of a commit up to this size travel inside the log entry, bytes. */
@@ -65,13 +66,13 @@ public record IngestLimits(
   }
 
   /**
-   * Limits for a heap: a quarter of it for rows in memory.
+   * Limits for a heap.
    *
    * @param putMemoryBytes heap that one put may fill with rows before it goes on disk
    */
   public static IngestLimits of(
       long heapBytesMax, long putMemoryBytes, long putBytesMax, int largePutsMax) {
-    long rows = Math.max(65_536, heapBytesMax / 4 / ROW_BYTES);
+    long rows = Math.max(65_536, HeapPlan.PUT_ROWS.of(heapBytesMax) / ROW_BYTES);
     long ofOne = Math.max(ROWS_PER_PUT_MIN, putMemoryBytes / ROW_BYTES);
     return new IngestLimits(
         rows, (int) Math.min(Math.min(ofOne, rows), 1 << 24), 4_096, putBytesMax, largePutsMax);

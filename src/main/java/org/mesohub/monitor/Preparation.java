@@ -2,6 +2,7 @@ package org.mesohub.monitor;
 
 import java.util.concurrent.TimeUnit;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.TimeRange;
@@ -19,8 +20,7 @@ final class Preparation {
   /** Shorter than the time after which an unused state is freed. */
   static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(30);
 
-  /** A station takes about 4 KiB, and an eighth of the heap may be used unasked. */
-  private static final long HEAP_BYTES_PER_STATION = 8 * 4_096;
+  private static final long HEAP_BYTES_PER_STATION = 4_096;
 
   /** Limits the chunks that the list of stations reads unasked. */
   private static final long HEAP_BYTES_PER_ROW = 2;
@@ -62,7 +62,7 @@ final class Preparation {
 
   /** Whether a heap has room for the state. The cheaper tests keep the later ones within it. */
   static boolean fits(Snapshot snapshot, long nowMicros, long heapBytes) {
-    long stationsMax = heapBytes / HEAP_BYTES_PER_STATION;
+    long stationsMax = HeapPlan.PREPARED.of(heapBytes) / HEAP_BYTES_PER_STATION;
     return snapshot.state().rows() <= heapBytes / HEAP_BYTES_PER_ROW
         && snapshot.hasAtMost(stationsMax, recent(nowMicros))
         && snapshot.stations(Selection.ALL).size() <= stationsMax;

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.ObservationBatch;
@@ -31,13 +33,18 @@ record SnapshotChecks(Snapshot snapshot, long nowMicros) implements Observations
   /** The rows of history that a check of all stations reads, unless that is less than 4 days. */
   private static final double HISTORY_ROWS = 4e6;
 
-  /** The heap per hourly value of a variable: a check of all variables takes about a tenth. */
-  private static final long HEAP_BYTES_PER_HOUR = 400;
+  /** The heap per hourly value of a variable, in a check of all variables. */
+  private static final long HEAP_BYTES_PER_HOUR = 40;
 
   /**
    * @param all the possible neighbours
    */
   Map<StationKey, Checked> run(List<Status> checked, List<Status> all) {
+    return HeapPool.PROCESS.run(
+        HeapPlan.CHECKS, HEAP_BYTES_PER_HOUR * snapshot.state().rows(), () -> check(checked, all));
+  }
+
+  private Map<StationKey, Checked> check(List<Status> checked, List<Status> all) {
     List<Site> sites =
         all.stream()
             .filter(station -> station.lastMicros() >= nowMicros - Checked.RANGE_MICROS)
@@ -53,8 +60,7 @@ record SnapshotChecks(Snapshot snapshot, long nowMicros) implements Observations
     double rowsPerDay = sites.stream().mapToDouble(site -> Math.max(48, site.rowsPerDay())).sum();
     var budget =
         new Checks.Budget(
-            Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_HOUR,
-            (long) (HISTORY_ROWS / rowsPerDay));
+            HeapPlan.CHECKS.bytes() / HEAP_BYTES_PER_HOUR, (long) (HISTORY_ROWS / rowsPerDay));
     Set<StationKey> keys = checked.stream().map(Status::key).collect(Collectors.toSet());
     var found = new HashMap<StationKey, List<Finding>>();
     new Checks(this, sites, flags, budget)

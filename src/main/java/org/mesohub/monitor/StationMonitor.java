@@ -3,6 +3,7 @@ package org.mesohub.monitor;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -11,19 +12,26 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.Overviews;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.concurrent.Threads;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.overview.Health;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.overview.OverviewTable;
 import org.mesohub.overview.Report;
 import org.mesohub.overview.Status;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +47,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   /** The state is freed after this time without an update. */
   private static final long IDLE_HOURS = 1;
 
+  private static final int CONCURRENT_STATIONS_MAX = 5_000;
   private static final long PREPARE_SECONDS = 1;
   private static final int WORKERS = Math.min(4, Runtime.getRuntime().availableProcessors());
   private static final long WORKER_IDLE_SECONDS = 30;
@@ -59,7 +68,20 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     Throwable translate(Throwable failure);
   }
 
+  /**
+   * What decides which networks are tracked.
+   *
+   * @param networks lists those with rows or records; blocks
+   * @param bytes the heap that the state of the stations may take
+   */
+  @Internal(shared = true)
+  public record Capacity(Function<CatalogueState, Set<String>> networks, LongSupplier bytes) {}
+
+  /** A board, and the networks that it lacks. */
+  private record Update(Board board, Set<String> untracked) {}
+
   private final Vertx vertx;
+  private final Capacity capacity;
   private final Store store;
   private final LongSupplier clockMicros;
   private final ScheduledExecutorService thread = Threads.scheduler("mesohub-overview");
@@ -73,12 +95,16 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   private long usedNanos;
   private boolean holdsState;
 
+  private volatile long heapBytes;
+  private volatile Set<String> untracked = Set.of();
+
   /** The update that has not begun; calls that arrive meanwhile share it. */
-  private @Nullable CompletableFuture<Board> queued;
+  private @Nullable CompletableFuture<Update> queued;
 
   private boolean queuedChecks;
 
-  public StationMonitor(Vertx vertx, Store store, LongSupplier clockMicros) {
+  public StationMonitor(Vertx vertx, Store store, Capacity capacity, LongSupplier clockMicros) {
+    this.capacity = capacity;
     this.vertx = vertx;
     this.store = store;
     this.clockMicros = clockMicros;
@@ -96,7 +122,20 @@ public final class StationMonitor implements Overviews, AutoCloseable {
             () -> prepare(idleLeader), PREPARE_SECONDS, PREPARE_SECONDS, TimeUnit.SECONDS);
   }
 
+  /** An estimate of the heap of its state. */
+  public long heapBytes() {
+    return heapBytes;
+  }
+
+  /** The networks that the last update had no heap for, and that {@link #health()} lacks. */
+  public Set<String> untracked() {
+    return untracked;
+  }
+
   private void prepare(BooleanSupplier idleLeader) {
+    if (heapBytes > capacity.bytes.getAsLong()) {
+      free();
+    }
     if (!idleLeader.getAsBoolean()) {
       return;
     }
@@ -105,7 +144,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       long rows = Preparation.recentRows(snapshot.state(), now);
       if (preparation.isDue(snapshot.state().commit(), rows, System.nanoTime())) {
         preparation.done(rows, System.nanoTime());
-        if (holdsState || Preparation.fits(snapshot, now, Runtime.getRuntime().maxMemory())) {
+        if (holdsState || Preparation.fits(snapshot, now, HeapPlan.HEAP_BYTES)) {
           update(snapshot);
         }
       }
@@ -119,27 +158,24 @@ public final class StationMonitor implements Overviews, AutoCloseable {
    * are due, and returns the last findings without waiting for them.
    */
   public Future<List<Health>> health() {
-    return health(network -> true, true);
+    return health(board(true).map(Update::board), network -> true);
   }
 
   @Override
   public Future<List<Health>> health(Predicate<String> networks) {
-    return health(networks, false);
+    return health(board(false).map(update -> complete(update, Selection.ALL, networks)), networks);
   }
 
-  private Future<List<Health>> health(Predicate<String> networks, boolean checks) {
+  private Future<List<Health>> health(Future<Board> updated, Predicate<String> networks) {
     return translated(
-        board(checks)
-            .compose(
-                board ->
-                    onWorker(
-                        () ->
-                            reports(
-                                    board,
-                                    visible(board, networks).filter(Status::hasRows),
-                                    networks)
-                                .map(Report::health)
-                                .toList())));
+        updated.compose(
+            board ->
+                onWorker(
+                    board.stations().size(),
+                    () ->
+                        reports(board, visible(board, networks).filter(Status::hasRows), networks)
+                            .map(Report::health)
+                            .toList())));
   }
 
   @Override
@@ -147,6 +183,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     OverviewRequest request = asked.selecting(store.canonical(asked.selection()));
     return translated(
         board(true)
+            .map(update -> complete(update, request.selection(), networks))
             .compose(
                 board ->
                     onWorker(() -> visible(board, networks).filter(request.filter()).toList())
@@ -168,6 +205,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
         .compose(
             waited ->
                 onWorker(
+                    selected.size(),
                     () ->
                         OverviewTable.of(
                             request,
@@ -187,11 +225,11 @@ public final class StationMonitor implements Overviews, AutoCloseable {
         one -> Report.of(one, checker.result(one.key()), networks, board.timeMicros()));
   }
 
-  private Future<Board> board(boolean checks) {
+  private Future<Update> board(boolean checks) {
     return store.confirm().compose(confirmed -> onContext(enqueue(checks)));
   }
 
-  private synchronized CompletableFuture<Board> enqueue(boolean checks) {
+  private synchronized CompletableFuture<Update> enqueue(boolean checks) {
     if (thread.isShutdown()) {
       throw Snapshot.shuttingDown();
     }
@@ -202,7 +240,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     return queued;
   }
 
-  private Board serveQueued() {
+  private Update serveQueued() {
     boolean checks;
     synchronized (this) {
       checks = queuedChecks;
@@ -214,7 +252,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       if (checks) {
         checker.follow(board);
       }
-      return board;
+      return new Update(board, untracked);
     }
   }
 
@@ -224,7 +262,44 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       holdsState = true;
       expire();
     }
-    return tracker.update(snapshot, clockMicros.getAsLong());
+    var limited =
+        new Snapshot(
+            snapshot.state(),
+            snapshot.engine(),
+            (state, some) ->
+                some.equals(Selection.ALL)
+                    ? tracked(snapshot)
+                    : snapshot.directory().apply(state, some),
+            () -> {});
+    return tracker.update(limited, clockMicros.getAsLong());
+  }
+
+  private List<StationInfo> tracked(Snapshot snapshot) {
+    var tracked = new TrackedNetworks(capacity, snapshot);
+    if (!untracked.containsAll(tracked.omitted())) {
+      LOG.warn(
+          "{}",
+          tooLarge(tracked.omitted().first(), "it has no overview and no alerts: delete stations"));
+    }
+    untracked = tracked.omitted();
+    heapBytes = tracked.heapBytes();
+    HeapPool.PROCESS.makeRoom(0);
+    return tracked.stations();
+  }
+
+  private static String tooLarge(String network, String remedy) {
+    return HeapPlan.STATIONS.exceededBy("the overview of network '" + network + "'", remedy);
+  }
+
+  /** Fails if a board lacks a network that is visible and selected. */
+  private static Board complete(Update update, Selection selection, Predicate<String> visible) {
+    Set<String> named = selection.namedNetworks();
+    for (String network : update.untracked) {
+      if (visible.test(network) && (named.isEmpty() || named.contains(network))) {
+        throw InvalidQueryException.tooLarge(tooLarge(network, "name other networks"));
+      }
+    }
+    return update.board;
   }
 
   private void expire() {
@@ -233,9 +308,21 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       var unused = thread.schedule(this::expire, left, TimeUnit.NANOSECONDS);
     } else {
       holdsState = false;
-      tracker.clear();
-      checker.follow(new Board(List.of(), 0));
+      free();
     }
+  }
+
+  private void free() {
+    tracker.clear();
+    checker.follow(new Board(List.of(), 0));
+    heapBytes = 0;
+  }
+
+  /** Long tables are built one at a time, so that concurrent requests do not add up their heap. */
+  private <T> Future<T> onWorker(int stations, Supplier<T> work) {
+    return stations <= CONCURRENT_STATIONS_MAX
+        ? onWorker(work::get)
+        : onContext(CompletableFuture.supplyAsync(work, thread));
   }
 
   private <T> Future<T> onWorker(Callable<T> work) {

@@ -23,6 +23,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.config.MqttSettings.Broker;
 import org.mesohub.hash.Sha256;
+import org.mesohub.heap.HeapPlan;
 import org.slf4j.event.Level;
 
 /**
@@ -44,7 +45,7 @@ final class BrokerSession {
 
   /** Far above the payloads that are read, because the client cannot skip a longer packet. */
   private static final int PACKET_BYTES_MAX =
-      (int) Math.min(256 << 20, Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 16));
+      (int) Math.min(256 << 20, Math.max(16 << 20, HeapPlan.ONE_PACKET.bytes()));
 
   final Broker broker;
   final BrokerMeters meters;

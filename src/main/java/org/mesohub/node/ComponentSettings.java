@@ -3,6 +3,7 @@ package org.mesohub.node;
 import java.util.Objects;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.format.ReaderOptions;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.query.TileSettings;
@@ -21,10 +22,7 @@ final class ComponentSettings {
 
   static IngestLimits ingest(NodeConfig.Limits limits) {
     return IngestLimits.of(
-        Runtime.getRuntime().maxMemory(),
-        limits.putMemoryBytes(),
-        limits.putBytesMax(),
-        limits.putsMax());
+        HeapPlan.HEAP_BYTES, limits.putMemoryBytes(), limits.putBytesMax(), limits.putsMax());
   }
 
   static Upkeep.Settings upkeep(NodeConfig config) {
@@ -35,13 +33,13 @@ final class ComponentSettings {
         config.retention());
   }
 
-  /** The configured size, capped at a quarter of the heap: puts and compaction need the rest. */
+  /** The configured size, capped by the heap plan. */
   static long cacheBytes(NodeConfig.Limits limits) {
-    return Math.min(limits.cacheMemoryBytes(), Runtime.getRuntime().maxMemory() / 4);
+    return Math.min(limits.cacheMemoryBytes(), HeapPlan.CHUNK_CACHE.bytes());
   }
 
   /** Without a release, so that the files survive upgrades that keep their format. */
   static TileSettings tiles(NodeConfig.Limits limits) {
-    return TileSettings.of("", Runtime.getRuntime().maxMemory(), cacheBytes(limits) / 3);
+    return TileSettings.of("", HeapPlan.HEAP_BYTES, cacheBytes(limits) / 3);
   }
 }

@@ -29,6 +29,8 @@ import org.mesohub.cluster.RosterFile;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.deletion.Deletion;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.host.DiskSpaceMonitor;
 import org.mesohub.host.FolderPermissions;
 import org.mesohub.host.NodeIdentity;
@@ -487,7 +489,7 @@ public final class Node {
             cluster == null ? ClusterView.alone(engine.pins, engine.space) : cluster.view(),
             started(ingest).committer(),
             new Rests(() -> started(ingest).isBusy() || engine.retrieval.running() > 0),
-            Runtime.getRuntime().maxMemory(),
+            HeapPlan.HEAP_BYTES,
             ComponentSettings.upkeep(config),
             objects.keeper()::look,
             ExpiryClock.of(environment, machine.state(), cluster));
@@ -523,7 +525,9 @@ public final class Node {
         new StationMonitor(
             vertx,
             new MonitoredStore(engine.catalogue, engine.pins, engine.queries, directory, networks),
+            new StationMonitor.Capacity(directory::networks, directory::spareBytes),
             clockMicros);
+    chargeHeap(directory, objects);
     return new LocalNode(
         new LocalNode.Parts(
             vertx,
@@ -553,6 +557,15 @@ public final class Node {
             () -> ports.addresses(started(store)),
             started(guard)::setAside),
         monitor);
+  }
+
+  private void chargeHeap(StationDirectory directory, ObjectModule objects) {
+    HeapPool pool = HeapPool.PROCESS;
+    pool.chargeStations(this, directory::heapBytes);
+    pool.chargeStations(this, started(monitor)::heapBytes);
+    pool.charge(this, started(ingest)::reservedBytes);
+    pool.charge(this, ports::heldBytes);
+    pool.charge(this, () -> (long) objects.local().activeUploads() << 20); // a block of 1 MiB each
   }
 
   private Repairer repairer(Engine engine) {
@@ -712,6 +725,7 @@ public final class Node {
   }
 
   private void closeInOrder() {
+    HeapPool.PROCESS.remove(this);
     if (warmup != null) {
       step("the warm-up", warmup::close);
     }

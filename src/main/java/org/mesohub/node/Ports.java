@@ -40,6 +40,7 @@ import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.PortLimits;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.RelayOptions;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.HttpVerticle;
 import org.mesohub.http.MapTiles;
 import org.mesohub.http.Readiness;
@@ -58,11 +59,8 @@ import org.mesohub.tls.PublicTls;
  * other nodes.
  */
 final class Ports {
-  /**
-   * Heap for each object that is being read. One that is left unread holds 8 MiB of blocks and
-   * messages; a small G1 heap has two regions for each of their arrays.
-   */
-  private static final long HEAP_BYTES_PER_OBJECT = 48 << 20;
+  /** The blocks and messages of an object that its client leaves unread. */
+  private static final long OBJECT_READ_BYTES = 8 << 20;
 
   private static final int OBJECTS_MIN = 8;
 
@@ -77,10 +75,10 @@ final class Ports {
   private @Nullable FederationModule federation;
   private final RelayTurns objects =
       new RelayTurns(
-          (int) Math.max(OBJECTS_MIN, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_OBJECT),
+          (int) Math.max(OBJECTS_MIN, HeapPlan.OBJECT_READS.bytes() / OBJECT_READ_BYTES),
           "objects are being read");
   private final SendBudget sendBudget =
-      SendBudget.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory());
+      SendBudget.of(HeapPlan.HEAP_BYTES, PlatformDependent.maxDirectMemory());
   private final List<PortGuard> guards = new CopyOnWriteArrayList<>();
   private final Spool spool;
   private final WebGuard webGuard;
@@ -106,7 +104,7 @@ final class Ports {
     this.results = ResultCacheFactory.of(vertx, config, environment.steadyNanos());
     this.spool =
         new Spool(config.data().resolve("spill"), config.http().spoolBytes(), System::nanoTime);
-    this.webGuard = new WebGuard(Runtime.getRuntime().maxMemory(), sendBudget, spool);
+    this.webGuard = new WebGuard(HeapPlan.HEAP_BYTES, sendBudget, spool);
     new ResourceMetrics(registry).ports(guards, webGuard, objects);
     Gauge.builder("mesohub.http.spool.bytes", spool, Spool::usedBytes)
         .description("Disk space of binary files held for downloads")
@@ -312,10 +310,19 @@ final class Ports {
     return new AllowedHosts(names);
   }
 
+  /** The heap that requests and responses hold in the ports. */
+  long heldBytes() {
+    long bytes = sendBudget.usedBytes() + webGuard.heldBytes() + results.heldBytes();
+    for (PortGuard guard : guards) {
+      bytes += guard.unfinishedBytes();
+    }
+    return bytes;
+  }
+
   private PortGuard guard() {
     var guard =
         new PortGuard(
-            PortLimits.of(Runtime.getRuntime().maxMemory()),
+            PortLimits.of(HeapPlan.HEAP_BYTES),
             crowded,
             expectedNanos,
             sendBudget,

@@ -10,16 +10,15 @@ import org.mesohub.cache.MemcachedParts;
 import org.mesohub.cache.PartStore;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.heap.HeapPlan;
 
 /** Creates the configured result cache. */
 final class ResultCacheFactory {
-  /** Cached responses may use at most the heap divided by this. */
-  private static final int HEAP_DIVISOR = 8;
 
   private ResultCacheFactory() {}
 
   static ResultCache of(Vertx vertx, NodeConfig config, LongSupplier steadyNanos) {
-    long heapBytes = Runtime.getRuntime().maxMemory();
+    long heapBytes = HeapPlan.HEAP_BYTES;
     return new ResultCache(
         vertx,
         new ResultCache.Settings(
@@ -27,7 +26,7 @@ final class ResultCacheFactory {
             config.cache().memcached().isEmpty() ? Version.TEXT : Version.build(),
             config.cache().answerBytesMax(),
             ResultCache.sharedBytesMax(heapBytes, config.limits().queriesMax()),
-            heapBytes / HEAP_DIVISOR),
+            HeapPlan.SHARED_RESULTS.bytes()),
         store(config.cache(), heapBytes),
         steadyNanos);
   }
@@ -40,7 +39,7 @@ final class ResultCacheFactory {
         cache.memcached().stream()
             .map(server -> new MemcachedParts.Address(server.host(), server.port()))
             .toList();
-    var heap = new HeapParts(Math.min(cache.memoryBytes(), heapBytes / HEAP_DIVISOR));
+    var heap = new HeapParts(Math.min(cache.memoryBytes(), HeapPlan.RESULT_CACHE.of(heapBytes)));
     return servers.isEmpty() ? heap : new LayeredParts(heap, new MemcachedParts(servers));
   }
 }

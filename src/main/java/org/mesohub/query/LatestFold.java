@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -21,7 +22,7 @@ public final class LatestFold {
    */
   private static final int SURPLUS_CELLS_MAX = 1 << 20;
 
-  private static final long CELLS_MAX = Math.max(1 << 22, Runtime.getRuntime().maxMemory() / 128);
+  private static final long CELLS_MAX = Math.max(1 << 22, HeapPlan.ONE_SCAN.bytes() / 16);
 
   private final List<Column> columns;
   private final List<AnswerBatch> held = new ArrayList<>();

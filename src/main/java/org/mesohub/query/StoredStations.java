@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -46,6 +47,12 @@ public final class StoredStations {
 
   /** Most rows that {@link #ifSummed} decodes, unless an eighth of all is more. */
   private static final int UNSUMMED_ROWS_MAX = 2 * ChunkLimits.ROWS_MAX;
+
+  /** The heap of a station with rows in the summaries, the directory and the lists made of it. */
+  @Internal(shared = true)
+  public static final int STATION_BYTES = 1_536;
+
+  private static final long LISTED_MAX = HeapPlan.STATIONS.bytes() / STATION_BYTES;
 
   private static final KeyScope ALL = KeyScope.of(TimeRange.ALL);
   private static final BiConsumer<RuntimeException, Set<Day>> RETHROW =
@@ -126,9 +133,29 @@ public final class StoredStations {
       BiConsumer<RuntimeException, Set<Day>> unreadable) {
     KeyScope scope = KeyScope.of(selection);
     List<Entry> entries = listing.of(state, scope, unreadable);
+    Set<StationKey> seen = ConcurrentHashMap.newKeySet();
+    Consumer<List<StationSummary>> count =
+        read -> {
+          read.forEach(one -> seen.add(one.key()));
+          requireListable(seen.size());
+        };
     return selection.stations().isEmpty() && selection.networks().isEmpty()
-        ? all(entries, new Refresh(unreadable, any -> {}, () -> false))
+        ? all(entries, new Refresh(unreadable, count, () -> false))
         : select(state, entries, scope, unreadable);
+  }
+
+  private static void requireListable(int stations) {
+    if (stations > LISTED_MAX) {
+      throw tooMany();
+    }
+  }
+
+  /** The failure of a list of stations that the heap plan has no room for. */
+  @Internal(shared = true)
+  public static InvalidQueryException tooMany() {
+    return InvalidQueryException.tooLarge(
+        HeapPlan.STATIONS.exceededBy(
+            "listing the stations of this request", "name smaller networks"));
   }
 
   /** As {@link #of}; null unless all stations were summed, and few chunks have changed since. */
@@ -168,7 +195,7 @@ public final class StoredStations {
     try {
       var refresh = new Refresh(RETHROW, this::countPrepared, stop);
       fits = all(listing.of(state, ALL, RETHROW), refresh).size() <= stationsMax;
-    } catch (TooManyStations e) {
+    } catch (TooManyStations | InvalidQueryException e) {
       fits = false;
     }
     prepared.clear();
@@ -211,6 +238,7 @@ public final class StoredStations {
         station -> {
           if (scope.has(station.key())) {
             stations.merge(station.key(), station, StationSummary::plus);
+            requireListable(stations.size());
           }
         };
     SortedMap<StationKey, StationSummary> all = totalOf(entries);
@@ -324,7 +352,7 @@ public final class StoredStations {
     }
     List<StationSegment> sums = tasks.stream().flatMap(task -> task.join().stream()).toList();
     RuntimeException fatal = refresh.fatal;
-    if (!(fatal instanceof TooManyStations)) {
+    if (!(fatal instanceof TooManyStations || fatal instanceof InvalidQueryException)) {
       segments = sums;
     }
     if (fatal != null) {
@@ -355,6 +383,7 @@ public final class StoredStations {
     var stations = new HashMap<>(before);
     for (StationSegment segment : more) {
       segment.forEach(key -> true, one -> stations.merge(one.key(), one, StationSummary::plus));
+      requireListable(stations.size());
     }
     return stations;
   }

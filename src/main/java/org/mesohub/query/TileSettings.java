@@ -1,5 +1,8 @@
 package org.mesohub.query;
 
+import org.mesohub.Internal;
+import org.mesohub.heap.HeapPlan;
+
 /**
  * The sizes of station-major tiles.
  *
@@ -22,11 +25,12 @@ public record TileSettings(
     int blockRows,
     int windowCells,
     long cacheBytes) {
-  /** Limits a build to an eighth of the heap. */
-  private static final int HEAP_BYTES_PER_ROW = 192;
+  /** The heap that a build takes. */
+  @Internal(shared = true)
+  public static final int HEAP_BYTES_PER_ROW = 24;
 
   public static TileSettings of(String release, long heapBytes, long cacheBytes) {
-    int rowsMax = (int) Math.min(16 << 20, heapBytes / HEAP_BYTES_PER_ROW);
+    int rowsMax = (int) Math.min(16 << 20, HeapPlan.TILE_BUILD.of(heapBytes) / HEAP_BYTES_PER_ROW);
     return new TileSettings(release, 32_768, rowsMax, 7, 32_768, 1_024, 1 << 18, cacheBytes);
   }
 }

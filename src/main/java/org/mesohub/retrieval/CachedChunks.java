@@ -12,11 +12,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.DecodedChunk;
 import org.mesohub.segment.Chunk;
@@ -94,11 +97,14 @@ public final class CachedChunks implements ChunkSource {
   }
 
   private final ChunkStore store;
-  private final long heapBytesMax;
+  private volatile long heapBytesMax;
   private final AsyncCache<ChunkId, Opened<Kept>> chunks;
   private final Cache<ChunkId, Opened<Chunk>> openChunks;
   private final AsyncCache<ChunkId, Opened<Manifest>> manifests;
   private final AsyncCache<ChunkId, Opened<byte[]>> pages;
+
+  @SuppressWarnings("unused") // see HeapPool.lend
+  private final LongConsumer resize;
 
   /**
    * @param heapBytesMax heap that cached chunks may take, bytes; manifests take up to a quarter of
@@ -106,16 +112,29 @@ public final class CachedChunks implements ChunkSource {
    */
   public CachedChunks(ChunkStore store, long heapBytesMax) {
     this.store = store;
-    this.heapBytesMax = heapBytesMax;
-    this.chunks = cache(heapBytesMax - heapBytesMax / 4).buildAsync();
-    this.openChunks = cache(heapBytesMax).build();
-    this.manifests = cache(heapBytesMax / 4).buildAsync();
-    this.pages = cache(heapBytesMax / 8).buildAsync();
+    this.chunks = cache().buildAsync();
+    this.openChunks = cache().build();
+    this.manifests = cache().buildAsync();
+    this.pages = cache().buildAsync();
+    this.resize =
+        HeapPool.PROCESS.lend(HeapPlan.CHUNK_CACHE, limit -> resize(Math.min(heapBytesMax, limit)));
   }
 
-  private static Caffeine<ChunkId, Opened<?>> cache(long bytesMax) {
+  private void resize(long bytes) {
+    heapBytesMax = bytes;
+    limit(chunks.synchronous(), decodedBytesMax());
+    limit(manifests.synchronous(), bytes / 4);
+    limit(pages.synchronous(), bytes / 8);
+    limitOpenChunks();
+  }
+
+  private static void limit(Cache<ChunkId, ?> cache, long bytes) {
+    cache.policy().eviction().orElseThrow().setMaximum(Math.max(1, bytes));
+  }
+
+  private static Caffeine<ChunkId, Opened<?>> cache() {
     return Caffeine.newBuilder()
-        .maximumWeight(Math.max(1, bytesMax))
+        .maximumWeight(1)
         .weigher((ChunkId id, Opened<?> opened) -> opened.weight)
         .expireAfterAccess(IDLE_MAX)
         // Its upkeep is short, and handing it to another thread costs more than it does.
@@ -152,8 +171,7 @@ public final class CachedChunks implements ChunkSource {
   }
 
   private void limitOpenChunks() {
-    long left = Math.max(1, heapBytesMax - weight(chunks.synchronous()));
-    openChunks.policy().eviction().ifPresent(eviction -> eviction.setMaximum(left));
+    limit(openChunks, heapBytesMax - weight(chunks.synchronous()));
   }
 
   @Override

@@ -7,9 +7,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,8 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.StationDescription;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
@@ -27,12 +32,15 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.ChunkStations;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
+import org.mesohub.query.StationPositions;
 import org.mesohub.query.StationSummary;
 import org.mesohub.query.StoredStations;
 import org.mesohub.query.SummaryStore;
 import org.mesohub.station.Description;
 import org.mesohub.station.History;
+import org.mesohub.station.Period;
 import org.mesohub.station.Renames;
 import org.mesohub.store.StoreException;
 
@@ -48,17 +56,52 @@ public final class StationDirectory {
   /** Summaries unused for this long are dropped: stations are asked for now and then. */
   private static final Duration IDLE_MAX = Duration.ofMinutes(10);
 
-  /** Most that are prepared: each takes up to 2 KiB, and an eighth of the heap may be used. */
-  static final long STATIONS_MAX = Runtime.getRuntime().maxMemory() / 8 / 2_048;
+  /** Most that are prepared: each takes up to 2 KiB. */
+  static final long STATIONS_MAX = HeapPlan.PREPARED.bytes() / 2_048;
+
+  /** The heap of a station without rows, here and in the lists of the HTTP interfaces. */
+  private static final int DESCRIBED_BYTES = 640;
+
+  /** The same for each further period of its history. */
+  private static final int PERIOD_BYTES = 512;
+
+  private static final int DETAIL_BYTES = 16;
+
+  private static final int SELECTIONS_MAX = 64;
 
   private final StationRegister register;
   private final StoredStations stored;
 
   /** The list of all stations of a state, for as long as nothing that it depends on changes. */
   private final Cache<Origin, List<StationInfo>> lists =
-      Caffeine.newBuilder().maximumSize(1).executor(Runnable::run).build();
+      Caffeine.newBuilder().maximumSize(1).weakValues().executor(Runnable::run).build();
 
   private volatile @Nullable Listing last;
+  private volatile long listBytes;
+
+  /**
+   * Lists of networks or boxes, which concurrent requests share while one of them holds the list.
+   */
+  private final Cache<Map.Entry<Origin, Selection>, List<StationInfo>> selected =
+      Caffeine.newBuilder()
+          .maximumSize(SELECTIONS_MAX)
+          .weakValues()
+          .executor(Runnable::run)
+          .build();
+
+  /** Selections with too many stations. They are refused at once while the store only grows. */
+  private final Cache<Selection, Extent> refused =
+      Caffeine.newBuilder().maximumSize(SELECTIONS_MAX).expireAfterWrite(IDLE_MAX).build();
+
+  private record Extent(long rows, Object tombstones, long editCommit) {
+    static Extent of(CatalogueState state) {
+      return new Extent(state.rows(), state.tombstones(), state.edits().commit());
+    }
+
+    boolean isWithin(Extent later) {
+      return rows <= later.rows && tombstones == later.tombstones && editCommit == later.editCommit;
+    }
+  }
 
   private record Listing(
       Origin origin, long commit, Map<Day, DayEntry> days, List<StationInfo> stations) {
@@ -128,6 +171,21 @@ public final class StationDirectory {
     return stored;
   }
 
+  /** An estimate of the heap of the station records and of the list of all stations. */
+  @Internal(shared = true)
+  public long heapBytes() {
+    return register.heapBytes() + listBytes;
+  }
+
+  /** The networks that have rows or records; blocks. */
+  @Internal(shared = true)
+  public Set<String> networks(CatalogueState state) {
+    var networks = new TreeSet<String>();
+    state.days().values().forEach(day -> networks.addAll(day.networks()));
+    register.described(state).keys().forEach(key -> networks.add(key.network()));
+    return networks;
+  }
+
   /** Brings the saved summaries up to a state; blocks. */
   void save(CatalogueState state) {
     stored.save(state, StationDirectory::rethrowUnlessDamage);
@@ -138,8 +196,12 @@ public final class StationDirectory {
    * count. For all of them the same list until something changes.
    */
   public List<StationInfo> list(CatalogueState state, Selection selection) {
-    if (!selection.equals(Selection.ALL)) {
+    if (!selection.stations().isEmpty()) {
       return read(state, selection);
+    }
+    if (!selection.equals(Selection.ALL)) {
+      return selected.get(
+          Map.entry(Origin.of(state), selection), same -> readMany(state, selection));
     }
     // Compacting an archive takes many steps, and changes only the numbers of row versions.
     Listing known = last;
@@ -151,7 +213,7 @@ public final class StationDirectory {
   /** All stations, with the numbers of row versions of this very state; blocks. */
   List<StationInfo> refresh(CatalogueState state) {
     Origin origin = Origin.of(state);
-    List<StationInfo> stations = lists.get(origin, same -> read(state, Selection.ALL));
+    List<StationInfo> stations = lists.get(origin, same -> readMany(state, Selection.ALL));
     last = new Listing(origin, state.commit(), state.days(), stations);
     return stations;
   }
@@ -180,6 +242,59 @@ public final class StationDirectory {
     if (!StoreException.isDamage(failure)) {
       throw failure;
     }
+  }
+
+  private List<StationInfo> readMany(CatalogueState state, Selection selection) {
+    register.described(state); // fails with its own message
+    if (selection.equals(Selection.ALL)
+        || (heapBytes() <= HeapPlan.PREPARED.bytes() && refused.estimatedSize() == 0)) {
+      return readUnlessRefused(state, selection);
+    }
+    synchronized (selected) { // one at a time, since each may take all the heap that stations have
+      return readUnlessRefused(state, selection);
+    }
+  }
+
+  private List<StationInfo> readUnlessRefused(CatalogueState state, Selection selection) {
+    Extent known = refused.getIfPresent(selection);
+    if (known != null && known.isWithin(Extent.of(state))) {
+      throw StoredStations.tooMany();
+    }
+    try {
+      return read(state, selection);
+    } catch (InvalidQueryException e) {
+      refused.put(selection, Extent.of(state));
+      if (selection.equals(Selection.ALL)) {
+        last = null;
+        listBytes = 0;
+      }
+      throw e;
+    }
+  }
+
+  /** An estimate of the heap that a listed station takes besides its records. */
+  private static long heapBytes(StationInfo station) {
+    long bytes = station.rows() > 0 ? StoredStations.STATION_BYTES : DESCRIBED_BYTES;
+    List<Period> periods = station.history().periods();
+    for (Period period : periods.subList(1, periods.size())) {
+      bytes +=
+          PERIOD_BYTES
+              + (long) DETAIL_BYTES
+                  * (period.identifiers().size()
+                      + period.attributes().size()
+                      + period.sensors().size());
+    }
+    return bytes;
+  }
+
+  /** The heap that the plan has left for the state of stations; small networks always have room. */
+  @Internal(shared = true)
+  public long spareBytes() {
+    return spareBytes(heapBytes());
+  }
+
+  private static long spareBytes(long usedBytes) {
+    return Math.max(HeapPlan.STATIONS.bytes() - usedBytes, HeapPlan.STATIONS.bytes() / 32);
   }
 
   private List<StationInfo> read(CatalogueState state, Selection selection) {
@@ -211,10 +326,19 @@ public final class StationDirectory {
             .withAllIds(renames);
     Map<StationKey, StationInfo> infos = new TreeMap<>();
     var names = new HashMap<List<String>, List<String>>();
+    var bytes = new AtomicLong();
+    long bytesMax = spareBytes(register.heapBytes());
+    UnaryOperator<StationInfo> counted =
+        info -> {
+          if (bytes.addAndGet(heapBytes(info)) > bytesMax) {
+            throw StoredStations.tooMany();
+          }
+          return info;
+        };
     seen.forEach(
         (key, summary) -> {
           if (meant.covers(key)) {
-            infos.put(key, info(key, summary, described, now, names));
+            infos.put(key, counted.apply(info(key, summary, described, now, names)));
           }
         });
     for (StationKey listed : described.keys()) {
@@ -222,8 +346,13 @@ public final class StationDirectory {
       if (meant.covers(key)
           && described.matches(listed.network(), rows).stream()
               .noneMatch(network -> seen.containsKey(new StationKey(network, key.station())))) {
-        infos.computeIfAbsent(key, absent -> info(key, NOT_SEEN, described, now, names));
+        infos.computeIfAbsent(
+            key, absent -> counted.apply(info(key, NOT_SEEN, described, now, names)));
       }
+    }
+    if (selection.equals(Selection.ALL)) {
+      listBytes = bytes.get();
+      HeapPool.PROCESS.makeRoom(0);
     }
     BoundingBox box = selection.bbox();
     return infos.values().stream()
@@ -264,7 +393,8 @@ public final class StationDirectory {
   }
 
   /**
-   * Coordinates in rows take precedence; latitude and longitude only as a pair.
+   * Coordinates in rows take precedence unless a move replaces them; latitude and longitude only as
+   * a pair.
    *
    * @param names memoizes {@link #withPlainNames}: many stations have the same variables
    */
@@ -282,7 +412,8 @@ public final class StationDirectory {
             placed ? rows.latitude() : "", placed ? rows.longitude() : "", rows.elevation());
     return new StationInfo(
         key,
-        observed.orElse(list.description()),
+        new StationPositions(history, rows.places())
+            .listedAt(nowMicros, observed.orElse(list.description())),
         rows.firstMicros(),
         rows.lastMicros(),
         rows.rows(),

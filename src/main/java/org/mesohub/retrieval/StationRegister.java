@@ -12,20 +12,27 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.EditBatch;
 import org.mesohub.catalog.Edits;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.catalog.StationPages;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.InsideStations;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.ListedStations;
+import org.mesohub.query.Selection;
+import org.mesohub.query.StoredStations;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
+import org.mesohub.station.EditInterner;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Located;
 import org.mesohub.store.ChunkStore;
@@ -40,6 +47,14 @@ public final class StationRegister implements ListedStations {
 
   private static final DescribedStations NONE_DESCRIBED =
       new DescribedStations(Collections.emptySortedMap(), Ledger.EMPTY, Set.of());
+
+  /** A description of a release before feature level 13. */
+  private static final int UNDATED_BYTES = 640;
+
+  /** An edit in the catalogue and its indexes, apart from the characters of its texts. */
+  private static final int INLINE_EDIT_BYTES = 600;
+
+  private static final int SMALL_CHANGE_BYTES = 128 << 10;
 
   private record Key(List<ChunkId> pages, Edits edits) {}
 
@@ -60,6 +75,12 @@ public final class StationRegister implements ListedStations {
   private final Cache<List<ChunkId>, Pages> decoded = lastRead();
   private final Cache<Key, Positions> positions = lastRead();
   private final Cache<Map.Entry<Key, Long>, PositionIndex> earlierPositions = lastRead();
+
+  private volatile long pageBytes;
+  private volatile long inlineBytes;
+
+  /** Pages that did not fit the heap, so that they are not decoded for every request. */
+  private volatile @Nullable List<ChunkId> refused;
 
   private static <K, V> Cache<K, V> lastRead() {
     return Caffeine.newBuilder().maximumSize(1).build();
@@ -101,6 +122,52 @@ public final class StationRegister implements ListedStations {
             .sum();
   }
 
+  /** An estimate of the heap of the records and rules that were last read. */
+  long heapBytes() {
+    return pageBytes + inlineBytes;
+  }
+
+  private static long inlineBytes(Edits edits) {
+    return edits.bytes()
+        + INLINE_EDIT_BYTES
+            * edits.batches().stream().mapToLong(batch -> batch.inline().size()).sum();
+  }
+
+  /**
+   * Fails as too large unless the heap plan has room for more edits. Withdrawals always fit, and
+   * small changes have a further sixteenth, so that one network's lists do not stop the edits of
+   * others. Blocks.
+   *
+   * @param dropped the number of stored edits that the same commit removes
+   */
+  @Internal(shared = true)
+  public void requireRoom(CatalogueState state, List<Edit> added, long dropped) {
+    inlineBytes = inlineBytes(state.edits());
+    long more = bytesAdded(List.of(), added);
+    long limit = HeapPlan.RECORDS.bytes();
+    long room =
+        limit
+            + (more <= SMALL_CHANGE_BYTES ? limit / 16 : 0)
+            - heapBytes()
+            + dropped * EditInterner.EDIT_BYTES;
+    if (more > room
+        && !added.stream().allMatch(edit -> edit.change() instanceof Change.Withdraw)
+        && (room < 0 || bytesAdded(described(state).ledger().all(), added) > room)) {
+      throw InvalidQueryException.tooLarge(
+          HeapPlan.RECORDS.exceededBy(
+              "%,d more edits".formatted(added.size()),
+              "nothing was stored: use fewer stations, columns or rules"));
+    }
+  }
+
+  private static long bytesAdded(List<Edit> stored, List<Edit> added) {
+    var interner = new EditInterner();
+    stored.forEach(interner::retain);
+    long before = interner.heapBytes();
+    added.forEach(interner::retain);
+    return interner.heapBytes() - before;
+  }
+
   /** The stations of a pinned state; blocks. */
   @Internal(shared = true)
   public DescribedStations described(CatalogueState state) {
@@ -126,18 +193,37 @@ public final class StationRegister implements ListedStations {
     if (at.stationPages().isEmpty() && at.edits().isEmpty()) {
       return InsideStations.NONE;
     }
-    var key = new Key(at.stationPages(), at.edits());
-    PositionIndex index =
-        commit < at.edits().commit()
-            ? earlierPositions.get(
-                Map.entry(key, commit), absent -> new PositionIndex(described(at).asOf(commit)))
-            : positions.get(key, absent -> positions(at)).index;
     var networks = new HashSet<String>();
     if (!range.isEmpty()) {
       at.daysBetween(range.firstDay(), range.lastDay())
           .forEach(day -> networks.addAll(day.getValue().networks()));
     }
-    return index.inside(box, new NetworkSpellings(networks));
+    return index(at, commit).inside(box, new NetworkSpellings(networks));
+  }
+
+  @Override
+  @Internal(shared = true)
+  public List<Edit> moves(
+      CatalogueState at, long commit, Selection selection, StoredStations rows) {
+    return index(at, commit).moves.moves(at, selection, rows);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public boolean mayHaveMoves(CatalogueState at) {
+    if (at.edits().isEmpty()) {
+      return false;
+    }
+    Positions known = positions.getIfPresent(new Key(at.stationPages(), at.edits()));
+    return known == null || !known.index.moves.isEmpty();
+  }
+
+  private PositionIndex index(CatalogueState at, long commit) {
+    var key = new Key(at.stationPages(), at.edits());
+    return commit < at.edits().commit()
+        ? earlierPositions.get(
+            Map.entry(key, commit), absent -> new PositionIndex(described(at).asOf(commit)))
+        : positions.get(key, absent -> positions(at)).index;
   }
 
   /** Reuses the last index if only flags and adjustments were added. */
@@ -162,7 +248,8 @@ public final class StationRegister implements ListedStations {
             Double.parseDouble(station.longitude()), Double.parseDouble(station.latitude()));
   }
 
-  private DescribedStations load(Key key) {
+  private synchronized DescribedStations load(Key key) {
+    inlineBytes = inlineBytes(key.edits);
     Pages pages = decoded.get(key.pages, ids -> decode(ids, key.edits.pages()));
     if (pages.edits.isEmpty()) {
       return new DescribedStations(pages.undated, key.edits.ledger(), restricted);
@@ -180,28 +267,41 @@ public final class StationRegister implements ListedStations {
   }
 
   private Pages decode(List<ChunkId> pages, Set<ChunkId> ofEdits) {
+    if (pages.equals(refused)) {
+      throw tooLarge();
+    }
     var undated = new TreeMap<StationKey, StationDescription>();
     var edits = new HashMap<ChunkId, List<Edit>>();
     // A new list leaves the earlier pages as they are, and repeats most of their lines.
     decoded.asMap().values().forEach(earlier -> edits.putAll(earlier.edits));
     edits.keySet().retainAll(new HashSet<>(pages));
-    var changes = new HashMap<Change, Change>();
-    edits.values().forEach(own -> own.forEach(edit -> changes.put(edit.change(), edit.change())));
+    var interner = new EditInterner();
+    edits.values().forEach(own -> own.forEach(interner::retain));
+    long heap = interner.heapBytes();
     for (ChunkId page : pages) {
       if (edits.containsKey(page)) {
         continue;
       }
       byte[] bytes = Blocking.await(store.get(page), GET_TIMEOUT_MS, "the store");
       if (ofEdits.contains(page)) {
-        edits.put(
-            page,
-            StationPages.decodeEdits(bytes).stream()
-                .map(edit -> edit.with(changes.computeIfAbsent(edit.change(), first -> first)))
-                .toList());
+        edits.put(page, StationPages.decodeEdits(bytes).stream().map(interner::intern).toList());
       } else {
         StationPages.decode(bytes).forEach(station -> undated.put(station.key(), station));
       }
+      heap = interner.heapBytes() + (long) UNDATED_BYTES * undated.size();
+      if (heap > HeapPlan.STATIONS.bytes()) {
+        refused = pages;
+        throw tooLarge();
+      }
+      HeapPool.PROCESS.makeRoom(Math.max(0, heap - pageBytes));
     }
+    pageBytes = heap;
     return new Pages(Collections.unmodifiableSortedMap(undated), edits);
+  }
+
+  private static InvalidQueryException tooLarge() {
+    return InvalidQueryException.tooLarge(
+        HeapPlan.STATIONS.exceededBy(
+            "the stored station lists", "read rows without station metadata"));
   }
 }

@@ -13,7 +13,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.TileSettings;
 import org.mesohub.query.TileStore.Job;
 import org.mesohub.query.TileStore.Maintainer;
 import org.slf4j.Logger;
@@ -132,7 +135,13 @@ final class TileSchedule implements Preparer.Step {
         return;
       }
       if (!job.isPatch()) {
-        run(job, checkpoint);
+        HeapPool.PROCESS.run(
+            HeapPlan.TILE_BUILD,
+            TileSettings.HEAP_BYTES_PER_ROW * at.rows(),
+            () -> {
+              run(job, checkpoint);
+              return job;
+            });
       } else if (now - patchNanos >= 0) {
         run(job, checkpoint);
         long credit = Math.min(now - patchNanos, PATCH_WINDOW.toNanos());

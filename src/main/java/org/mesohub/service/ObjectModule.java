@@ -5,6 +5,7 @@ import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.objects.LocalObjects;
 import org.mesohub.objects.ObjectIndexKeeper;
 import org.mesohub.objects.ObjectParts;
@@ -19,9 +20,7 @@ public record ObjectModule(LocalObjects local, ObjectIndexKeeper keeper, boolean
   public static ObjectModule of(ObjectParts parts, NodeConfig.Objects config) {
     var keeper = new ObjectIndexKeeper(parts, config.uploadGrace().toNanos() / 1_000);
     return new ObjectModule(
-        new LocalObjects(parts, keeper, Runtime.getRuntime().maxMemory()),
-        keeper,
-        config.keepSources());
+        new LocalObjects(parts, keeper, HeapPlan.HEAP_BYTES), keeper, config.keepSources());
   }
 
   /** Opens a put whose input is kept as it is, if this node does that. */

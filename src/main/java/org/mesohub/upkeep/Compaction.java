@@ -14,6 +14,8 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.observation.Day;
@@ -92,6 +94,14 @@ final class Compaction {
   }
 
   private boolean compact(
+      CompactionPlan.Task task, boolean throttled, Runnable between, @Nullable Erasure erasure) {
+    int runs = task.inputs().values().stream().mapToInt(List::size).max().orElse(1);
+    long bytes = runs * CompactionPlan.heapBytes(catalogue.rows().rows() / Math.max(1, runs));
+    return HeapPool.PROCESS.run(
+        HeapPlan.COMPACTION, bytes, () -> mergeRuns(task, throttled, between, erasure));
+  }
+
+  private boolean mergeRuns(
       CompactionPlan.Task task, boolean throttled, Runnable between, @Nullable Erasure erasure) {
     Pins.Pinned pinned = pins.pin(catalogue::rows);
     var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);

@@ -3,6 +3,8 @@ package org.mesohub.upkeep;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.upkeep.CompactionPlan.Needs;
 
 /** How much compaction is worth it, by the heap of a node and by what else it has to do. */
@@ -18,9 +20,6 @@ final class CompactionPolicy {
 
   /** The same while queries lack CPU. */
   private static final int RUNS_CONTENDED = 16;
-
-  /** Share of the heap for runs that are read at once. */
-  private static final int HEAP_SHARE = 4;
 
   /** Heap that a run takes while it is read, with a chunk of 65,536 rows. */
   private static final long RUN_HEAP_BYTES = 3 << 20;
@@ -62,7 +61,7 @@ final class CompactionPolicy {
    */
   CompactionPolicy(long heapBytesMax, BooleanSupplier queriesWait) {
     this.queriesWait = queriesWait;
-    this.heapBytes = heapBytesMax / HEAP_SHARE;
+    this.heapBytes = HeapPlan.COMPACTION.of(heapBytesMax);
     this.runsBusy =
         (int) Math.max(RUNS_BUSY_MIN, Math.min(RUNS_BUSY_MAX, heapBytes / RUN_HEAP_BYTES));
   }
@@ -72,16 +71,22 @@ final class CompactionPolicy {
     return queriesWait.getAsBoolean() ? Math.min(runsBusy, RUNS_CONTENDED) : runsBusy;
   }
 
+  /** With a full pool, compaction reads fewer runs at once; it never stops. */
+  private long available(long bytes) {
+    return Math.min(bytes, Math.max(heapBytes / MINOR_SHARE, HeapPool.PROCESS.freeBytes()));
+  }
+
   /** When somebody has asked for it. */
   Needs onDemand(CatalogueState state) {
-    return Needs.all(state.floor(), heapBytes);
+    return Needs.all(state.floor(), available(heapBytes));
   }
 
   /** When nothing has been committed for so long. */
   Needs idle(CatalogueState state, long quietNanos) {
     // By the time that the leader stamps.
     long settledMicros = state.timeMicros() + quietNanos / 1_000 - SETTLED_MICROS;
-    return new Needs(RUNS_IDLE, true, state.floor(), WHOLE_ROWS_MAX, settledMicros, heapBytes);
+    return new Needs(
+        RUNS_IDLE, true, state.floor(), WHOLE_ROWS_MAX, settledMicros, available(heapBytes));
   }
 
   /** Which days are coalesced when nothing has been committed for so long. */
@@ -93,7 +98,8 @@ final class CompactionPolicy {
   /** While commits go on; values superseded by {@code trimBelow} are overdue. */
   Needs busy(CatalogueState state, long trimBelow) {
     boolean flush = state.inline().bytes() >= INLINE_BYTES_BUSY;
-    return new Needs(runsBusy(), flush, trimBelow, 0, Long.MIN_VALUE, heapBytes / BUSY_SHARE);
+    return new Needs(
+        runsBusy(), flush, trimBelow, 0, Long.MIN_VALUE, available(heapBytes / BUSY_SHARE));
   }
 
   /** Amid another compaction, whose runs are still there as well. */

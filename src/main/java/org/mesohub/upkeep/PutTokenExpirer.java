@@ -9,6 +9,7 @@ import org.mesohub.catalog.TokenWindow;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
 import org.mesohub.concurrent.Threads;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.ForgetMarks;
 import org.mesohub.proto.internal.v1.ForgetTokens;
@@ -23,11 +24,8 @@ import org.slf4j.LoggerFactory;
 final class PutTokenExpirer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PutTokenExpirer.class);
 
-  /**
-   * Heap for each token and each mark, bytes: they take a sixteenth of that, and three times as
-   * much while a snapshot is written.
-   */
-  private static final int HEAP_BYTES = 2_048;
+  /** The heap of a token and a mark; three times as much while a snapshot is written. */
+  private static final int HEAP_BYTES = 128;
 
   /** Pause between two looks, milliseconds. */
   private static final long PERIOD_MS = 1_000;
@@ -43,7 +41,8 @@ final class PutTokenExpirer implements AutoCloseable {
   PutTokenExpirer(CatalogueLog catalogue, ClusterView cluster, long heapBytesMax) {
     this.catalogue = catalogue;
     this.cluster = cluster;
-    this.room = (int) Math.min(TokenWindow.TOKENS_MAX, heapBytesMax / HEAP_BYTES);
+    this.room =
+        (int) Math.min(TokenWindow.TOKENS_MAX, HeapPlan.PUT_TOKENS.of(heapBytesMax) / HEAP_BYTES);
   }
 
   void start() {

@@ -7,6 +7,7 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.heap.HeapPlan;
 
 /**
  * One level of a nested input, such as the tar archive inside a gzip stream. All layers of an input
@@ -20,7 +21,7 @@ public final class Layer {
 
   /** Buffers of all layers together, bytes. */
   static final long MEMORY_BYTES_MAX =
-      Math.min(Integer.MAX_VALUE - 16, Runtime.getRuntime().maxMemory() / 3);
+      Math.min(Integer.MAX_VALUE - 16, HeapPlan.ONE_CONTAINER.bytes());
 
   private final Shared shared;
   private final @Nullable Layer outer;

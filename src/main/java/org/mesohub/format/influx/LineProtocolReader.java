@@ -23,6 +23,7 @@ import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.text.LineSplitter;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 
@@ -51,8 +52,14 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
   private static final int NUMBER_CHARS_MAX = 64;
 
   /** What lines with equal names have in common. */
-  private record Shape(
-      String series, String station, Map<String, Column> columns, Set<Column> quantities) {}
+  private record Shape(Series series, String station, Map<String, Column> columns) {}
+
+  /** What a row remembers of a shape: its measurement and other tags, and what it has values of. */
+  private record Series(String name, Set<Column> quantities) {
+    long heapBytes() {
+      return ENTRY_BYTES / 2 + name.length();
+    }
+  }
 
   private record Row(String network, String station, long micros) {}
 
@@ -65,9 +72,18 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
   private final BatchFiller filler;
   private final TableCellParser cells;
   private final Map<List<Object>, Shape> shapes = new HashMap<>();
-  private final Map<Row, List<Shape>> rows = new LinkedHashMap<>();
+  private final Map<Row, List<Series>> rows = new LinkedHashMap<>();
   private final Map<String, String> firstSeries = new HashMap<>();
+  private final Map<Set<Column>, Set<Column>> quantitySets = new HashMap<>();
   private long shapeBytes;
+
+  /** The heap of {@link #firstSeries} and {@link #quantitySets}. */
+  private long tableBytes;
+
+  /** The heap of the series in {@link #rows}, if none were shared. */
+  private long seriesBytes;
+
+  private boolean hasDroppedShapes;
   private boolean hasSeveralSeries;
   private boolean inDefinitions;
   private String network = "";
@@ -157,11 +173,11 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
     if (station < 0) {
       throw new Point.Invalid(filler.stations.error());
     }
-    List<Shape> earlier = remember(new Row(network, shape.station, micros), shape);
+    List<Series> earlier = remember(new Row(network, shape.station, micros), shape.series);
     List<String> reasons = new ArrayList<>();
     shape.columns.forEach(
         (field, column) -> {
-          String reason = conflict(field, column, shape, earlier);
+          String reason = conflict(field, column, shape.series, earlier);
           if (reason == null) {
             byte[] value = cell(Objects.requireNonNull(point.fields().get(field)), column);
             reason = cells.put(cells.cell(field, column), value, 0, value.length);
@@ -187,10 +203,16 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
     point.fields().forEach((field, value) -> key.add((value.isString() ? '"' : '=') + field));
     Shape shape = shapes.get(key);
     if (shape == null) {
+      // A tag that differs in every line makes as many shapes as lines.
+      if (shapeBytes > HeapPlan.READERS.bytes() / 2) {
+        shapes.clear();
+        shapeBytes = 0;
+        hasDroppedShapes = true;
+      }
       shape = newShape(point);
       shapes.put(key, shape);
       shapeBytes += ENTRY_BYTES * (key.size() + point.tags().size()) + 4L * key.toString().length();
-      sink.reserve(shapeBytes + (long) ENTRY_BYTES * rows.size());
+      reserve(rows.size());
     }
     return shape;
   }
@@ -220,37 +242,49 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
               }
             });
     String name = series.toString();
-    hasSeveralSeries |= !firstSeries.computeIfAbsent(station, any -> name).equals(name);
-    return new Shape(
-        name,
-        station,
-        columns,
-        columns.values().stream().map(FieldColumns::quantity).collect(Collectors.toSet()));
+    if (!hasSeveralSeries) {
+      String first = firstSeries.putIfAbsent(station, name);
+      hasSeveralSeries = first != null && !first.equals(name);
+      tableBytes += first == null ? ENTRY_BYTES + station.length() + name.length() : 0;
+    }
+    Set<Column> quantities =
+        columns.values().stream().map(FieldColumns::quantity).collect(Collectors.toSet());
+    Set<Column> known = quantitySets.putIfAbsent(quantities, quantities);
+    tableBytes += known == null ? (long) ENTRY_BYTES * quantities.size() : 0;
+    return new Shape(new Series(name, known == null ? quantities : known), station, columns);
   }
 
-  /** The shapes that were the first of a row to have a quantity, in order of arrival. */
-  private List<Shape> remember(Row row, Shape shape) {
-    List<Shape> known = rows.computeIfAbsent(row, any -> new ArrayList<>(1));
-    if (shape.quantities.stream().anyMatch(quantity -> first(known, quantity) == null)) {
-      known.add(shape);
+  private void reserve(long rowCount) {
+    sink.reserve(
+        shapeBytes + tableBytes + ENTRY_BYTES * rowCount + (hasDroppedShapes ? seriesBytes : 0));
+  }
+
+  /** The series that were the first of a row to have a quantity, in order of arrival. */
+  private List<Series> remember(Row row, Series series) {
+    List<Series> known = rows.computeIfAbsent(row, any -> new ArrayList<>(1));
+    if (series.quantities.stream().anyMatch(quantity -> first(known, quantity) == null)) {
+      known.add(series);
+      seriesBytes += series.heapBytes();
     }
     if (rows.size() > ROWS_MAX) {
-      rows.remove(rows.keySet().iterator().next());
+      var oldest = rows.values().iterator();
+      oldest.next().forEach(one -> seriesBytes -= one.heapBytes());
+      oldest.remove();
       if (hasSeveralSeries) {
         sink.warn(
             "a station has several measurements or tag sets, and lines more than %d rows apart were not compared: of two values of one variable and time, the later one counts"
                 .formatted(ROWS_MAX));
       }
     } else if (Integer.bitCount(rows.size()) == 1) {
-      sink.reserve(shapeBytes + 2L * ENTRY_BYTES * rows.size());
+      reserve(2L * rows.size());
     }
     return known;
   }
 
-  private static @Nullable Shape first(List<Shape> ofRow, Column quantity) {
-    for (Shape shape : ofRow) {
-      if (shape.quantities.contains(quantity)) {
-        return shape;
+  private static @Nullable Series first(List<Series> ofRow, Column quantity) {
+    for (Series series : ofRow) {
+      if (series.quantities.contains(quantity)) {
+        return series;
       }
     }
     return null;
@@ -258,15 +292,15 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
 
   /** Why a value would replace that of another series; null if it would not. */
   private static @Nullable String conflict(
-      String field, Column column, Shape shape, List<Shape> ofRow) {
-    Shape first = first(ofRow, FieldColumns.quantity(column));
-    return first == null || first.series.equals(shape.series)
+      String field, Column column, Series series, List<Series> ofRow) {
+    Series first = first(ofRow, FieldColumns.quantity(column));
+    return first == null || first.name.equals(series.name)
         ? null
         : "field %s of %s would replace the value that %s has for this station and time: give it another name or another station"
             .formatted(
                 RejectReporter.quote(field),
-                RejectReporter.quote(shape.series),
-                RejectReporter.quote(first.series));
+                RejectReporter.quote(series.name),
+                RejectReporter.quote(first.name));
   }
 
   private static byte[] cell(Point.Value value, Column column) {

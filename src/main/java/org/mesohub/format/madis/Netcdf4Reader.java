@@ -22,6 +22,7 @@ import org.mesohub.format.container.Spool;
 import org.mesohub.format.container.TextReaders;
 import org.mesohub.format.netcdf.Hdf5Storage;
 import org.mesohub.format.read.BatchFiller;
+import org.mesohub.heap.HeapPlan;
 
 /**
  * Reads netCDF-4 files. They are HDF5 inside, which refers back and forth, so a file is spooled.
@@ -32,7 +33,7 @@ public final class Netcdf4Reader implements FormatReader {
   private static final long HELD_BYTES_MAX = 64 << 20;
 
   /** Chunks of all variables that are read: their index may take half of the heap. */
-  private static final long CHUNKS_MAX = Runtime.getRuntime().maxMemory() / 2 / INDEX_ENTRY_BYTES;
+  private static final long CHUNKS_MAX = HeapPlan.ONE_REQUEST.bytes() / INDEX_ENTRY_BYTES;
 
   private final Layer layer;
   private final TextReaders texts;

@@ -24,6 +24,7 @@ import org.mesohub.proto.v1.RelayedList;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
+import org.mesohub.query.StationPositions;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
@@ -33,8 +34,6 @@ import org.mesohub.station.Renames;
 
 /** Lists and merges the stations of several clusters. */
 public final class StationListing implements FederatedListing<StationInfo, StationsResponse> {
-  /** Longest position history of a station. */
-  private static final int PLACES_MAX = 20;
 
   private final Supplier<Renames> own;
   private final Predicate<String> owned;
@@ -185,9 +184,15 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
             && !rest.history().hasMoved()
             && named.lastMicros() >= rest.lastMicros()
             && !named.latitude().isEmpty();
+    List<StationPlace> places = StationPlace.merged(one.places(), other.places());
+    History history =
+        rest.history().equals(History.NONE) && !detailed ? named.history() : overlaid(named, rest);
     return new StationInfo(
         one.key(),
-        description.withPositionOf((moved ? named : placed).description()),
+        new StationPositions(history, places)
+            .listedAt(
+                System.currentTimeMillis() * 1_000,
+                description.withPositionOf((moved ? named : placed).description())),
         one.rows() == 0
             ? other.firstMicros()
             : other.rows() == 0
@@ -200,13 +205,9 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
             .distinct()
             .sorted()
             .toList(),
-        Stream.concat(one.places().stream(), other.places().stream())
-            .distinct()
-            .sorted(Comparator.comparingLong(StationPlace::sinceMicros))
-            .limit(PLACES_MAX)
-            .toList(),
-        named.listed(),
-        detailed ? overlaid(named, rest) : named.history());
+        places,
+        named.listed().latitude().isEmpty() ? rest.listed() : named.listed(),
+        history);
   }
 
   @Override

@@ -14,6 +14,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.wire.GrpcDeframer;
 import org.mesohub.grpc.wire.Messages;
+import org.mesohub.heap.HeapPool;
 
 /**
  * Wraps a call's HTTP request so that it delivers only complete gRPC messages. This accounts for
@@ -139,7 +140,8 @@ public final class FramedRequest extends HttpServerRequestWrapper {
     }
     if (more < 0) {
       guard.unfinished().give(caller, -more);
-    } else if (!guard.unfinished().tryTake(caller, more)) {
+    } else if ((cutter.room() > 2 * HeapPool.SMALL_BYTES && !HeapPool.PROCESS.makeRoom(more))
+        || !guard.unfinished().tryTake(caller, more)) {
       return false;
     }
     counted += more;

@@ -4,16 +4,16 @@ import org.mesohub.admission.Shares;
 import org.mesohub.admission.WorkingMemory;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.table.RowFunction;
 
 /**
  * The heap budget of responses that must buffer their rows, such as sorted ones, or are built in
- * full: a quarter of the heap, with a fair share per caller. Thread-safe.
+ * full, with a fair share per caller. Thread-safe.
  */
 public final class RowMemory {
-  private static final int HEAP_PARTS = 4;
-  private static final int WORKING_PARTS = 8;
 
   private final Shares held;
   private final WorkingMemory working;
@@ -22,11 +22,11 @@ public final class RowMemory {
    * @param heapBytes the maximum heap size
    */
   public RowMemory(long heapBytes) {
-    this.held = new Shares(heapBytes / HEAP_PARTS / RowFunction.CELL_BYTES);
-    this.working = new WorkingMemory(heapBytes / WORKING_PARTS);
+    this.held = new Shares(HeapPlan.RESPONSE_ROWS.of(heapBytes) / RowFunction.CELL_BYTES);
+    this.working = new WorkingMemory(HeapPlan.WORKING.of(heapBytes));
   }
 
-  /** A further eighth of the heap, for what requests hold per station. */
+  /** The budget for what requests hold per station. */
   WorkingMemory working() {
     return working;
   }
@@ -49,10 +49,10 @@ public final class RowMemory {
       if (closed) {
         return;
       }
-      if (cells > held.mostOfOne()) {
+      if (cells > cellsMax()) {
         throw InvalidQueryException.tooLarge(
             "this response must buffer all its rows, and this node has memory for %,d cells; request fewer days, stations or variables"
-                .formatted(held.mostOfOne()));
+                .formatted(cellsMax()));
       }
       if (!tryHold(cells)) {
         throw new ApiException(
@@ -69,16 +69,23 @@ public final class RowMemory {
       }
       if (cells < own) {
         held.give(caller, own - cells);
-      } else if (cells > own && (cells > cellsMax() || !held.tryTake(caller, cells - own))) {
+      } else if (cells > own
+          && (cells > cellsMax() || !fitsPool(cells) || !held.tryTake(caller, cells - own))) {
         return false;
       }
       own = cells;
       return true;
     }
 
+    private boolean fitsPool(long cells) {
+      return cells * RowFunction.CELL_BYTES <= HeapPool.SMALL_BYTES
+          || HeapPool.PROCESS.makeRoom((cells - own) * RowFunction.CELL_BYTES);
+    }
+
     /** The limit of one response. */
     public long cellsMax() {
-      return held.mostOfOne();
+      return Math.min(
+          held.mostOfOne(), HeapPool.PROCESS.requestBytesMax() / RowFunction.CELL_BYTES);
     }
 
     /**
@@ -86,7 +93,7 @@ public final class RowMemory {
      * large.
      */
     public void hold(long cells, long expected) {
-      hold(Math.max(cells, Math.min(cells + expected, held.mostOfOne())));
+      hold(Math.max(cells, Math.min(cells + expected, cellsMax())));
     }
 
     /** As {@link #hold(long)}, for encoded bytes. */

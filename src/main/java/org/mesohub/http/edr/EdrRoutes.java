@@ -218,9 +218,9 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
 
   /** A current list with every station that has rows of the requested collection in a range. */
   private Future<Known> stations(Exchange exchange, TimeRange range) {
+    Selection named = selection(exchange, TimeRange.ALL);
     return caches
-        .stations(exchange)
-        .confirmed(exchange, exchange.scope(), selection(exchange, TimeRange.ALL))
+        .stations(exchange, named, cache -> cache.confirmed(exchange, exchange.scope(), named))
         .map(
             known -> {
               known.readable().requireComplete(range);

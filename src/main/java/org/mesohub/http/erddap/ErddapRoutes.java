@@ -273,11 +273,6 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
   }
 
   private TableCall call(Exchange exchange, String id) {
-    return new TableCall(
-        exchange,
-        caches.stations(exchange),
-        caches.columns(exchange),
-        networks.shownTo(exchange.view()),
-        id);
+    return new TableCall(exchange, caches, networks.shownTo(exchange.view()), id);
   }
 }

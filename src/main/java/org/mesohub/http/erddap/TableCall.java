@@ -20,6 +20,7 @@ import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.body.SpoolSpace;
 import org.mesohub.http.metadata.ColumnCache;
+import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.http.metadata.StationCache.Known;
 import org.mesohub.observation.Column;
@@ -54,7 +55,7 @@ final class TableCall {
   private static final List<TableColumn> STANDARD = TableColumns.of(List.of());
 
   private final Exchange exchange;
-  private final StationCache stations;
+  private final MetadataCaches caches;
   private final ColumnCache columns;
   private final SortedMap<String, NetworkDescription> descriptions;
   private final String id;
@@ -77,13 +78,12 @@ final class TableCall {
    */
   TableCall(
       Exchange exchange,
-      StationCache stations,
-      ColumnCache columns,
+      MetadataCaches caches,
       SortedMap<String, NetworkDescription> descriptions,
       String id) {
     this.exchange = exchange;
-    this.stations = stations;
-    this.columns = columns;
+    this.caches = caches;
+    this.columns = caches.columns(exchange);
     this.descriptions = descriptions;
     this.id = id;
     this.query = exchange.request().query();
@@ -92,13 +92,11 @@ final class TableCall {
 
   /** Includes everything that any cluster acknowledged before the call. */
   Future<Schema> confirmed() {
-    Set<String> networks =
-        id.equals(Dataset.ALL)
-            ? Set.of()
-            : Dataset.ofNetworkId(id).orElseThrow(this::unknown).networks();
-    return stations
-        .confirmed(
-            exchange, scope, new Selection(TimeRange.ALL, List.of(), networks, null, List.of()))
+    if (!id.equals(Dataset.ALL) && Dataset.ofNetworkId(id).isEmpty()) {
+      throw unknown();
+    }
+    return caches
+        .stations(exchange, selection(), cache -> cache.confirmed(exchange, scope, selection()))
         .compose(
             known -> {
               Optional<Dataset> found = find(known);
@@ -112,10 +110,15 @@ final class TableCall {
             });
   }
 
+  private Selection selection() {
+    Set<String> networks = Dataset.ofNetworkId(id).map(Dataset::networks).orElse(Set.of());
+    return new Selection(TimeRange.ALL, List.of(), networks, null, List.of());
+  }
+
   /** Queries no peer; a network that is unknown here is assumed to be at one. */
   Future<Schema> cached() {
-    return stations
-        .local()
+    return caches
+        .stations(exchange, selection(), StationCache::local)
         .compose(
             known ->
                 find(known)
@@ -184,7 +187,8 @@ final class TableCall {
     if (schema.known == null || !mentions("max(time)")) {
       return Future.succeededFuture(schema);
     }
-    return stations
+    return caches
+        .stations(exchange)
         .plausible(exchange, schema.known)
         .map(known -> find(known).filter(one -> one.lastMicros() != 0).orElse(schema.dataset))
         .map(dataset -> new Schema(dataset, schema.stored, schema.known));
@@ -257,12 +261,15 @@ final class TableCall {
     if (!request.needsPlaces()) {
       return Future.succeededFuture(Places.NONE);
     }
+    Selection named = request.query().selection();
     if (exchange.isFederated()) {
-      return stations
-          .known(exchange, scope, request.query().selection(), any -> true)
+      return caches
+          .stations(exchange, named, cache -> cache.known(exchange, scope, named, any -> true))
           .map(Known::places);
     }
-    return schema.known == null ? stations.places() : Future.succeededFuture(schema.known.places());
+    return schema.known == null
+        ? caches.stations(exchange, named, StationCache::places)
+        : Future.succeededFuture(schema.known.places());
   }
 
   /**

@@ -118,7 +118,10 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     var request = MesonetRequest.parse(Kind.METADATA, exchange.params(), exchange.nowMicros());
     Selection selection = request.resolvesIn(List.of()) ? request.listing() : Selection.ALL;
     exchange.then(
-        caches.stations(exchange).confirmed(exchange, exchange.scope(), selection),
+        caches.stations(
+            exchange,
+            request.named(),
+            cache -> cache.confirmed(exchange, exchange.scope(), selection)),
         known -> {
           MesonetStations.requireReadable(known, request);
           exchange.serveList(
@@ -184,7 +187,10 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
       exchange.overrideScope(Scope.LOCAL);
     }
     exchange.then(
-        new MesonetStations(web, caches.stations(exchange), exchange, request).sites(),
+        caches.stations(
+            exchange,
+            request.named(),
+            cache -> new MesonetStations(web, cache, exchange, request).sites()),
         sites -> {
           List<Found> found = request.candidates(sites.all());
           Future<Void> reserved = exchange.reserve(MesonetPlan.heapBytes(request, found));

@@ -5,9 +5,16 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import org.mesohub.access.NetworkView;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.observation.TimeRange;
@@ -30,6 +37,7 @@ public final class MetadataCaches {
       Caffeine.newBuilder()
           .maximumSize(VIEWS_MAX)
           .expireAfterAccess(IDLE_MAX)
+          .softValues() // the heap plan counts the stations of one view
           .executor(Runnable::run)
           .build();
 
@@ -55,6 +63,62 @@ public final class MetadataCaches {
   /** Its lists are checked for failed peers; the user must check them for lost chunks. */
   public StationCache stations(Exchange exchange) {
     return of(exchange.view()).stations;
+  }
+
+  /**
+   * Uses the cache of all stations or, if they do not fit the heap, one of the networks that a
+   * request names, so that one network's size does not stop requests for another.
+   */
+  public <T> Future<T> stations(
+      Exchange exchange, Selection named, Function<StationCache, Future<T>> use) {
+    return use.apply(stations(exchange))
+        .recover(
+            failure -> {
+              boolean tooMany =
+                  failure instanceof ApiException api
+                      && api.reason() == ApiException.Reason.TOO_LARGE;
+              if (!tooMany || (named.networks().isEmpty() && named.stations().isEmpty())) {
+                return Future.failedFuture(failure);
+              }
+              NetworkView view = exchange.view();
+              return networks(exchange, exchange.local().canonical(named))
+                  .compose(
+                      networks ->
+                          networks.isEmpty()
+                              ? Future.failedFuture(failure)
+                              : use.apply(
+                                  of(new NetworkView(
+                                          new NetworkScope(networks, view.scope().publicOnly()),
+                                          view.restricted()))
+                                      .stations));
+            });
+  }
+
+  /**
+   * The visible networks of a selection; none if only the full list could resolve one of its names.
+   */
+  private static Future<Set<String>> networks(Exchange exchange, Selection named) {
+    return exchange
+        .node(exchange.scope())
+        .listStations(
+            new Selection(TimeRange.ALL, named.stations(), named.networks(), null, List.of()))
+        .map(
+            listed -> {
+              exchange.require(listed.peers());
+              var networks = new TreeSet<String>();
+              var ids = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+              for (StationInfo one : listed.items()) {
+                networks.add(one.key().network());
+                if (!named.stations().isEmpty()) {
+                  ids.add(one.key().station());
+                  ids.addAll(one.history().formerIds());
+                }
+              }
+              return networks.containsAll(named.networks())
+                      && named.stations().stream().allMatch(one -> ids.contains(one.station()))
+                  ? networks
+                  : Set.of();
+            });
   }
 
   public ColumnCache columns(Exchange exchange) {

@@ -17,6 +17,7 @@ import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.http.body.RowMemory;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.web.overview.OverviewParams;
@@ -53,7 +54,8 @@ public final class OverviewRoutes {
               "",
               name,
               encoder ->
-                  new Body(exchange.vertx(), new OverviewWriter(overview, format, guard), encoder));
+                  new Body(
+                      exchange, overview, new OverviewWriter(overview, format, guard), encoder));
         });
   }
 
@@ -61,10 +63,15 @@ public final class OverviewRoutes {
     private final Vertx vertx;
     private final OverviewWriter writer;
     private final BodyEncoder encoder;
+    private final RowMemory.Share memory;
+    private final long cells;
     private volatile boolean ended;
 
-    Body(Vertx vertx, OverviewWriter writer, BodyEncoder encoder) {
-      this.vertx = vertx;
+    Body(Exchange exchange, Overview overview, OverviewWriter writer, BodyEncoder encoder) {
+      this.vertx = exchange.vertx();
+      this.memory = exchange.memory();
+      // Half of the cells are empty or shared with the state of the stations.
+      this.cells = (long) overview.rows().size() * overview.headings().size() / 2;
       this.writer = writer;
       this.encoder = encoder;
     }
@@ -77,6 +84,7 @@ public final class OverviewRoutes {
     }
 
     private Buffer page() {
+      memory.hold(0, cells);
       var text = new ByteBuilder(PART_BYTES);
       ended = !writer.write(text);
       return ended ? encoder.finish(text) : encoder.encode(text);
@@ -88,6 +96,8 @@ public final class OverviewRoutes {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+      memory.close();
+    }
   }
 }

@@ -104,10 +104,15 @@ public final class PageRoutes {
   }
 
   private Future<List<Site>> sites(Exchange exchange, Selection selection) {
-    StationCache cache = caches.stations(exchange);
+
     return plausibleSites(
         exchange,
-        cache.known(exchange, exchange.scope(), selection, known -> !known.sites().isEmpty()));
+        caches.stations(
+            exchange,
+            selection,
+            cache ->
+                cache.known(
+                    exchange, exchange.scope(), selection, known -> !known.sites().isEmpty())));
   }
 
   private Future<List<Site>> plausibleSites(Exchange exchange, Future<StationCache.Known> known) {

@@ -76,7 +76,11 @@ public final class PlotRoute {
     var anyNetwork = new Selection(TimeRange.ALL, List.of(named), Set.of(), null, List.of());
     exchange.then(
         PageRoutes.sites(
-            exchange, caches.stations(exchange).confirmed(exchange, exchange.scope(), anyNetwork)),
+            exchange,
+            caches.stations(
+                exchange,
+                anyNetwork,
+                cache -> cache.confirmed(exchange, exchange.scope(), anyNetwork))),
         sites -> serve(exchange, inItsNetwork(named, sites)));
   }
 
@@ -103,15 +107,18 @@ public final class PlotRoute {
     StationKey key = SeriesRequest.key(exchange.params(), named);
     Scope scope = exchange.scope();
     var station = new Selection(TimeRange.ALL, List.of(named), Set.of(), null, List.of());
-    StationCache cache = caches.stations(exchange);
     Future<StationCache.Known> known =
-        cache
-            .local()
-            .compose(
-                own ->
-                    site(exchange, own.sites(), station).isPresent()
-                        ? Future.succeededFuture(own)
-                        : cache.confirmed(exchange, scope, station));
+        caches.stations(
+            exchange,
+            station,
+            cache ->
+                cache
+                    .local()
+                    .compose(
+                        own ->
+                            site(exchange, own.sites(), station).isPresent()
+                                ? Future.succeededFuture(own)
+                                : cache.confirmed(exchange, scope, station)));
     exchange.then(
         PageRoutes.sites(exchange, known),
         sites -> {

@@ -25,6 +25,7 @@ import org.mesohub.format.InputTable;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.observation.CellLimits;
@@ -43,6 +44,7 @@ import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.Withdrawals;
 import org.mesohub.station.Edit;
+import org.mesohub.station.EditInterner;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
@@ -89,6 +91,7 @@ public final class PutCollector implements RowSink {
   private final MessageList warnings = new MessageList(WARNINGS_MAX);
   private final ImplausibleRows ahead = new ImplausibleRows(System.currentTimeMillis() * 1_000);
   private final List<Edit> described = new ArrayList<>();
+  private EditInterner lines = new EditInterner();
   private final SpillWriter spills;
   private final Map<Column, Set<Column>> moves = new HashMap<>();
   private int moveCount;
@@ -142,7 +145,7 @@ public final class PutCollector implements RowSink {
     ObservationBatch batch =
         networks.canonical(
             read.stations().size() > read.rows() ? Batches.withOwnStations(read) : read);
-    requireInScope(batch);
+    requireInScope(read);
     if (preview != null) {
       preview.add(batch);
     }
@@ -159,10 +162,15 @@ public final class PutCollector implements RowSink {
       }
     }
     long all = buffer(batch);
-    if (staysInMemory || (buffered < limits.rowsPerPutMax() && all <= sharedRowsMax())) {
+    if (staysInMemory
+        || (buffered < limits.rowsPerPutMax() && all <= sharedRowsMax() && fitsPool())) {
       return;
     }
     spill(hasRoomForBackground());
+  }
+
+  private boolean fitsPool() {
+    return buffered <= FEW_ROWS_MAX || HeapPool.PROCESS.makeRoom(0);
   }
 
   private boolean hasRoomForBackground() {
@@ -204,12 +212,14 @@ public final class PutCollector implements RowSink {
     }
   }
 
-  private void requireInScope(String network) {
+  /** Names a network as the input does: the error must not reveal what an alias stands for. */
+  private void requireInScope(String given) {
+    String network = networks.network(given);
     if (!scope.permits(network)) {
       throw new ApiException(
           ApiException.Reason.FORBIDDEN,
           "nothing was stored: the input has network '%s', and this token is limited to the networks %s; remove those rows, or give --network if the input names none"
-              .formatted(network, scope.networks()));
+              .formatted(given.isEmpty() ? network : given, scope.networks()));
     }
   }
 
@@ -348,12 +358,13 @@ public final class PutCollector implements RowSink {
     }
     for (StationRecord record : read) {
       var key = new StationKey(networks.network(record.key().network()), record.key().station());
-      requireInScope(key.network());
+      requireInScope(record.key().network());
       if (preview != null) {
         preview.add(key, record);
       }
-      record.edits().forEach(edit -> described.add(edit.of(key)));
+      record.edits().forEach(edit -> described.add(lines.intern(edit.of(key))));
     }
+    stationMemory.growTo(lines.heapBytes());
   }
 
   /** The edits of a station list, in input order; empty for observations. */
@@ -409,7 +420,10 @@ public final class PutCollector implements RowSink {
   public PutRows rowsReady(Origin origin) {
     readerMemory.release();
     if (!spilled) {
-      stationMemory.release();
+      if (described.isEmpty()) {
+        stationMemory.release();
+      }
+      lines = new EditInterner();
       ObservationBatch all = joined();
       stationCount = all.stations().size();
       return isFew(all)
@@ -448,11 +462,18 @@ public final class PutCollector implements RowSink {
     batches = new ArrayList<>();
   }
 
+  /** Ends a put. A station list is counted until then, because it cannot spill. */
+  public void end() {
+    described.clear();
+    lines = new EditInterner();
+    releaseMemory();
+    releaseStations();
+  }
+
   /** Forgets everything. */
   public void discard() {
     readerMemory.release();
-    releaseStations();
-    releaseMemory();
+    end();
     spills.discard();
   }
 

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.mesohub.api.ApiException;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
@@ -79,23 +80,31 @@ public final class PutMemory {
     }
 
     /**
-     * Raises the reservation. The only put that has one may exceed the limit, so that every file
-     * can be read. So may the others together by a quarter, however much one caller holds.
+     * Raises the reservation. The only put that has one may exceed the limit, as far as the {@link
+     * HeapPool} has room. So may the others together by a quarter, however much one caller holds.
      *
-     * @throws ApiException OVERLOADED when other puts hold the memory
+     * @throws ApiException OVERLOADED when other work holds the memory, TOO_LARGE if it never fits
      */
     void growTo(long bytes) {
       synchronized (pool) {
         if (bytes <= Math.max(own, UNCOUNTED_BYTES)) {
           return;
         }
+        if (bytes > HeapPool.PROCESS.requestBytesMax()) {
+          release();
+          throw new ApiException(
+              ApiException.Reason.TOO_LARGE,
+              HeapPool.PROCESS.exceededBy(
+                  "reading this input", "nothing was stored: put it in parts"));
+        }
         long others = pool.reserved - own;
-        if (others > 0 && others + bytes > pool.bytesMax && !isGuaranteed(others + bytes)) {
+        if ((others > 0 && others + bytes > pool.bytesMax && !isGuaranteed(others + bytes))
+            || !HeapPool.PROCESS.makeRoom(bytes - own)) {
           // Released at once, so that of several growing puts the last one goes on.
           release();
           throw new ApiException(
               ApiException.Reason.OVERLOADED,
-              "other puts hold the memory that reading this file needs; nothing was stored, try again later");
+              "other puts hold the memory that reading this file needs, or other requests do; nothing was stored, try again later or put it in parts");
         }
         resize(bytes);
       }

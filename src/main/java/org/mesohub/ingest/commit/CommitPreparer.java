@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.RunUpload;
@@ -65,12 +66,6 @@ public final class CommitPreparer {
   private static final int LEARNED_ROWS_MAX = 1 << 16;
 
   /**
-   * Heap for each of these: they take a thirty-second of it. When many days are put to by turns and
-   * do not all fit, each put reads the keys of its day anew.
-   */
-  private static final long HEAP_BYTES_PER_KNOWN_KEY = 256;
-
-  /**
    * Up to so many keys are read merged at once: little is merged for them, and a key that was
    * corrected before would be read twice otherwise.
    */
@@ -120,7 +115,7 @@ public final class CommitPreparer {
     this.known =
         new KnownKeys(
             engine,
-            Math.min(KNOWN_KEYS_MAX, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_KNOWN_KEY),
+            Math.min(KNOWN_KEYS_MAX, HeapPlan.KEY_INDEX.bytes() / Long.BYTES),
             LEARNED_ROWS_MAX,
             learner::want);
     this.hot =
@@ -537,6 +532,7 @@ public final class CommitPreparer {
       if (diff.counts().stream().anyMatch(put -> put.unchanged() + put.corrected() > 0)) {
         Conflicts.collect(rows, putOf, conflicts);
       }
+      AdjustedValueSearch.count(new StoredVersions(engine, basis), rows, diff, putOf, tallies);
       VersionBatch changed = diff.changed();
       if (changed != null) {
         days.changed(changed.rows(), diff.created());

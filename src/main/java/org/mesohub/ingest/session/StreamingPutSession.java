@@ -278,7 +278,7 @@ public final class StreamingPutSession implements PutSession {
         .compose(prepared -> turn == null ? alone(prepared) : inTurn(turn, prepared))
         .onComplete(
             outcome -> {
-              collector.releaseMemory();
+              collector.end();
               place.leave();
               if (turn != null) {
                 turn.leave(outcome.succeeded());

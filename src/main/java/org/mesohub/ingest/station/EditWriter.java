@@ -157,6 +157,16 @@ public record EditWriter(
       CommitRows.Builder command,
       CommitRecord.Builder record) {
     requireSupport(state, edits);
+
+    long before =
+        shortened.isEmpty()
+            ? 0
+            : state.edits().batches().stream()
+                .filter(batch -> shortened.containsKey(batch.stamp()))
+                .mapToLong(EditBatch::size)
+                .sum();
+    register.requireRoom(
+        state, edits, before - shortened.values().stream().mapToLong(List::size).sum());
     Map<Stamp, List<Edit>> batches =
         edits.stream().collect(groupingBy(Edit::stamp, LinkedHashMap::new, toList()));
     withNetworks(record, edits.stream().map(edit -> edit.station().network()).toList());

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
@@ -33,9 +34,8 @@ import org.mesohub.segment.ChunkSummary;
  * still list the old manifest.
  */
 public final class Planner {
-  /** Distinct columns in the chunks of a plan; each takes some 300 bytes until the plan is done. */
-  private static final long COLUMNS_MAX =
-      Math.max(1 << 18, Runtime.getRuntime().maxMemory() / 1_024);
+  /** Distinct columns in the chunks of a plan; each takes some 256 bytes until the plan is done. */
+  private static final long COLUMNS_MAX = Math.max(1 << 18, HeapPlan.ONE_PLAN.bytes() / 256);
 
   private final ChunkSource source;
 

@@ -44,12 +44,13 @@ final class TileBuilder {
       TileSettings settings,
       ChunkSource chunks,
       ChunkScans scans) {
-    private static final int HEAP_BYTES_PER_ROW = 24;
+
     private static final int HEAP_BYTES_MIN = 8 << 20;
 
     /** The heap for one pass. */
     long heapBytes() {
-      return Math.max(HEAP_BYTES_MIN, (long) HEAP_BYTES_PER_ROW * settings.periodRowsMax());
+      return Math.max(
+          HEAP_BYTES_MIN, (long) TileSettings.HEAP_BYTES_PER_ROW * settings.periodRowsMax());
     }
   }
 

@@ -5,6 +5,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.LongConsumer;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.query.TileStore;
 
 /**
@@ -36,6 +39,9 @@ public final class TileReader {
   private final TileStore store;
   private final Cache<Key, Cached> cache;
 
+  @SuppressWarnings("unused") // see HeapPool.lend
+  private final LongConsumer resize;
+
   public TileReader(TileStore store, long cacheBytes) {
     this.store = store;
     this.cache =
@@ -46,6 +52,10 @@ public final class TileReader {
             .executor(Runnable::run)
             .scheduler(Scheduler.systemScheduler())
             .build();
+    var eviction = cache.policy().eviction().orElseThrow();
+    this.resize =
+        HeapPool.PROCESS.lend(
+            HeapPlan.TILE_CACHE, limit -> eviction.setMaximum(Math.min(cacheBytes, limit)));
   }
 
   public TileIndex index(String file) throws IOException {

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.CellLimitException;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
@@ -27,9 +28,9 @@ public final class MergeStep {
   /** Rows of a batch handed out, except for a key that has more versions. */
   public static final int BATCH_ROWS_MAX = 8_192;
 
-  /** Cells of all versions of one key, which cannot be split: at most a seventh of the heap. */
+  /** Cells of all versions of one key, which cannot be split. */
   private static final long KEY_CELLS_MAX =
-      Math.max(1 << 23, Runtime.getRuntime().maxMemory() / 64);
+      Math.max(1 << 23, HeapPlan.ONE_SCAN.bytes() / Long.BYTES);
 
   /** Station, time and origin of a row take as much memory as this many cells. */
   private static final int KEY_CELLS = 2;

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.InvalidQueryException;
@@ -242,6 +243,17 @@ public record MesonetRequest(
   public Selection listing() {
     TimeRange days = showEmpty || kind == Kind.METADATA ? TimeRange.ALL : readRange();
     return new Selection(days, List.of(), filter.networkIds(), null, List.of());
+  }
+
+  /** The stations and networks that it names, if its names are ids. */
+  @Internal(shared = true)
+  public Selection named() {
+    return new Selection(
+        TimeRange.ALL,
+        filter.spellings(),
+        Set.copyOf(filter.networks().spelled()),
+        null,
+        List.of());
   }
 
   /** Rows that reveal the requested stations of a cluster that has no station list. */

@@ -1,0 +1,111 @@
+package org.mesohub.monitor;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Selection;
+import org.mesohub.query.StoredStations;
+
+/**
+ * Chooses the networks whose state fits the heap: all, or else all but the largest, so that one
+ * network's size does not stop the overview and the alerts of the others.
+ */
+final class TrackedNetworks {
+  /** The state of a station without values. */
+  private static final int STATION_BYTES = 1_024;
+
+  /** What a station with rows adds, and each of its variables. */
+  private static final int ROWS_BYTES = 512;
+
+  private static final int VARIABLE_BYTES = 200;
+
+  /** Bounds the time that the search for the networks that can be listed takes. */
+  private static final int LISTINGS_MAX = 48;
+
+  private final StationMonitor.Capacity capacity;
+  private final List<StationInfo> stations = new ArrayList<>();
+  private final SortedSet<String> omitted = new TreeSet<>();
+  private final Map<String, Long> bytesByNetwork = new HashMap<>();
+  private long heapBytes;
+
+  /** Lists the stations of a snapshot; blocks. */
+  TrackedNetworks(StationMonitor.Capacity capacity, Snapshot snapshot) {
+    this.capacity = capacity;
+    Function<Selection, List<StationInfo>> list =
+        some -> snapshot.directory().apply(snapshot.state(), some);
+    try {
+      add(list.apply(Selection.ALL), 0);
+    } catch (InvalidQueryException tooMany) {
+      bisect(List.copyOf(capacity.networks().apply(snapshot.state())), list);
+    }
+  }
+
+  private void bisect(List<String> networks, Function<Selection, List<StationInfo>> list) {
+    var pending = new ArrayDeque<>(halves(networks));
+    for (int listings = 0; listings < LISTINGS_MAX && !pending.isEmpty(); listings++) {
+      List<String> part = pending.remove();
+      try {
+        // The directory does not hold such a list, so it counts here.
+        add(
+            list.apply(new Selection(TimeRange.ALL, List.of(), Set.copyOf(part), null, List.of())),
+            StoredStations.STATION_BYTES);
+      } catch (InvalidQueryException tooMany) {
+        if (part.size() > 1) {
+          pending.addAll(halves(part));
+        } else {
+          omitted.addAll(part);
+        }
+      }
+    }
+    pending.forEach(omitted::addAll);
+  }
+
+  private static List<List<String>> halves(List<String> networks) {
+    int half = networks.size() / 2;
+    return half == 0
+        ? List.of(networks)
+        : List.of(networks.subList(0, half), networks.subList(half, networks.size()));
+  }
+
+  private void add(List<StationInfo> listed, long listingBytes) {
+    for (StationInfo one : listed) {
+      long bytes =
+          listingBytes
+              + STATION_BYTES
+              + (one.rows() == 0 ? 0 : ROWS_BYTES + (long) VARIABLE_BYTES * one.variables().size());
+      bytesByNetwork.merge(one.key().network(), bytes, Long::sum);
+      heapBytes += bytes;
+    }
+    var bySize = new ArrayList<>(bytesByNetwork.entrySet());
+    bySize.sort(Map.Entry.comparingByValue());
+    while (heapBytes > capacity.bytes().getAsLong()) {
+      var largest = bySize.remove(bySize.size() - 1);
+      omitted.add(largest.getKey());
+      heapBytes -= largest.setValue(0L);
+    }
+    stations.addAll(listed);
+    stations.removeIf(one -> omitted.contains(one.key().network()));
+  }
+
+  List<StationInfo> stations() {
+    return stations;
+  }
+
+  SortedSet<String> omitted() {
+    return omitted;
+  }
+
+  /** An estimate of the state of {@link #stations}. */
+  long heapBytes() {
+    return heapBytes;
+  }
+}
