@@ -65,6 +65,7 @@ final class Preparation {
     long stationsMax = HeapPlan.PREPARED.of(heapBytes) / HEAP_BYTES_PER_STATION;
     return snapshot.state().rows() <= heapBytes / HEAP_BYTES_PER_ROW
         && snapshot.hasAtMost(stationsMax, recent(nowMicros))
-        && snapshot.stations(Selection.ALL).size() <= stationsMax;
+        && snapshot.directory().apply(snapshot.state(), Selection.ALL).stations().size()
+            <= stationsMax;
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.Overviews;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.concurrent.Threads;
@@ -208,10 +208,11 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                     selected.size(),
                     () ->
                         OverviewTable.of(
-                            request,
-                            reports(board, selected.stream(), networks).toList(),
-                            stored,
-                            now)));
+                                request,
+                                reports(board, selected.stream(), networks).toList(),
+                                stored,
+                                now)
+                            .withDamaged(board.damaged(request.selection(), networks))));
   }
 
   private static Stream<Status> visible(Board board, Predicate<String> networks) {
@@ -270,11 +271,12 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                 some.equals(Selection.ALL)
                     ? tracked(snapshot)
                     : snapshot.directory().apply(state, some),
+            snapshot.errors(),
             () -> {});
     return tracker.update(limited, clockMicros.getAsLong());
   }
 
-  private List<StationInfo> tracked(Snapshot snapshot) {
+  private ReadableStations tracked(Snapshot snapshot) {
     var tracked = new TrackedNetworks(capacity, snapshot);
     if (!untracked.containsAll(tracked.omitted())) {
       LOG.warn(

@@ -6,10 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
@@ -35,12 +39,13 @@ final class TrackedNetworks {
   private final List<StationInfo> stations = new ArrayList<>();
   private final SortedSet<String> omitted = new TreeSet<>();
   private final Map<String, Long> bytesByNetwork = new HashMap<>();
+  private final SortedMap<Day, String> gaps = new TreeMap<>();
   private long heapBytes;
 
   /** Lists the stations of a snapshot; blocks. */
   TrackedNetworks(StationMonitor.Capacity capacity, Snapshot snapshot) {
     this.capacity = capacity;
-    Function<Selection, List<StationInfo>> list =
+    Function<Selection, ReadableStations> list =
         some -> snapshot.directory().apply(snapshot.state(), some);
     try {
       add(list.apply(Selection.ALL), 0);
@@ -49,7 +54,7 @@ final class TrackedNetworks {
     }
   }
 
-  private void bisect(List<String> networks, Function<Selection, List<StationInfo>> list) {
+  private void bisect(List<String> networks, Function<Selection, ReadableStations> list) {
     var pending = new ArrayDeque<>(halves(networks));
     for (int listings = 0; listings < LISTINGS_MAX && !pending.isEmpty(); listings++) {
       List<String> part = pending.remove();
@@ -76,8 +81,8 @@ final class TrackedNetworks {
         : List.of(networks.subList(0, half), networks.subList(half, networks.size()));
   }
 
-  private void add(List<StationInfo> listed, long listingBytes) {
-    for (StationInfo one : listed) {
+  private void add(ReadableStations listed, long listingBytes) {
+    for (StationInfo one : listed.stations()) {
       long bytes =
           listingBytes
               + STATION_BYTES
@@ -92,12 +97,13 @@ final class TrackedNetworks {
       omitted.add(largest.getKey());
       heapBytes -= largest.setValue(0L);
     }
-    stations.addAll(listed);
+    stations.addAll(listed.stations());
+    gaps.putAll(listed.gaps());
     stations.removeIf(one -> omitted.contains(one.key().network()));
   }
 
-  List<StationInfo> stations() {
-    return stations;
+  ReadableStations stations() {
+    return new ReadableStations(stations, gaps);
   }
 
   SortedSet<String> omitted() {
