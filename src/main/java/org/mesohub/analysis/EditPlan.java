@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -56,6 +57,7 @@ public final class EditPlan {
   private final List<Edit> resolved = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<StationKey> created = new HashSet<>();
+  private final RenamePlan renames = new RenamePlan(warnings::add);
 
   private EditPlan(NodeApi node, StationEdits.Request request) {
     this.node = node;
@@ -118,6 +120,10 @@ public final class EditPlan {
         List<Edit> named = named(edit, rule);
         rules.addAll(named);
         resolved.addAll(named);
+      } else if (edit.change() instanceof Change.Rename rename) {
+        var id = new StationKey(edit.station().network(), rename.id());
+        resolved.add(
+            edit.with(renames.resolve(edit.station(), rename, first(edit.station()), first(id))));
       } else if (edit.change() instanceof Change.Sensor sensor) {
         resolved.add(edit.with(named(sensor)));
       } else {
@@ -199,22 +205,21 @@ public final class EditPlan {
                       .collect(Collectors.joining(", "))));
     }
     if (found.isEmpty()) {
-      if (!created.contains(asked)) {
+      // A former id stays taken after the rows of its station are deleted.
+      if (!created.contains(asked)
+          && (asked.network().isEmpty() || !(edit.change() instanceof Change.Release))) {
         create(edit);
       }
       return asked;
     }
     StationKey key = found.get(0).key();
-    if (edit.change() instanceof Change.Rename rename) {
-      matches(new StationKey(key.network(), rename.id())).stream()
-          .filter(other -> !other.key().equals(key))
-          .forEach(
-              other ->
-                  warnings.add(
-                      "station %s exists, and becomes one station with %s"
-                          .formatted(other.key(), key)));
-    }
-    return key;
+    return edit.change() instanceof Change.Release
+        ? new StationKey(key.network(), asked.station())
+        : key;
+  }
+
+  private @Nullable StationInfo first(StationKey id) {
+    return matches(id).stream().findFirst().orElse(null);
   }
 
   /** Only a name or a position makes a new station, so that a misspelt one is not retired. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.DayEntry;
@@ -21,6 +22,7 @@ import org.mesohub.query.StationPlace;
 import org.mesohub.station.Description;
 import org.mesohub.station.History;
 import org.mesohub.station.Located;
+import org.mesohub.station.StoredId;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
@@ -331,10 +333,34 @@ public interface NodeApi {
   record Erased(long versions, List<String> archivedSources) {
     /** The prefix of the ids of archived source files. */
     public static final String SOURCE_FOLDER = "sources/";
+
+    public Erased plus(Erased other) {
+      return new Erased(
+          versions + other.versions,
+          Stream.concat(archivedSources.stream(), other.archivedSources.stream())
+              .distinct()
+              .toList());
+    }
   }
 
-  /** Outcome of a deletion; commit 0 when nothing matched. */
-  record DeleteOutcome(long deleted, long commit, List<CopyHolder> copies) {
+  /**
+   * Outcome of a deletion; commit 0 when nothing matched.
+   *
+   * @param ids those of the renamed stations that it names
+   */
+  record DeleteOutcome(
+      long deleted,
+      long commit,
+      List<CopyHolder> copies,
+      @Internal(shared = true) List<StoredId> ids) {
+    @Internal(shared = true)
+    public DeleteOutcome {}
+
+    /** Without renamed stations. */
+    public DeleteOutcome(long deleted, long commit, List<CopyHolder> copies) {
+      this(deleted, commit, copies, List.of());
+    }
+
     /** Without copies at other clusters. */
     public DeleteOutcome(long deleted, long commit) {
       this(deleted, commit, List.of());

@@ -71,7 +71,11 @@ final class CommitRecords {
   }
 
   private static void deletion(CommitRecord.Builder record, DeleteRows command) {
-    days(record.addAllNetworks(command.getTombstone().getNetworksList()), command.getDaysList());
+    RowDeletions.tombstones(command).stream()
+        .flatMap(one -> one.getNetworksList().stream())
+        .distinct()
+        .forEach(record::addNetworks);
+    days(record, command.getDaysList());
     record.getPutsBuilder(0).setDeleted(command.getDeleted());
   }
 

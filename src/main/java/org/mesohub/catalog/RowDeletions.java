@@ -1,10 +1,12 @@
 package org.mesohub.catalog;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.Catalogue.Transition;
 import org.mesohub.observation.Day;
@@ -39,9 +41,10 @@ final class RowDeletions {
     // route.
     if (command.getDeleted() > 0 || !command.getTombstone().getAuthorCluster().isEmpty()) {
       next = next.committed();
-      next =
-          next.withTombstones(
-              next.tombstones().plus(Tombstones.fromProto(command.getTombstone(), next.commit())));
+      for (Tombstone one : tombstones(command)) {
+        next =
+            next.withTombstones(next.tombstones().plus(Tombstones.fromProto(one, next.commit())));
+      }
       TreePMap<Day, DayEntry> days = next.days();
       for (DayDelta delta : command.getDaysList()) {
         var day = new Day(delta.getEpochDay());
@@ -99,15 +102,22 @@ final class RowDeletions {
   private static @Nullable String newDay(CatalogueState state, DeleteRows command) {
     Set<Integer> counted = new HashSet<>();
     command.getDaysList().forEach(delta -> counted.add(delta.getEpochDay()));
-    var range = new TimeRange(command.getTombstone().getFromUs(), command.getTombstone().getToUs());
-    if (range.isEmpty()) {
-      return null;
-    }
-    for (Map.Entry<Day, DayEntry> e : state.daysBetween(range.firstDay(), range.lastDay())) {
-      if (!counted.contains(e.getKey().epochDay())) {
-        return "day " + e.getKey() + " is new";
+    for (Tombstone one : tombstones(command)) {
+      var range = new TimeRange(one.getFromUs(), one.getToUs());
+      if (range.isEmpty()) {
+        continue;
+      }
+      for (Map.Entry<Day, DayEntry> e : state.daysBetween(range.firstDay(), range.lastDay())) {
+        if (!counted.contains(e.getKey().epochDay())) {
+          return "day " + e.getKey() + " is new";
+        }
       }
     }
     return null;
+  }
+
+  static List<Tombstone> tombstones(DeleteRows command) {
+    return Stream.concat(Stream.of(command.getTombstone()), command.getFurtherList().stream())
+        .toList();
   }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -31,9 +32,11 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.Selection;
+import org.mesohub.query.VersionRead;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.StoredId;
 import org.mesohub.store.StoreException;
 import org.mesohub.upkeep.damage.DropPlan;
 import org.mesohub.upkeep.damage.Repairer;
@@ -99,10 +102,10 @@ public final class Deletion {
     }
   }
 
-  /** What a deletion covers now: a renamed station under all its ids. */
+  /** What a deletion covers now: a renamed station under all its ids, each in its period. */
   @Internal(shared = true)
-  public Selection withAllIds(Selection selection) {
-    return QueryEngine.withAllIds(catalogue.state(), selection);
+  public List<Selection> storedRows(Selection selection) {
+    return new StoredRows(catalogue.state(), selection).parts();
   }
 
   /** Deletes beside the commits; null when they kept coming between. */
@@ -130,7 +133,7 @@ public final class Deletion {
    */
   public void dropLost(Selection selection) {
     if (repairer != null) {
-      repairer.dropDeleted(withAllIds(selection));
+      storedRows(selection).forEach(repairer::dropDeleted);
     }
   }
 
@@ -150,8 +153,9 @@ public final class Deletion {
         return earlier;
       }
       DeleteRows command = commandDespiteDamage(state, selection, token);
+      List<StoredId> ids = new StoredRows(state, selection).ids();
       if (dryRun) {
-        return new DeleteOutcome(command.getDeleted(), 0);
+        return new DeleteOutcome(command.getDeleted(), 0, List.of(), ids);
       }
       // A leader that was succeeded unawares may not know of rows that are there.
       Entry.Builder entry = Entry.newBuilder().setDeleteRows(command);
@@ -162,7 +166,10 @@ public final class Deletion {
               : catalogue.propose(entry);
       if (applied.hasDone()) {
         return new DeleteOutcome(
-            command.getDeleted(), command.getDeleted() == 0 ? 0 : applied.getDone().getCommit());
+            command.getDeleted(),
+            command.getDeleted() == 0 ? 0 : applied.getDone().getCommit(),
+            List.of(),
+            ids);
       }
       if (applied.hasRefused()) {
         throw new ApiException(
@@ -194,14 +201,48 @@ public final class Deletion {
 
   private DeleteRows command(
       CatalogueState state, Selection asked, PutOptions.@Nullable Token token) {
-    Selection selection = QueryEngine.withAllIds(state, asked);
+    var command = DeleteRows.newBuilder();
+    var days = new TreeMap<Integer, DayDelta>();
+    for (Selection part : new StoredRows(state, asked).parts()) {
+      List<DayDelta> own = days(state, part);
+
+      if (days.values().stream().noneMatch(DayDelta::getChanged)) {
+        command.setTombstone(Tombstones.toProto(tombstone(state, part, own)));
+      } else if (own.stream().anyMatch(DayDelta::getChanged)) {
+        command.addFurther(Tombstones.toProto(tombstone(state, part, own)));
+      }
+      own.forEach(day -> days.merge(day.getEpochDay(), day, Deletion::sum));
+    }
+    long deleted = -days.values().stream().mapToLong(DayDelta::getRows).sum();
+    // Days count stored keys, but a time under two ids of a renamed station is one row to users.
+    if (deleted > 1 && isIntact() && QueryEngine.coversRenamed(state, asked)) {
+      deleted = engine.count(state, Query.of(asked));
+    }
+    if (token != null) {
+      command.setToken(
+          Token.newBuilder()
+              .setClient(token.client())
+              .setSequence(token.sequence())
+              .setContent(ByteString.copyFrom(content(asked).hash())));
+    }
+    return command.addAllDays(days.values()).setDeleted(deleted).build();
+  }
+
+  private static DayDelta sum(DayDelta one, DayDelta other) {
+    return one.toBuilder()
+        .setRows(one.getRows() + other.getRows())
+        .setChanged(one.getChanged() || other.getChanged())
+        .build();
+  }
+
+  /** What each day of its range loses to a selection of stored ids. */
+  private List<DayDelta> days(CatalogueState state, Selection selection) {
     DropPlan plan = repairer == null ? null : repairer.planDeletion(state, selection);
     Map<Day, Long> lostRows = new HashMap<>();
     if (plan != null) {
       plan.dropped().days().forEach(day -> lostRows.put(day.day(), day.rowsLost()));
     }
     List<DayDelta> days = new ArrayList<>();
-    long deleted = 0;
     TimeRange range = selection.range();
     if (!range.isEmpty()) {
       for (Map.Entry<Day, DayEntry> e : state.daysBetween(range.firstDay(), range.lastDay())) {
@@ -213,7 +254,6 @@ public final class Deletion {
             plan == null || lost == null
                 ? engine.count(state, ofDay, 0)
                 : lost + new QueryEngine(plan.chunks()).count(plan.state(), ofDay, 0);
-        deleted += rows;
         days.add(
             DayDelta.newBuilder()
                 .setEpochDay(e.getKey().epochDay())
@@ -223,24 +263,7 @@ public final class Deletion {
                 .build());
       }
     }
-    // Days count stored keys, but a time under two ids of a renamed station is one row to users.
-    if (deleted > 1 && isIntact() && QueryEngine.coversRenamed(state, selection)) {
-      deleted = engine.count(state, Query.of(selection));
-    }
-    Tombstone tombstone = tombstone(state, selection, days);
-    var command =
-        DeleteRows.newBuilder()
-            .setTombstone(Tombstones.toProto(tombstone))
-            .addAllDays(days)
-            .setDeleted(deleted);
-    if (token != null) {
-      command.setToken(
-          Token.newBuilder()
-              .setClient(token.client())
-              .setSequence(token.sequence())
-              .setContent(ByteString.copyFrom(content(asked).hash())));
-    }
-    return command.build();
+    return days;
   }
 
   /** Limited to the days and networks that lose rows, which bounds its effect on other clusters. */
@@ -267,7 +290,13 @@ public final class Deletion {
   private Set<String> networks(CatalogueState state, Selection selection, TimeRange span) {
     var networks = new TreeSet<String>();
     if (isIntact() && !selection.stations().isEmpty()) {
-      try (Answer latest = engine.latest(state, selection, Query.KEYS_ONLY, "source")) {
+      // A version read goes by the stored ids.
+      Query keys =
+          Query.builder(selection)
+              .variables(Query.KEYS_ONLY)
+              .build()
+              .asVersions(VersionRead.UNFILTERED);
+      try (Answer latest = engine.latest(state, keys)) {
         for (AnswerBatch batch = latest.next(); batch != null; batch = latest.next()) {
           batch.rows().stations().forEach(station -> networks.add(station.network()));
         }

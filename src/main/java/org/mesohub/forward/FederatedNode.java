@@ -216,7 +216,9 @@ final class FederatedNode implements NodeApi {
         .delete(selection, token, dryRun, principal)
         .compose(
             done ->
-                holders.map(copies -> new DeleteOutcome(done.deleted(), done.commit(), copies)));
+                holders.map(
+                    copies ->
+                        new DeleteOutcome(done.deleted(), done.commit(), copies, done.ids())));
   }
 
   @Override

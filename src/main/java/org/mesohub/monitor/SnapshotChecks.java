@@ -24,6 +24,7 @@ import org.mesohub.quality.check.Site;
 import org.mesohub.query.Query;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
@@ -50,11 +51,11 @@ record SnapshotChecks(Snapshot snapshot, long nowMicros) implements Observations
             .filter(station -> station.lastMicros() >= nowMicros - Checked.RANGE_MICROS)
             .flatMap(station -> station.extendedListing().sites().stream())
             .toList();
+    Ledger ledger = snapshot.state().edits().ledger();
     List<Edit> flags =
-        snapshot.state().edits().ledger().inForce().stream()
-            .filter(
-                edit ->
-                    edit.change() instanceof Change.Flag || edit.change() instanceof Change.Rename)
+        ledger.inForce().stream()
+            .filter(edit -> edit.change() instanceof Change.Flag)
+            .flatMap(edit -> ledger.renames().byStation(edit).stream())
             .toList();
     // The same for every part of the stations, so that a finding does not depend on its part.
     double rowsPerDay = sites.stream().mapToDouble(site -> Math.max(48, site.rowsPerDay())).sum();

@@ -22,6 +22,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Renames;
+import org.mesohub.station.StoredId;
 
 /**
  * Brings the state of all stations from one snapshot to the next. Appended rows are read from the
@@ -155,7 +156,7 @@ final class Tracker {
 
   private void forgetRenamed(Renames before, Renames after) {
     Stream.concat(before.renamed().stream(), after.renamed().stream())
-        .filter(id -> !before.idsOf(id).equals(after.idsOf(id)))
+        .filter(id -> before.events(id).size() != after.events(id).size())
         .forEach(tracks::remove);
   }
 
@@ -165,7 +166,12 @@ final class Tracker {
     Renames renames = state.edits().ledger().renames();
     var outdated = new HashSet<StationKey>();
     for (Track track : tracks.values()) {
-      long end = renames.idsOf(track.key()).stream().mapToLong(deletedUntil).max().orElseThrow();
+      long end =
+          renames.storedIds(track.key()).stream()
+              .map(StoredId::id)
+              .mapToLong(deletedUntil)
+              .max()
+              .orElseThrow();
       if (end != Long.MIN_VALUE) {
         track.lose(end, version);
         outdated.add(track.key());
@@ -213,7 +219,8 @@ final class Tracker {
     Renames renames = state.edits().ledger().renames();
     Map<StationKey, List<Edit>> byStation =
         state.edits().rules().edits().stream()
-            .collect(Collectors.groupingBy(rule -> renames.current(rule.station())));
+            .flatMap(rule -> renames.byStation(rule).stream())
+            .collect(Collectors.groupingBy(Edit::station));
     for (Track track : tracks.values()) {
       List<Edit> rules = byStation.getOrDefault(track.key(), List.of());
       if (!rules.equals(track.rules)) {

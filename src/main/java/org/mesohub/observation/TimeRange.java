@@ -1,5 +1,7 @@
 package org.mesohub.observation;
 
+import org.mesohub.Internal;
+
 /**
  * A half-open range of instants {@code [from, to)}; empty when {@code from >= to}.
  *
@@ -34,6 +36,16 @@ public record TimeRange(long fromMicros, long toMicros) {
   public TimeRange intersect(TimeRange other) {
     return new TimeRange(
         Math.max(fromMicros, other.fromMicros), Math.min(toMicros, other.toMicros));
+  }
+
+  /** The shortest range that contains both; an empty one adds nothing. */
+  @Internal(shared = true)
+  public TimeRange span(TimeRange other) {
+    if (isEmpty() || other.isEmpty()) {
+      return other.isEmpty() ? this : other;
+    }
+    return new TimeRange(
+        Math.min(fromMicros, other.fromMicros), Math.max(toMicros, other.toMicros));
   }
 
   /** First day touched; only for a range that is not empty. */

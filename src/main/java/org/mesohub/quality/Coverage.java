@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -16,11 +17,12 @@ import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
+import org.mesohub.station.EditScope;
 
 /** The rules that apply to the rows of one batch. Immutable. */
 @Internal(shared = true)
 public final class Coverage {
-  public static final Coverage NONE = new Coverage(0, List.of());
+  public static final Coverage NONE = new Coverage(0, List.of(), column -> row -> 0);
 
   /**
    * The rows {@code from} to {@code to - 1}. The spans of a row are in the order of their rules.
@@ -34,19 +36,44 @@ public final class Coverage {
   private final List<Column> speeds;
   private final Function<Column, @Nullable ColumnVector> stored;
 
-  Coverage(int rows, List<Span> spans) {
-    this(rows, spans, List.of(), column -> null);
+  private final Function<Column, IntUnaryOperator> provenance;
+
+  Coverage(int rows, List<Span> spans, Function<Column, IntUnaryOperator> provenance) {
+    this(rows, spans, provenance, List.of(), column -> null);
   }
 
   private Coverage(
       int rows,
       List<Span> spans,
+      Function<Column, IntUnaryOperator> provenance,
       List<Column> speeds,
       Function<Column, @Nullable ColumnVector> stored) {
     this.rows = rows;
     this.spans = spans;
+    this.provenance = provenance;
     this.speeds = speeds;
     this.stored = stored;
+  }
+
+  /** Whether the rules or the counters of some rows depend on the ids that they were put with. */
+  public boolean needsProvenance() {
+    return !isEmpty()
+        && spans.stream()
+            .anyMatch(
+                span -> span.rule.isPartial() || span.rule.edit.change() instanceof Change.Rename);
+  }
+
+  /**
+   * The rules for rows that were merged from several ids, given the {@link #provenance} of their
+   * cells.
+   */
+  public Coverage traced(Function<Column, IntUnaryOperator> ofCells) {
+    return new Coverage(rows, spans, ofCells, speeds, stored);
+  }
+
+  /** By row of a joined station, the {@code Renames.provenance} of a column's value. */
+  public IntUnaryOperator provenance(Column column) {
+    return provenance.apply(column);
   }
 
   /** Adds the spans of a rule among rows of its station whose times ascend. */
@@ -68,7 +95,9 @@ public final class Coverage {
    * @param cells the stored cells of a column in these rows; null if all are absent
    */
   public Coverage withSpeeds(List<Column> columns, Function<Column, @Nullable ColumnVector> cells) {
-    return columns.isEmpty() || isEmpty() ? this : new Coverage(rows, spans, columns, cells);
+    return columns.isEmpty() || isEmpty()
+        ? this
+        : new Coverage(rows, spans, provenance, columns, cells);
   }
 
   private List<Column> speedsOf(Column direction) {
@@ -109,10 +138,29 @@ public final class Coverage {
         covers.set(number, span.rule.target.covers(column));
       }
       if (covers.get(number) && span.ofSummaries == IntervalExtremes.coversDay(column)) {
-        own.add(span);
+        addInScope(span, column, own);
       }
     }
     return own;
+  }
+
+  /** Adds the runs of a span whose values are those for which its rule was made. */
+  private void addInScope(Span span, Column column, List<Span> out) {
+    EditScope scope = span.rule.scope;
+    if (scope == null || !scope.isPartial()) {
+      out.add(span);
+      return;
+    }
+    IntUnaryOperator sources = provenance(column);
+    for (int from = span.from, to; from < span.to; from = to) {
+      int source = sources.applyAsInt(from);
+      for (to = from + 1; to < span.to && sources.applyAsInt(to) == source; ) {
+        to++;
+      }
+      if (scope.covers(source)) {
+        out.add(new Span(span.rule, from, to, span.ofSummaries));
+      }
+    }
   }
 
   public boolean isEmpty() {

@@ -3,19 +3,28 @@ package org.mesohub.quality;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
+import org.mesohub.station.EditScope;
 
-/** A flag or an adjustment, prepared for reads. Thread-safe. */
+/**
+ * A flag, an adjustment or a join, prepared for reads. A join changes no value, but restarts the
+ * counters of gauges. Thread-safe.
+ */
 final class Rule {
   static final Comparator<Rule> ORDER = Comparator.comparingInt(rule -> rule.order);
 
   final Edit edit;
   final Target target;
   final int targetNumber;
+
+  /** Null for a station that was never renamed. */
+  final @Nullable EditScope scope;
 
   /** The times of the daily and longer summaries that it covers. */
   final TimeRange summaries;
@@ -30,20 +39,28 @@ final class Rule {
 
   /**
    * @param order its position in {@link Edit#ORDER}
+   * @param ids identifies the renames on which its scope depends
    */
-  Rule(Edit edit, int order, Target target, int targetNumber) {
+  Rule(
+      Edit edit,
+      int order,
+      Target target,
+      int targetNumber,
+      @Nullable EditScope scope,
+      String ids) {
+    this.scope = scope;
     this.edit = edit;
     this.order = order;
     this.target = target;
     this.targetNumber = targetNumber;
     this.summaries = RulePeriod.summaries(edit.period(), adjusts());
     // New seeds invalidate cached results and exports when rules are applied in another way.
-    this.hashHigh = hash(edit.id(), 3);
-    this.hashLow = hash(edit.id(), 4);
+    this.hashHigh = hash(edit.id() + ids, 3);
+    this.hashLow = hash(edit.id() + ids, 4);
   }
 
   /** Applies a step of SplitMix64 for each character. Ids are random, so it need not be secure. */
-  private static long hash(String id, long seed) {
+  static long hash(String id, long seed) {
     long hash = seed * 0x9e3779b97f4a7c15L;
     for (int i = 0; i < id.length(); i++) {
       hash += id.charAt(i) + 0x9e3779b97f4a7c15L;
@@ -69,6 +86,16 @@ final class Rule {
         || (!adjusts()
             && !Calms.speedOf(column.variable()).isEmpty()
             && target.mayChange(column.variable()));
+  }
+
+  /** Whether it covers rows of a station with one of the ids that are related to its own. */
+  boolean concerns(StationKey current) {
+    return scope == null || scope.stations().contains(current);
+  }
+
+  /** See {@link EditScope#isPartial}. */
+  boolean isPartial() {
+    return scope != null && scope.isPartial();
   }
 
   boolean adjusts() {

@@ -8,20 +8,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
+import org.mesohub.station.EditScope;
 import org.mesohub.station.Ledger;
+import org.mesohub.station.Renames;
 
 /**
- * All rules of a ledger as entries, one for each id of a rule's station, ordered by that id and the
- * start of the period. Immutable.
+ * All rules of a ledger as entries, ordered by station and the start of the period. Ids that
+ * renames have connected share their entries, under the lowest id. Immutable.
  */
 final class RuleIndex {
-  /** The entries {@code from} to {@code to - 1}, which are those of one id. */
+  /** The entries {@code from} to {@code to - 1}, which are those of an id and its related ones. */
   record Station(StationKey id, int from, int to) {}
 
   /** Ascending. */
@@ -33,8 +38,13 @@ final class RuleIndex {
   /** The distinct targets, by {@link Rule#targetNumber}. */
   final List<Target> targets = new ArrayList<>();
 
+  final Renames renames;
+
+  /** The ids that share the entries of a lower one. */
+  final SortedSet<StationKey> aliases = new TreeSet<>();
+
   private final Map<StationKey, Station> byId = new HashMap<>();
-  private final Map<String, List<Station>> byName = new HashMap<>();
+  private final Map<String, List<StationKey>> byName = new HashMap<>();
   private final Rule[] rules;
   private final Station[] stationOf;
   private final long[] fromMicros;
@@ -44,6 +54,7 @@ final class RuleIndex {
   private final long[] reachMicros;
 
   RuleIndex(Ledger ledger) {
+    this.renames = ledger.renames();
     SortedMap<StationKey, List<Rule>> lists = byStation(ledger);
     int size = lists.values().stream().mapToInt(List::size).sum();
     this.rules = new Rule[size];
@@ -57,29 +68,49 @@ final class RuleIndex {
   private SortedMap<StationKey, List<Rule>> byStation(Ledger ledger) {
     var lists = new TreeMap<StationKey, List<Rule>>();
     var numbers = new HashMap<Target, Integer>();
+    var eventHashes = new HashMap<StationKey, String>();
     int order = 0;
     for (Edit edit : ledger.inForce()) {
-      if (edit.change() instanceof Change.Rule change) {
-        Target target = Target.of(change);
+      Target target = target(edit.change());
+      if (target != null) {
         int number = numbers.computeIfAbsent(target, absent -> targets.size());
         if (number == targets.size()) {
           targets.add(target);
         }
-        var rule = new Rule(edit, order++, targets.get(number), number);
-        for (StationKey id : ledger.renames().idsOf(edit.station())) {
-          lists.computeIfAbsent(id, absent -> new ArrayList<>()).add(rule);
-        }
+        EditScope scope = renames.scope(edit);
+        StationKey id = scope == null ? edit.station() : renames.related(edit.station()).first();
+        String events = scope == null ? "" : eventHashes.computeIfAbsent(id, this::hashOfEvents);
+        lists
+            .computeIfAbsent(id, absent -> new ArrayList<>())
+            .add(new Rule(edit, order++, targets.get(number), number, scope, events));
       }
     }
     return lists;
+  }
+
+  /** The target of a change; null if it does not affect values. */
+  private static @Nullable Target target(Change change) {
+    if (change instanceof Change.Rename rename && rename.join() != null) {
+      return Target.parse(PlainNames.PRECIPITATION);
+    }
+    return change instanceof Change.Rule rule ? Target.of(rule) : null;
+  }
+
+  private String hashOfEvents(StationKey id) {
+    return " " + renames.events(id).stream().mapToLong(event -> Rule.hash(event.id(), 1)).sum();
   }
 
   private void add(StationKey id, List<Rule> own) {
     int entry = stations.isEmpty() ? 0 : stations.get(stations.size() - 1).to;
     var station = new Station(id, entry, entry + own.size());
     stations.add(station);
-    byId.put(id, station);
-    byName.computeIfAbsent(id.station(), absent -> new ArrayList<>(1)).add(station);
+    for (StationKey related : renames.related(id)) {
+      byId.put(related, station);
+      byName.computeIfAbsent(related.station(), absent -> new ArrayList<>(1)).add(related);
+      if (!related.equals(id)) {
+        aliases.add(related);
+      }
+    }
     own.sort(Comparator.comparingLong(rule -> rule.edit.period().fromMicros()));
     long reach = Long.MIN_VALUE;
     for (Rule rule : own) {
@@ -109,8 +140,8 @@ final class RuleIndex {
     return byId.get(id);
   }
 
-  /** Those with an id in any network. */
-  List<Station> named(String station) {
+  /** The keys with an id in any network that have a {@link #station}. */
+  List<StationKey> named(String station) {
     return byName.getOrDefault(station, List.of());
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
@@ -11,11 +12,14 @@ import java.util.stream.IntStream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
+import org.mesohub.station.Renames;
 
 /**
  * Some of the flags and adjustments in force, under every id of their stations. Selections share
@@ -46,7 +50,7 @@ public final class Rules {
     return selected.isEmpty();
   }
 
-  /** The number of rules; that of a renamed station counts once for each id. */
+  /** The number of rules and joins. */
   public int size() {
     return selected.cardinality();
   }
@@ -57,25 +61,38 @@ public final class Rules {
       return this;
     }
     var found = new BitSet();
-    for (RuleIndex.Station station : stations.isEmpty() ? index.stations : named(stations)) {
-      if (!range.isEmpty() && (networks.isEmpty() || networks.contains(station.id().network()))) {
-        index.overlapping(station, range.fromMicros(), range.toMicros() - 1, found::set);
+    for (StationKey id :
+        stations.isEmpty()
+            ? index.stations.stream().map(RuleIndex.Station::id).toList()
+            : named(stations)) {
+      if (!range.isEmpty() && (networks.isEmpty() || networks.contains(id.network()))) {
+        index.overlapping(
+            Objects.requireNonNull(index.station(id)),
+            range.fromMicros(),
+            range.toMicros() - 1,
+            entry -> {
+              if (stations.isEmpty() || index.rule(entry).concerns(id)) {
+                found.set(entry);
+              }
+            });
       }
     }
     found.and(selected);
     return new Rules(index, found);
   }
 
-  private List<RuleIndex.Station> named(Collection<StationSelector> selectors) {
-    var stations = new ArrayList<RuleIndex.Station>();
-    for (StationSelector selector : selectors) {
-      for (RuleIndex.Station station : index.named(selector.station())) {
-        if (selector.matches(station.id())) {
-          stations.add(station);
-        }
-      }
-    }
-    return stations;
+  /** The current ids of the selected stations that may have rules. */
+  private List<StationKey> named(Collection<StationSelector> selectors) {
+    return selectors.stream()
+        .flatMap(selector -> index.named(selector.station()).stream().filter(selector::matches))
+        .map(index.renames::current)
+        .distinct()
+        .toList();
+  }
+
+  /** The ids to which the rules refer. */
+  public Renames renames() {
+    return index.renames;
   }
 
   /** The rules that cover one of some columns. */
@@ -120,13 +137,13 @@ public final class Rules {
     return new Rules(index, found);
   }
 
-  /** The edits, each once, in {@link Edit#ORDER}. */
+  /** The flags and adjustments, in {@link Edit#ORDER}. */
   public List<Edit> edits() {
     return selected.stream()
         .mapToObj(index::rule)
-        .distinct()
         .sorted(Rule.ORDER)
         .map(rule -> rule.edit)
+        .filter(edit -> edit.change() instanceof Change.Rule)
         .toList();
   }
 
@@ -142,14 +159,15 @@ public final class Rules {
   }
 
   /** The rules of a station whose periods overlap a closed range, in their order. */
-  private List<Rule> overlapping(RuleIndex.Station station, long first, long last) {
+  private List<Rule> overlapping(RuleIndex.Station station, StationKey id, long first, long last) {
+    StationKey current = index.renames.current(id);
     var found = new ArrayList<Rule>();
     index.overlapping(
         station,
         first,
         last,
         entry -> {
-          if (selected.get(entry)) {
+          if (selected.get(entry) && index.rule(entry).concerns(current)) {
             found.add(index.rule(entry));
           }
         });
@@ -170,28 +188,38 @@ public final class Rules {
       long firstMicros,
       long lastMicros) {
     if (first.equals(last)) {
-      RuleIndex.Station only = index.station(first);
-      return only == null ? stored : bounds(stored, column, only, firstMicros, lastMicros);
+      return bounds(stored, column, first, firstMicros, lastMicros);
     }
     Bounds all = stored;
     for (int entry = selected.nextSetBit(index.firstEntry(first));
         entry >= 0 && index.stationOf(entry).id().compareTo(last) <= 0;
         entry = selected.nextSetBit(index.stationOf(entry).to())) {
-      Bounds own = bounds(stored, column, index.stationOf(entry), firstMicros, lastMicros);
+      Bounds own = bounds(stored, column, index.stationOf(entry).id(), firstMicros, lastMicros);
+      all = own == stored ? all : all.union(own);
+    }
+    for (StationKey id : index.aliases.tailSet(first)) {
+      if (id.compareTo(last) > 0) {
+        break;
+      }
+      Bounds own = bounds(stored, column, id, firstMicros, lastMicros);
       all = own == stored ? all : all.union(own);
     }
     return all;
   }
 
-  private Bounds bounds(
-      Bounds stored, Column column, RuleIndex.Station station, long first, long last) {
+  private Bounds bounds(Bounds stored, Column column, StationKey id, long first, long last) {
+    RuleIndex.Station station = index.station(id);
+    if (station == null) {
+      return stored;
+    }
     Bounds bounds = stored;
     boolean mayRepeat = false;
-    for (Rule rule : overlapping(station, first, last)) {
+    for (Rule rule : overlapping(station, id, first, last)) {
       if (rule.concerns(column)) {
         Bounds after = rule.apply(bounds, column);
         TimeRange period = RulePeriod.rows(rule.edit.period(), rule.adjusts(), column);
-        boolean changesAll = !mayRepeat && period.contains(first) && period.contains(last);
+        boolean changesAll =
+            !mayRepeat && !rule.isPartial() && period.contains(first) && period.contains(last);
         bounds = changesAll ? after : bounds.union(after);
         mayRepeat |= rule.adjusts();
       }
@@ -225,10 +253,30 @@ public final class Rules {
         for (end = start + 1; end < to && times[end - 1] <= times[end]; ) {
           end++;
         }
-        addSpans(station, times, start, end, spans);
+        addSpans(station, stations.apply(from), times, start, end, spans);
       }
     }
-    return spans.isEmpty() ? Coverage.NONE : new Coverage(rows, spans);
+    return spans.isEmpty()
+        ? Coverage.NONE
+        : new Coverage(
+            rows,
+            spans,
+            column -> row -> index.renames.provenance(stations.apply(row), times[row]));
+  }
+
+  /**
+   * Finds the rules of rows under the ids that they are stored with, which may be released ones.
+   */
+  public Coverage coverStored(ObservationBatch rows) {
+    long[] times = rows.timeMicros();
+    Renames renames = index.renames;
+    return isEmpty()
+        ? Coverage.NONE
+        : cover(
+                rows.rows(),
+                row -> renames.current(rows.stationAt(row), times[row]),
+                row -> times[row])
+            .traced(column -> row -> renames.provenance(rows.stationAt(row), times[row]));
   }
 
   /** Finds the rules of rows of one station whose times ascend. */
@@ -236,15 +284,23 @@ public final class Rules {
     RuleIndex.Station station = isEmpty() ? null : index.station(id);
     var spans = new ArrayList<Coverage.Span>();
     if (station != null) {
-      addSpans(station, times, 0, times.length, spans);
+      addSpans(station, id, times, 0, times.length, spans);
     }
-    return spans.isEmpty() ? Coverage.NONE : new Coverage(times.length, spans);
+    return spans.isEmpty()
+        ? Coverage.NONE
+        : new Coverage(
+            times.length, spans, column -> row -> index.renames.provenance(id, times[row]));
   }
 
   /** For rows whose times ascend. */
   private void addSpans(
-      RuleIndex.Station station, long[] times, int from, int to, List<Coverage.Span> spans) {
-    for (Rule rule : overlapping(station, times[from], times[to - 1])) {
+      RuleIndex.Station station,
+      StationKey id,
+      long[] times,
+      int from,
+      int to,
+      List<Coverage.Span> spans) {
+    for (Rule rule : overlapping(station, id, times[from], times[to - 1])) {
       Coverage.addSpans(rule, times, from, to, spans);
     }
   }

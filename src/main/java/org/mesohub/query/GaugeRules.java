@@ -2,6 +2,7 @@ package org.mesohub.query;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.quality.Coverage;
 import org.mesohub.quality.Repeats;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Rules;
@@ -30,6 +33,8 @@ import org.mesohub.query.result.Hits;
 import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
+import org.mesohub.station.Renames;
+import org.mesohub.station.StoredId;
 
 /**
  * The flags and gains of one kind of precipitation report over time. A report includes rain from
@@ -42,7 +47,8 @@ public final class GaugeRules {
   /**
    * In a result {@link RuleMode#WITHOUT_BAD}: the rules of the station's gauges in the range of the
    * query, in their order. Each is a line {@code TARGET FROM TO EFFECT CLUSTER}, with a grade or a
-   * gain, and a number that is equal for rules of one cluster. Peers of 0.3.0 omit that.
+   * gain, and a number that is equal for rules of one cluster. Peers of 0.3.0 omit that. For a
+   * joined station they are those of the gauge that the row is from, which a last line names.
    */
   public static final Column COLUMN = new Column("(gauge rules)", "", 0, 0, "", ValueKind.TEXT);
 
@@ -57,6 +63,9 @@ public final class GaugeRules {
    * @param badHours whether a flag that is not one of {@link RulePeriod#isDates dates} makes it bad
    * @param rowGrade that of a report whose row has this time
    */
+  /** Begins the line that names a gauge. As a rule, it would cover no column. */
+  private static final String NAME = "(gauge) ";
+
   private record State(boolean bad, boolean badHours, @Nullable Grade rowGrade, double gain) {
     State flagged(Grade grade, boolean dates) {
       return new State(
@@ -120,6 +129,12 @@ public final class GaugeRules {
     return Objects.requireNonNull(states.floorEntry(time)).getValue();
   }
 
+  /** Identifies the gauge in a cell of a joined station; empty for other stations. */
+  public static String gauge(String cell) {
+    int start = cell.indexOf(NAME);
+    return start < 0 ? "" : cell.substring(start);
+  }
+
   public boolean isEmpty() {
     return states.size() == 1;
   }
@@ -180,17 +195,29 @@ public final class GaugeRules {
         : List.of(Quality.FAILED_CHECKS, COLUMN);
   }
 
-  /** The cells of {@link #COLUMN}; null if all are absent. */
-  public static @Nullable ColumnVector cells(Hits hits, Rules rules) {
+  /**
+   * The cells of {@link #COLUMN}; null if all are absent.
+   *
+   * @param stored the columns that are read
+   */
+  public static @Nullable ColumnVector cells(
+      Hits hits, Rules rules, Coverage coverage, Set<Column> stored) {
     int[] picks = hits.picks();
     int[] stations = hits.station();
+    IntUnaryOperator provenance =
+        coverage.needsProvenance() ? provenance(hits, coverage, stored) : null;
     ColumnBuilder cells = null;
-    var texts = new HashMap<StationKey, String>(); // rows may be in time order
+    var texts = new HashMap<Source, String>(); // rows may be in time order
     String text = "";
     for (int i = 0, last = -1; i < hits.count(); i++) {
       int station = stations[picks == null ? i : picks[i]];
-      if (station != last) {
-        text = texts.computeIfAbsent(hits.stations().get(station), key -> text(key, rules));
+      if (station != last || provenance != null) {
+        StationKey key = rules.renames().current(hits.stations().get(station));
+        var source =
+            new Source(
+                key,
+                provenance != null && rules.renames().isMixed(key) ? provenance.applyAsInt(i) : -1);
+        text = texts.computeIfAbsent(source, one -> text(one, rules));
       }
       last = station;
       if (!text.isEmpty()) {
@@ -201,10 +228,52 @@ public final class GaugeRules {
     return cells == null ? null : cells.vector(hits.count());
   }
 
-  private static String text(StationKey station, Rules rules) {
-    var selector = new StationSelector(station.network(), station.station());
-    Rules own = rules.select(TimeRange.ALL, List.of(selector), Set.of());
-    return own.isEmpty() ? "" : text(own.edits());
+  /**
+   * A station, and the {@link Renames#provenance} of a row; negative where that does not matter.
+   */
+  private record Source(StationKey station, int provenance) {}
+
+  /** By row, the provenance of a report that it has; counters go before amounts. */
+  private static IntUnaryOperator provenance(Hits hits, Coverage coverage, Set<Column> stored) {
+    List<ColumnVector> reports =
+        stored.stream()
+            .filter(GAUGE::covers)
+            .sorted(Comparator.comparing(column -> column.variable().startsWith("lwe_")))
+            .map(hits::picked)
+            .filter(Objects::nonNull)
+            .toList();
+    List<IntUnaryOperator> ofReports =
+        reports.stream().map(cells -> coverage.provenance(cells.column())).toList();
+    IntUnaryOperator ofRow = coverage.provenance(METAR);
+    return row -> {
+      for (int i = 0; i < reports.size(); i++) {
+        if (reports.get(i).isPresent(row)) {
+          return ofReports.get(i).applyAsInt(row);
+        }
+      }
+      return ofRow.applyAsInt(row);
+    };
+  }
+
+  private static String text(Source source, Rules rules) {
+    var selector = new StationSelector(source.station.network(), source.station.station());
+    List<Edit> own = rules.select(TimeRange.ALL, List.of(selector), Set.of()).edits();
+    if (source.provenance < 0) {
+      return text(own);
+    }
+    Renames renames = rules.renames();
+    String lines =
+        text(
+            own.stream()
+                .filter(
+                    rule -> Objects.requireNonNull(renames.scope(rule)).covers(source.provenance))
+                .toList());
+    StoredId gauge = renames.measuredBy(source.station, source.provenance);
+    return (lines.isEmpty() ? "" : lines + "\n")
+        + NAME
+        + gauge.period().fromMicros()
+        + " "
+        + gauge.id().station();
   }
 
   /** A cell of {@link #COLUMN}. */

@@ -1,12 +1,14 @@
 package org.mesohub.query;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,8 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.plan.ResultFingerprint;
 import org.mesohub.segment.ChunkId;
@@ -68,7 +72,22 @@ final class ListedChunks {
       Days days,
       List<Tombstone> deletions,
       ChunkId name,
-      int rank) {}
+      int rank) {
+    /** This chunk as if the rows of some stations outside a period were deleted. */
+    Entry within(List<StationSelector> stations, TimeRange period) {
+      var hiding = new ArrayList<>(deletions);
+      for (TimeRange outside :
+          List.of(
+              new TimeRange(TimeRange.TIME_MIN_MICROS, period.fromMicros()),
+              new TimeRange(period.toMicros(), TimeRange.TIME_END_MICROS))) {
+        hiding.add(new Tombstone(Long.MAX_VALUE, outside, Set.of(), stations));
+      }
+      byte[] identity =
+          (HexFormat.of().formatHex(name.hash()) + stations + period)
+              .getBytes(StandardCharsets.UTF_8);
+      return new Entry(run, id, rows, days, hiding, ChunkId.of(identity), rank);
+    }
+  }
 
   /** What a manifest says of a chunk; days since 1970. */
   private record Extent(ChunkId id, int rows, int firstDay, int lastDay) {}

@@ -42,6 +42,9 @@ public final class QueryEdits {
   private final List<String> variables;
   private final Map<String, Boolean> readTargets = new HashMap<>();
 
+  /** Whether an id is related to a named one. */
+  private final Map<StationKey, Boolean> related = new HashMap<>();
+
   private QueryEdits(Query query) {
     this.query = query;
     this.named = new HashSet<>(query.selection().stations());
@@ -58,18 +61,17 @@ public final class QueryEdits {
    * their withdrawals, because another cluster may still have them in force.
    */
   public static List<Edit> of(Ledger ledger, Query query) {
-    return new QueryEdits(query).select(ledger.all());
+    return new QueryEdits(query).select(ledger.all(), ledger.renames());
   }
 
-  private List<Edit> select(List<Edit> all) {
-    var ever = new Renames(all);
+  private List<Edit> select(List<Edit> all, Renames renames) {
     var selected = new ArrayList<Edit>();
     var targets = new HashSet<StationKey>();
     for (Edit edit : all) {
       String network = edit.station().network();
       if (edit.change() instanceof Change.Withdraw withdraw
           ? targets.contains(new StationKey(network, withdraw.target()))
-          : matters(edit, ever)) {
+          : matters(edit, renames)) {
         selected.add(edit);
         targets.add(new StationKey(network, edit.id()));
         targets.add(new StationKey(network, edit.stamp().batch()));
@@ -78,13 +80,15 @@ public final class QueryEdits {
     return selected;
   }
 
-  private boolean matters(Edit edit, Renames ever) {
+  private boolean matters(Edit edit, Renames renames) {
     Selection selection = query.selection();
     return !(edit.change() instanceof Change.Entry)
         && !RulePeriod.reach(edit).intersect(selection.range()).isEmpty()
         && (selection.networks().isEmpty()
             || selection.networks().contains(edit.station().network()))
-        && (named.isEmpty() || ever.idsOf(edit.station()).stream().anyMatch(this::isNamed))
+        && (named.isEmpty()
+            || related.computeIfAbsent(
+                edit.station(), id -> renames.related(id).stream().anyMatch(this::isNamed)))
         && (!(edit.change() instanceof Change.Rule rule) || applies(rule));
   }
 
@@ -121,15 +125,15 @@ public final class QueryEdits {
             || !Projection.named(new QueryEdits(query).variables, Moves.COLUMNS).isEmpty());
   }
 
-  /** A query that names all ids of the stations that it names by one. */
-  public static Query withAllIds(Query query, Renames renames) {
-    return query.of(query.selection().withAllIds(renames), query.limit());
+  /** A query that names all stored ids of the stations that it names by one. */
+  public static Query withStoredIds(Query query, Renames renames) {
+    return query.of(query.selection().withStoredIds(renames), query.limit());
   }
 
   /** The rows without a value that is adjusted or flagged as bad; null if there are none. */
   public static @Nullable AnswerBatch withoutChanged(AnswerBatch batch, Rules rules) {
     ObservationBatch rows = batch.rows();
-    Coverage coverage = rules.cover(rows.rows(), rows::stationAt, row -> rows.timeMicros()[row]);
+    Coverage coverage = rules.coverStored(rows);
     if (coverage.isEmpty()) {
       return batch;
     }

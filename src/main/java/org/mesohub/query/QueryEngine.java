@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -566,12 +567,6 @@ public final class QueryEngine {
     return !selection.renamed(at.edits().ledger().renames()).isEmpty();
   }
 
-  /** A selection that names every id of the renamed stations that it names by one. */
-  @Internal(shared = true)
-  public static Selection withAllIds(CatalogueState at, Selection selection) {
-    return selection.withAllIds(at.edits().ledger().renames());
-  }
-
   /** The latest row of each station among those selected, in order of (network, station). */
   public Answer latest(
       CatalogueState at, Selection selection, List<String> variables, String units) {
@@ -703,13 +698,15 @@ public final class QueryEngine {
 
   /** One time for each station, under all its ids. */
   private static KeyScope storedKeys(NavigableMap<StationKey, Long> keys, RenamedIds renamed) {
-    NavigableMap<StationKey, Long> all = renamed.isEmpty() ? keys : new TreeMap<>(keys);
-    for (StationKey station : renamed.stations()) {
-      Long time = keys.get(station);
-      if (time != null) {
-        renamed.renames().idsOf(station).forEach(id -> all.put(id, time));
-      }
+    if (renamed.isEmpty()) {
+      return KeyScope.of(SortedKeys.of(keys));
     }
+    var all = new TreeSet<RowKey>();
+    keys.forEach(
+        (station, time) ->
+            renamed.renames().storedIds(station).stream()
+                .filter(stored -> stored.period().contains(time))
+                .forEach(stored -> all.add(new RowKey(stored.id(), time))));
     return KeyScope.of(SortedKeys.of(all));
   }
 
@@ -846,8 +843,7 @@ public final class QueryEngine {
   }
 
   /** Every version of a selection of keys, deleted ones too. */
-  VersionCursor allVersions(CatalogueState at, Selection keys) {
-    KeyScope scope = KeyScope.of(keys);
+  VersionCursor allVersions(CatalogueState at, KeyScope scope) {
     return new PlanCursor(
         planner.plan(at, scope), slice -> new OpenSlice(slice, chunks, scope, false));
   }

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.plan.DayWindows;
@@ -20,6 +20,7 @@ import org.mesohub.query.plan.RenamedIds;
 import org.mesohub.query.plan.SortedKeys;
 import org.mesohub.query.result.HitCursor;
 import org.mesohub.query.result.Hits;
+import org.mesohub.query.result.IdProvenance;
 import org.mesohub.query.result.PartialSums;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.SelectionVector;
@@ -34,6 +35,7 @@ import org.mesohub.query.scan.ScanTask;
 import org.mesohub.segment.HistoryTrim;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
+import org.mesohub.station.StoredId;
 
 /**
  * Reads renamed stations under their current ids. The versions of each of the {@link
@@ -60,7 +62,10 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
   }
 
   private List<KeyScope> chains(TimeRange range) {
-    return ids.chains().stream().map(chain -> ids.part(chain).scope().within(range)).toList();
+    return ids.chains().stream()
+        .map(chain -> ids.chain(chain).scope().within(range))
+        .filter(scope -> !scope.range().isEmpty())
+        .toList();
   }
 
   private ScanTask renamed(TimeRange range) {
@@ -69,22 +74,32 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
 
   private ScanTask task(List<KeyScope> scopes, UnaryOperator<VersionBatch> stored) {
     return new ScanTask(
-        () ->
-            new MergeScan(
-                scan.ofExisting(engine.rank()),
-                MergeGroupCursor.merge(scopes.stream().map(one -> versions(one, stored)).toList())),
+        () -> new MergeScan(scan.ofExisting(engine.rank()), merge(scopes, stored)),
         false,
         List.of());
   }
 
+  private VersionCursor merge(List<KeyScope> scopes, UnaryOperator<VersionBatch> stored) {
+    VersionCursor merged =
+        MergeGroupCursor.merge(scopes.stream().map(one -> versions(one, stored)).toList());
+    return () -> {
+      VersionBatch next = merged.next();
+      return next == null ? null : IdProvenance.ofCells(next);
+    };
+  }
+
   private VersionCursor versions(KeyScope scope, UnaryOperator<VersionBatch> stored) {
     VersionCursor existing = existing(scope);
+    boolean traces = !scan.history() && ids.stations().stream().anyMatch(ids.renames()::isMixed);
     return () -> {
       VersionBatch next = existing.next();
       VersionBatch batch = next == null ? null : stored.apply(next);
-      return batch == null
-          ? null
-          : new VersionBatch(ids.relabelled(batch.rows()), batch.origins(), batch.origin());
+      if (batch == null) {
+        return null;
+      }
+      ObservationBatch rows =
+          traces ? IdProvenance.ofRows(batch.rows(), ids.renames()) : batch.rows();
+      return new VersionBatch(ids.relabelled(rows), batch.origins(), batch.origin());
     };
   }
 
@@ -171,11 +186,11 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
 
   private Cursor<AnswerBatch> relabelled(Tiles tiles, TimeRange range, Projection projection) {
     var chains = new ArrayList<Cursor<AnswerBatch>>();
-    if (!range.intersect(scan.scope().range()).isEmpty()) {
-      for (List<StationKey> chain : ids.chains()) {
+    for (List<StoredId> chain : ids.chains()) {
+      if (!range.intersect(ids.chain(chain).scope().range()).isEmpty()) {
         chains.add(
             engine
-                .answer(tiles.tasks(ids.part(chain), range, ScanHint.NONE), projection)
+                .answer(tiles.tasks(ids.chain(chain), range, ScanHint.NONE), projection)
                 .map(this::relabelled));
       }
     }
@@ -191,32 +206,34 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
         batch.sources());
   }
 
-  /** Whole days that include all times at which the periods of two ids of a station overlap. */
+  /**
+   * Whole days that include all times at which the periods of two ids of a station overlap. They
+   * also include the rows under released ids, to which a scan would apply the edits of the new
+   * station.
+   */
   private TimeRange sharedDays(Tiles keys) {
     var periods = new HashMap<StationKey, TimeRange>();
     HitCursor cursor = ScanTask.chain(keys.tasks(ids.all(), TimeRange.ALL, ScanHint.BY_STATION));
     for (Hits hits; (hits = cursor.next()) != null; ) {
       addPeriods(hits, periods);
     }
-    TimeRange shared = null;
+    var shared = new TimeRange(0, 0);
     for (StationKey station : ids.stations()) {
-      List<TimeRange> own =
-          ids.renames().idsOf(station).stream().map(periods::get).filter(Objects::nonNull).toList();
+      var own = new ArrayList<TimeRange>();
+      for (StoredId id : ids.renames().storedIds(station)) {
+        TimeRange rows = periods.getOrDefault(id.id(), new TimeRange(0, 0)).intersect(id.period());
+        own.add(rows);
+        shared = id.isReleased() ? shared.span(rows) : shared;
+      }
       for (int i = 0; i < own.size(); i++) {
         for (TimeRange other : own.subList(0, i)) {
-          TimeRange both = own.get(i).intersect(other);
-          shared = both.isEmpty() ? shared : shared == null ? both : span(shared, both);
+          shared = shared.span(own.get(i).intersect(other));
         }
       }
     }
-    return shared == null
+    return shared.isEmpty()
         ? new TimeRange(TimeRange.TIME_END_MICROS, TimeRange.TIME_END_MICROS)
         : new TimeRange(shared.firstDay().startMicros(), shared.lastDay().endMicros());
-  }
-
-  private static TimeRange span(TimeRange a, TimeRange b) {
-    return new TimeRange(
-        Math.min(a.fromMicros(), b.fromMicros()), Math.max(a.toMicros(), b.toMicros()));
   }
 
   /** Extends the period of each station to its rows. */
@@ -228,7 +245,7 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
     for (int from = 0, to = 1; to <= hits.count(); to++) {
       if (to == hits.count() || station[to] != station[from]) {
         var period = new TimeRange(time[from], time[to - 1] + 1);
-        periods.merge(hits.stations().get(station[from]), period, RenamedRead::span);
+        periods.merge(hits.stations().get(station[from]), period, TimeRange::span);
         from = to;
       }
     }
@@ -265,11 +282,17 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
   /** The row of each renamed station at a time of its own. */
   ScanTask rowsAt(Map<StationKey, Long> times) {
     var scopes = new ArrayList<KeyScope>();
-    for (List<StationKey> chain : ids.chains()) {
+    for (List<StoredId> chain : ids.chains()) {
       var keys = new TreeMap<StationKey, Long>();
-      chain.forEach(
-          id -> keys.put(id, Objects.requireNonNull(times.get(ids.renames().current(id)))));
-      scopes.add(KeyScope.of(SortedKeys.of(keys)));
+      for (StoredId stored : chain) {
+        Long time = times.get(ids.renames().current(stored.id(), stored.period().fromMicros()));
+        if (time != null && stored.period().contains(time)) {
+          keys.put(stored.id(), time);
+        }
+      }
+      if (!keys.isEmpty()) {
+        scopes.add(KeyScope.of(SortedKeys.of(keys)));
+      }
     }
     return task(scopes, UnaryOperator.identity());
   }

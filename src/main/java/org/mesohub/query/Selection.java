@@ -3,6 +3,7 @@ package org.mesohub.query;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Renames;
+import org.mesohub.station.StoredId;
 
 /**
  * Which rows: everything must hold; empty collections do not restrict.
@@ -57,21 +59,33 @@ public record Selection(
   /** Returns a copy that names every id of the renamed stations that it names by one. */
   @Internal(shared = true)
   public Selection withAllIds(Renames renames) {
+    return withIds(renames, renames::idsOf);
+  }
+
+  private Selection withIds(Renames renames, Function<StationKey, List<StationKey>> ids) {
     List<StationKey> renamed = stations.isEmpty() ? List.of() : renamed(renames);
     if (renamed.isEmpty()) {
       return this;
     }
     var all = new LinkedHashSet<>(stations);
     for (StationKey station : renamed) {
-      renames
-          .idsOf(station)
-          .forEach(id -> all.add(new StationSelector(id.network(), id.station())));
+      ids.apply(station).forEach(id -> all.add(new StationSelector(id.network(), id.station())));
     }
     return withStations(List.copyOf(all));
   }
 
+  /**
+   * Returns a copy that names every id under which its stations have rows stored. It may then also
+   * cover rows of other stations, under released ids.
+   */
+  @Internal(shared = true)
+  public Selection withStoredIds(Renames renames) {
+    return withIds(
+        renames, station -> renames.storedIds(station).stream().map(StoredId::id).toList());
+  }
+
   /** The current ids of the renamed stations that it covers by any of their ids, ascending. */
-  @Internal
+  @Internal(shared = true)
   public List<StationKey> renamed(Renames renames) {
     if (renames.isEmpty()) {
       return List.of();

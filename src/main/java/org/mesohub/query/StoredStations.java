@@ -1,5 +1,6 @@
 package org.mesohub.query;
 
+import org.mesohub.station.Renames;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -27,6 +28,7 @@ import org.mesohub.catalog.RunRef;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.ListedChunks.Entry;
 import org.mesohub.query.SegmentPlan.Unit;
@@ -35,6 +37,7 @@ import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.StoredId;
 
 /**
  * The stations that have rows. Their summaries are kept for a bounded number of {@link
@@ -156,6 +159,86 @@ public final class StoredStations {
     return InvalidQueryException.tooLarge(
         HeapPlan.STATIONS.exceededBy(
             "listing the stations of this request", "name smaller networks"));
+}
+
+  /** One summary for all ids of each selected station, by its current id. */
+  @Internal(shared = true)
+public Map<StationKey, StationSummary> byCurrentId(
+      CatalogueState state,
+      Selection selection,
+      Renames renames,
+      BiConsumer<RuntimeException, Set<Day>> unreadable) {
+    Map<StationKey, StationSummary> byId =
+        of(state, selection.withAllIds(renames), unreadable);
+    if (renames.isEmpty()) {
+      return byId;
+    }
+    var merged = new HashMap<>(byId);
+    merged.keySet().removeAll(renames.renamed());
+    for (StationKey current : selection.renamed(renames)) {
+      for (StoredId id : renames.storedIds(current)) {
+        StationSummary part =
+            id.period().equals(TimeRange.ALL)
+                ? byId.get(id.id())
+                : of(state, id, unreadable);
+        if (part != null) {
+          merged.merge(current, part, (later, earlier) -> earlier.plus(later));
+        }
+      }
+    }
+    return merged;
+  }
+
+/**
+   * The rows under an id in one of its periods; null for none. Reads only chunks that span its
+   * bounds.
+   */
+  private @Nullable StationSummary of(
+      CatalogueState state, StoredId stored, BiConsumer<RuntimeException, Set<Day>> unreadable) {
+    var named = List.of(new StationSelector(stored.id().network(), stored.id().station()));
+    KeyScope scope = KeyScope.of(Selection.ALL.withStations(named));
+    var parts = new ArrayList<StationSummary>();
+    for (Unit unit : SegmentPlan.units(listing.of(state, scope, unreadable), segments)) {
+      StationSegment segment = unit.segment();
+      if (segment != null
+          && addUnlessCut(stored, add -> segment.forEach(stored.id()::equals, add), parts)) {
+        continue;
+      }
+      for (Entry entry : unit.entries()) {
+        try {
+          if (mayMatch(state, entry, scope)
+              && !addUnlessCut(stored, add -> read(entry, kept, add), parts)) {
+            addUnlessCut(
+                stored, add -> read(entry.within(named, stored.period()), kept, add), parts);
+          }
+        } catch (RuntimeException e) {
+          unreadable.accept(e, entry.days().toSet());
+        }
+      }
+    }
+    return parts.stream().reduce(StationSummary::plus).orElse(null);
+  }
+
+  /** Adds an id's summary if it lies within its period; false if it lies only partly so. */
+  private static boolean addUnlessCut(
+      StoredId stored, Consumer<Consumer<StationSummary>> summaries, List<StationSummary> out) {
+    TimeRange period = stored.period();
+    var found = new ArrayList<StationSummary>(1);
+    summaries.accept(
+        one -> {
+          if (one.key().equals(stored.id())
+              && period.overlapsClosed(one.firstMicros(), one.lastMicros())) {
+            found.add(one);
+          }
+        });
+    boolean whole =
+        found.stream()
+            .allMatch(
+                one -> period.contains(one.firstMicros()) && period.contains(one.lastMicros()));
+    if (whole) {
+      out.addAll(found);
+    }
+    return whole;
   }
 
   /** As {@link #of}; null unless all stations were summed, and few chunks have changed since. */

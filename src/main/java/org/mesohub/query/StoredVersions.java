@@ -5,14 +5,19 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
+import org.mesohub.query.plan.KeyScope;
 import org.mesohub.segment.Origin;
+import org.mesohub.segment.RenamedRows;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionRank;
+import org.mesohub.station.Renames;
 
 /**
  * The versions that exist in a pinned state, for writes that depend on who stored a cell. They come
@@ -44,7 +49,7 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
 
   /** Passes on a day's versions of some networks (none: all), including the deleted ones. */
   public void forEachWithDeleted(Day day, Set<String> networks, Consumer<VersionBatch> action) {
-    try (VersionCursor versions = engine.allVersions(at, keys(day, networks))) {
+    try (VersionCursor versions = engine.allVersions(at, KeyScope.of(keys(day, networks)))) {
       for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
         action.accept(batch);
       }
@@ -59,6 +64,13 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
 
   private static Selection keys(Day day, Set<String> networks) {
     return new Selection(day.range(), List.of(), networks, null, List.of());
+  }
+
+  /** Reads rows under the other ids of their stations; null if no station is renamed. */
+  @Internal(shared = true)
+  public RenamedRows.@Nullable Source renamed() {
+    Renames renames = at.edits().ledger().renames();
+    return renames.isEmpty() ? null : new RenamedVersions(engine, at, renames);
   }
 
   /** Which versions win. */

@@ -1,7 +1,6 @@
 package org.mesohub.query;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +45,7 @@ final class VersionInput {
       StationKey start = spanOf(id);
       spans.merge(
           start == null ? id : start,
-          Collections.max(renames.idsOf(id)),
+          renames.related(id).last(),
           BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
   }

@@ -28,6 +28,7 @@ import org.mesohub.query.result.BatchHits;
 import org.mesohub.query.result.ColumnList;
 import org.mesohub.query.result.Hits;
 import org.mesohub.query.result.Moves;
+import org.mesohub.query.result.IdProvenance;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.ResultSlicer;
@@ -82,6 +83,10 @@ public final class VersionMerge implements RowMerge {
   private final Renames renames;
   private final Rules rules;
   private final Moves moves;
+
+  /** The selected stations that are renamed. Under released ids, the inputs also have others. */
+  private final Set<StationKey> selected;
+
   private final Fold deletions;
   private final Fold fold;
   private final RowPredicate predicate;
@@ -106,6 +111,7 @@ public final class VersionMerge implements RowMerge {
     this.context = union(inputs);
     Ledger ledger = folds ? new Ledger(context.edits()) : Ledger.EMPTY;
     this.renames = ledger.renames();
+    this.selected = Set.copyOf(query.selection().renamed(renames));
     this.buffers = inputs.stream().map(input -> new VersionInput(order, renames)).toList();
     this.inside = new HashSet<>();
     context.listed().forEach(station -> inside.add(renames.current(station)));
@@ -122,7 +128,7 @@ public final class VersionMerge implements RowMerge {
                 .filter(column -> !column.equals(Quality.FAILED_CHECKS))
                 .toList());
     this.moves = new Moves(ledger.inForce(), renames);
-    Review review = Review.of(QueryEdits.withAllIds(query, renames), Rules.of(ledger)).with(moves);
+    Review review = Review.of(query, Rules.of(ledger)).with(moves);
     this.rules = review.rules();
     this.predicate =
         folds
@@ -258,7 +264,7 @@ public final class VersionMerge implements RowMerge {
         order == Order.KEYS ? sorted(all) : latest(all, inputOfOrigin), inputOfOrigin);
   }
 
-  private static VersionBatch concat(List<VersionBatch> parts) {
+  static VersionBatch concat(List<VersionBatch> parts) {
     ObservationBatch rows = Sorter.concat(parts.stream().map(VersionBatch::rows).toList());
     var origins = new ArrayList<Origin>();
     var origin = new int[rows.rows()];
@@ -285,14 +291,17 @@ public final class VersionMerge implements RowMerge {
     ObservationBatch rows = all.rows();
     long[] times = rows.timeMicros();
     for (int row = 0; row < rows.rows(); row++) {
-      unresolved.merge(renames.current(rows.stationAt(row)), times[row], Math::max);
+      // The latest key of a released id hides the last rows of its earlier stations.
+      for (TimeRange period : renames.periods(rows.stationAt(row))) {
+        long last = Math.min(times[row], period.toMicros() - 1);
+        if (period.contains(last) && isSelected(rows.stationAt(row), last)) {
+          unresolved.merge(renames.current(rows.stationAt(row), last), last, Math::max);
+        }
+      }
     }
     int[] picks =
         IntStream.range(0, rows.rows())
-            .filter(
-                row ->
-                    Long.valueOf(times[row])
-                        .equals(unresolved.get(renames.current(rows.stationAt(row)))))
+            .filter(row -> Long.valueOf(times[row]).equals(unresolved.get(current(rows, row))))
             .filter(
                 row ->
                     inputs
@@ -303,8 +312,12 @@ public final class VersionMerge implements RowMerge {
     return sortedBy(all, Arrays.stream(picks), row -> rows.station()[row]);
   }
 
-  private boolean isCurrent(StationKey id) {
-    return renames.current(id).equals(id);
+  private StationKey current(ObservationBatch rows, int row) {
+    return renames.current(rows.stationAt(row), rows.timeMicros()[row]);
+  }
+
+  private boolean isSelected(StationKey id, long timeMicros) {
+    return !renames.released().contains(id) || selected.contains(renames.current(id, timeMicros));
   }
 
   /** Some rows after a stable sort. */
@@ -321,20 +334,21 @@ public final class VersionMerge implements RowMerge {
       return stored;
     }
     // Of two versions of one commit the last wins, and that should be the one of the current id.
+    ObservationBatch keys = stored.rows();
     VersionBatch all =
         sortedBy(
             stored,
-            IntStream.range(0, stored.rows().rows()),
-            row -> isCurrent(stored.rows().stationAt(row)) ? 1 : 0);
-    ObservationBatch rows = all.rows();
-    List<StationKey> ids =
-        rows.stations().stream().map(renames::current).distinct().sorted().toList();
-    int[] position =
-        rows.stations().stream()
-            .mapToInt(id -> Collections.binarySearch(ids, renames.current(id)))
-            .toArray();
-    int[] station =
-        IntStream.range(0, rows.rows()).map(row -> position[rows.station()[row]]).toArray();
+            IntStream.range(0, keys.rows())
+                .filter(row -> isSelected(keys.stationAt(row), keys.timeMicros()[row])),
+            row -> current(keys, row).equals(keys.stationAt(row)) ? 1 : 0);
+    if (all.rows().rows() == 0) {
+      return all;
+    }
+    ObservationBatch rows = IdProvenance.ofRows(all.rows(), renames);
+    List<StationKey> owners =
+        IntStream.range(0, rows.rows()).mapToObj(row -> current(rows, row)).toList();
+    List<StationKey> ids = owners.stream().distinct().sorted().toList();
+    int[] station = owners.stream().mapToInt(id -> Collections.binarySearch(ids, id)).toArray();
     var current =
         new VersionBatch(
             new ObservationBatch(rows.rows(), ids, station, rows.timeMicros(), rows.columns()),
@@ -348,10 +362,10 @@ public final class VersionMerge implements RowMerge {
   private @Nullable AnswerBatch resolve(Window window) {
     // A hub keeps deleted versions: they show its caller which stations are unresolved.
     VersionBatch stored = folds ? deletions.filter(window.versions) : window.versions;
-    if (stored.rows().rows() == 0) {
+    VersionBatch live = IdProvenance.ofCells(renamed(stored));
+    if (live.rows().rows() == 0) {
       return null;
     }
-    VersionBatch live = renamed(stored);
     var versions =
         new VersionBatch(
             live.rows(), live.origins().stream().map(this::seenFromHere).toList(), live.origin());

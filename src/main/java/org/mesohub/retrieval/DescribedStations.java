@@ -3,12 +3,15 @@ package org.mesohub.retrieval;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.StationDescription;
@@ -17,8 +20,10 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
+import org.mesohub.station.EditScope;
 import org.mesohub.station.History;
 import org.mesohub.station.HistoryBuilder;
+import org.mesohub.station.JoinedHistory;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Stamp;
 
@@ -30,6 +35,9 @@ import org.mesohub.station.Stamp;
 public final class DescribedStations {
   /** The source of a station that only commands have described. */
   private static final String EDITED = "(edited)";
+
+  /** Precedes the stamps of all edits. */
+  private static final Stamp FIRST = new Stamp("", "", 0, Long.MIN_VALUE, "", Stamp.UNNAMED);
 
   private final SortedMap<StationKey, StationDescription> undated;
   private final Ledger ledger;
@@ -55,11 +63,58 @@ public final class DescribedStations {
     }
     var all = new TreeSet<>(undated.keySet());
     all.addAll(entries.keySet());
+    List<StationKey> renamed = all.stream().filter(this::wasRenamed).toList();
+    renamed.forEach(all::remove);
+    renamed.forEach(id -> all.addAll(describedUnder(id)));
     this.networks = new NetworkSpellings(all.stream().map(StationKey::network).toList());
     if (entries.values().stream().anyMatch(DescribedStations::hasRemoval)) {
       all.removeIf(this::isRemoved);
     }
     this.keys = Collections.unmodifiableSortedSet(all);
+  }
+
+  private boolean wasRenamed(StationKey id) {
+    return !ledger.renames().events(id).isEmpty();
+  }
+
+  /** The stations that the records under an id describe, by that id if it still names them. */
+  private List<StationKey> describedUnder(StationKey id) {
+    StationKey named = ledger.renames().current(id);
+    return Stream.concat(undatedLine(id), entries.getOrDefault(id, List.of()).stream())
+        .map(edit -> scope(edit, id))
+        .distinct()
+        .flatMap(scope -> scope.described().stream())
+        .map(station -> station.equals(named) ? id : station)
+        .toList();
+  }
+
+  /** An undated description as an edit that precedes all others. */
+  private Stream<Edit> undatedLine(StationKey key) {
+    return Stream.ofNullable(undated.get(key))
+        .map(
+            one ->
+                new Edit(
+                    key, TimeRange.ALL, Change.Describe.listed(one.description()), "", FIRST, 0));
+  }
+
+  /**
+   * The scope of an edit among the ids of a renamed station, whatever its spelling of the network.
+   */
+  private EditScope scope(Edit edit, StationKey station) {
+    var id = new StationKey(station.network(), edit.station().station());
+    return Objects.requireNonNull(ledger.renames().scope(edit.of(id)));
+  }
+
+  /** Whether an edit under one of a station's {@link #spellings} was made for that station. */
+  private boolean concerns(Edit edit, StationKey station) {
+    return !wasRenamed(station)
+        || scope(edit, station).stations().contains(ledger.renames().current(station));
+  }
+
+  /** Whether an edit removes all records of a station, and not only those of a joined one. */
+  private boolean removesAll(Edit edit, StationKey station) {
+    return edit.change() instanceof Change.Remove
+        && !(wasRenamed(station) && scope(edit, station).isPartial());
   }
 
   private static boolean hasRemoval(List<Edit> edits) {
@@ -68,7 +123,7 @@ public final class DescribedStations {
 
   private boolean isRemoved(StationKey key) {
     List<Edit> edits = entries(key);
-    return !edits.isEmpty() && edits.get(edits.size() - 1).change() instanceof Change.Remove;
+    return !edits.isEmpty() && removesAll(edits.get(edits.size() - 1), key);
   }
 
   /** The stations with a description, as they are stored: by former ids too. */
@@ -78,7 +133,7 @@ public final class DescribedStations {
 
   /** Whether a station has a description, under any of its spellings and ids. */
   public boolean describes(StationKey key) {
-    return spellings(key).stream().anyMatch(keys::contains);
+    return spellings(key, ledger.renames().idsOf(key)).stream().anyMatch(keys::contains);
   }
 
   public SortedMap<StationKey, StationDescription> undated() {
@@ -99,10 +154,18 @@ public final class DescribedStations {
     return new DescribedStations(undated, ledger.asOf(commit), restricted);
   }
 
-  /** The keys under which a station is described; its own spelling and current id come last. */
+  /** The keys under which a station may be described; its own spelling and current id come last. */
   private List<StationKey> spellings(StationKey key) {
+    if (!wasRenamed(key)) {
+      return spellings(key, List.of(key));
+    }
+    var ids = new LinkedHashSet<>(ledger.renames().idsOf(key));
+    ids.addAll(ledger.renames().related(key));
+    return spellings(key, List.copyOf(ids));
+  }
+
+  private List<StationKey> spellings(StationKey key, List<StationKey> ids) {
     var all = new ArrayList<StationKey>(1);
-    List<StationKey> ids = ledger.renames().idsOf(key);
     for (int i = ids.size() - 1; i >= 0; i--) {
       for (String network : networks.of(key.network())) {
         if (!network.equals(key.network()) && !restricted.contains(network)) {
@@ -118,6 +181,7 @@ public final class DescribedStations {
   public List<Edit> entries(StationKey key) {
     var edits = new ArrayList<Edit>(1);
     spellings(key).forEach(one -> edits.addAll(entries.getOrDefault(one, List.of())));
+    edits.removeIf(edit -> !concerns(edit, key));
     edits.sort(Edit.ORDER);
     return edits;
   }
@@ -126,7 +190,10 @@ public final class DescribedStations {
     StationDescription merged = null;
     for (StationKey one : spellings(key)) {
       StationDescription later = undated.get(one);
-      merged = merged == null ? later : later == null ? merged : merged.with(later);
+      if (later != null
+          && (!wasRenamed(key) || undatedLine(one).allMatch(line -> concerns(line, key)))) {
+        merged = merged == null ? later : merged.with(later);
+      }
     }
     return merged;
   }
@@ -139,8 +206,14 @@ public final class DescribedStations {
   /** The history that a station would have with other entries. */
   public History history(StationKey key, List<Edit> edits) {
     StationDescription base = undated(key);
-    return base(base)
-        .withAll(heeded(base, edits))
+    if (!wasRenamed(key)) {
+      return base(base).withAll(heeded(base, edits));
+    }
+    List<Edit> all =
+        Stream.concat(
+                spellings(key).stream().flatMap(this::undatedLine), heeded(base, edits).stream())
+            .toList();
+    return JoinedHistory.of(ledger.renames(), key, all)
         .withFormerIds(
             ledger.renames().idsOf(key).stream().skip(1).map(StationKey::station).toList());
   }
@@ -211,7 +284,7 @@ public final class DescribedStations {
     List<Edit> edits = heeded(base, entries(key));
     for (Edit edit : edits) {
       boolean changes = (base == null && edits.size() == 1) || history.add(edit);
-      if (edit.change() instanceof Change.Remove) {
+      if (removesAll(edit, key)) {
         source = null;
       } else if (source == null || (edit.stamp().isOfList() && changes)) {
         source = edit.stamp().isOfList() ? edit.stamp().source() : EDITED;

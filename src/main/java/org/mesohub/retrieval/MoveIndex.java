@@ -71,14 +71,14 @@ final class MoveIndex {
         selected.stream().filter(key -> !known.moves.containsKey(key)).toList();
     if (!missing.isEmpty()) {
       Map<StationKey, StationSummary> rows =
-          stored.of(
+          stored.byCurrentId(
               at,
               Selection.ALL.withStations(
                   missing.stream()
-                      .flatMap(this::ids)
+                      
                       .map(id -> new StationSelector(id.network(), id.station()))
                       .toList()),
-              (failure, days) -> {
+              described.ledger().renames(), (failure, days) -> {
                 if (!StoreException.isDamage(failure)) {
                   throw failure;
                 }
@@ -88,11 +88,7 @@ final class MoveIndex {
             key,
             resolve(
                 key,
-                ids(key)
-                    .map(rows::get)
-                    .filter(Objects::nonNull)
-                    .reduce((later, earlier) -> earlier.plus(later))
-                    .orElse(null)));
+                rows.get(key)));
       }
     }
     return selected.stream()
@@ -101,9 +97,7 @@ final class MoveIndex {
         .toList();
   }
 
-  private Stream<StationKey> ids(StationKey key) {
-    return described.ledger().renames().idsOf(key).stream();
-  }
+  
 
   private Resolved resolved(CatalogueState at) {
     var origin = StationDirectory.Origin.of(at);

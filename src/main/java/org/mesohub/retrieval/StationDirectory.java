@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -29,6 +30,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.ChunkStations;
@@ -42,6 +44,7 @@ import org.mesohub.station.Description;
 import org.mesohub.station.History;
 import org.mesohub.station.Period;
 import org.mesohub.station.Renames;
+import org.mesohub.station.StoredId;
 import org.mesohub.store.StoreException;
 
 /** The stations that have rows, and those that station lists describe, with rows or without. */
@@ -226,15 +229,10 @@ public final class StationDirectory {
         read(
             state,
             selection,
-            wanted ->
-                stored.of(
-                    state,
-                    wanted,
-                    (failure, days) -> {
-                      rethrowUnlessDamage(failure);
-                      days.forEach(
-                          day -> gaps.putIfAbsent(day, String.valueOf(failure.getMessage())));
-                    }));
+            (failure, days) -> {
+              rethrowUnlessDamage(failure);
+              days.forEach(day -> gaps.putIfAbsent(day, String.valueOf(failure.getMessage())));
+            });
     return new ReadableStations(stations, gaps);
   }
 
@@ -298,13 +296,18 @@ public final class StationDirectory {
   }
 
   private List<StationInfo> read(CatalogueState state, Selection selection) {
-    return read(state, selection, wanted -> stored.of(state, wanted));
+    return read(
+        state,
+        selection,
+        (failure, days) -> {
+          throw failure;
+        });
   }
 
   private List<StationInfo> read(
       CatalogueState state,
       Selection selection,
-      Function<Selection, Map<StationKey, StationSummary>> withRows) {
+      BiConsumer<RuntimeException, Set<Day>> unreadable) {
     DescribedStations described = register.described(state);
     long now = StationRegister.now(state);
     NetworkSpellings rows = NetworkSpellings.ofRows(state);
@@ -312,8 +315,7 @@ public final class StationDirectory {
     Renames renames = state.edits().ledger().renames();
     Selection spelled =
         respelled(selection, name -> Stream.concat(Stream.of(name), rows.of(name).stream()));
-    Map<StationKey, StationSummary> seen =
-        byCurrentId(withRows.apply(spelled.withAllIds(renames)), renames);
+    Map<StationKey, StationSummary> seen = stored.byCurrentId(state, spelled, renames, unreadable);
     // A name without rows of its own stands for its other spellings.
     Selection meant =
         respelled(
@@ -360,22 +362,7 @@ public final class StationDirectory {
         .toList();
   }
 
-  /** One summary for all ids of a station. */
-  private static Map<StationKey, StationSummary> byCurrentId(
-      Map<StationKey, StationSummary> stored, Renames renames) {
-    if (renames.isEmpty()) {
-      return stored;
-    }
-    var merged = new HashMap<>(stored);
-    for (StationKey id : new TreeSet<>(renames.renamed())) {
-      StationKey current = renames.current(id);
-      StationSummary former = id.equals(current) ? null : merged.remove(id);
-      if (former != null) {
-        merged.merge(current, former, (later, earlier) -> earlier.plus(later));
-      }
-    }
-    return merged;
-  }
+  
 
   private static Selection respelled(
       Selection selection, Function<String, Stream<String>> spellings) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.merge.SupersedingColumns;
@@ -19,7 +20,8 @@ import org.mesohub.segment.vector.ColumnGather;
 /**
  * Collects the versions that a revert writes: every wanted cell that readers do not get from its
  * original version. That includes cells which hiding alone would uncover, since other clusters may
- * never have stored them. Each keeps its source and licence.
+ * never have stored them. Each keeps its source and licence. Of a row under several ids, the cells
+ * that reads show are all written, and the others keep their old rank.
  */
 final class RestoredCells {
   private final VersionBatch batch;
@@ -28,12 +30,13 @@ final class RestoredCells {
   private final VersionRank rank;
   private final int[][] superseding;
 
-  /** Per column, the versions whose cell is written. */
+  /** Per column, the written rows that have a cell. */
   private final BitSet[] cells;
 
   private final IntStream.Builder rows = IntStream.builder();
   private final IntStream.Builder origin = IntStream.builder();
   private final Map<Origin, Integer> origins = new LinkedHashMap<>();
+  private int count;
 
   RestoredCells(VersionBatch batch, VersionView wanted, VersionView shown, VersionRank rank) {
     this.batch = batch;
@@ -45,33 +48,50 @@ final class RestoredCells {
     Arrays.setAll(cells, column -> new BitSet());
   }
 
-  /** Adds the next key. */
-  void add(int key) {
+  /**
+   * Adds the next key.
+   *
+   * @param won see {@link RenamedRows#shown}
+   */
+  void add(int key, @Nullable Set<Column> won) {
     if (!wanted.has(key)) {
       return;
     }
     int last = wanted.last(key);
     Set<String> owners = rank.owners(batch.rows().stationAt(last).network());
     Comparator<Integer> byRank = (a, b) -> rank.compare(originOf(a), originOf(b), owners);
-    // Per version, whether its copy ranks as of now. Rows of other clusters keep their rank.
-    var versions = new TreeMap<Integer, Boolean>(byRank.thenComparing(Comparator.naturalOrder()));
+    // The columns to write, by version.
+    var restored = new TreeMap<Integer, BitSet>(byRank.thenComparing(Comparator.naturalOrder()));
+    var outranked = new TreeMap<Integer, BitSet>(restored.comparator());
     boolean hasCells = false;
     for (int column = 0; column < cells.length; column++) {
       int version = wanted.winner(column, key);
       if (version != VersionView.NONE) {
         hasCells = true;
-        boolean superseded = isSuperseded(column, key, false);
-        if (superseded || version != shown.winner(column, key)) {
-          cells[column].set(version);
-          versions.merge(
-              version, isLocal(version) || isSuperseded(column, key, true), Boolean::logicalOr);
+        boolean wins = won != null && won.contains(batch.rows().columns().get(column).column());
+        if (wins || isSuperseded(column, key, false) || version != shown.winner(column, key)) {
+          (wins || won == null ? restored : outranked)
+              .computeIfAbsent(version, absent -> new BitSet())
+              .set(column);
         }
       }
     }
     if (!hasCells) {
-      versions.put(last, isLocal(last));
+      restored.put(last, new BitSet());
     }
-    versions.forEach(this::write);
+    outranked.forEach((version, columns) -> write(version, columns, withOldRank(version)));
+    restored.forEach(
+        (version, columns) -> {
+          // Rows of other clusters keep their rank, unless a restored value would hide them.
+          Origin old = originOf(version);
+          boolean local =
+              isLocal(version)
+                  || columns.stream().anyMatch(column -> isSuperseded(column, key, true));
+          write(
+              version,
+              columns,
+              local ? Origin.local(old.source(), old.licence()) : old.recommitted());
+        });
   }
 
   /**
@@ -89,9 +109,17 @@ final class RestoredCells {
     return false;
   }
 
-  private void write(int version, boolean local) {
+  private Origin withOldRank(int version) {
     Origin old = originOf(version);
-    Origin copy = local ? Origin.local(old.source(), old.licence()) : old.recommitted();
+    return isLocal(version)
+        ? new Origin(
+            Origin.OWN, "", Origin.OWN, old.originTimeMicros(), old.source(), old.licence())
+        : old.recommitted();
+  }
+
+  private void write(int version, BitSet columns, Origin copy) {
+    columns.stream().forEach(column -> cells[column].set(count));
+    count++;
     rows.add(version);
     origin.add(origins.computeIfAbsent(copy, added -> origins.size()));
   }
@@ -115,7 +143,8 @@ final class RestoredCells {
     for (int column = 0; column < cells.length; column++) {
       BitSet written = cells[column];
       if (!written.isEmpty()) {
-        int[] ofColumn = Arrays.stream(picks).map(row -> written.get(row) ? row : -1).toArray();
+        int[] ofColumn =
+            IntStream.range(0, count).map(row -> written.get(row) ? picks[row] : -1).toArray();
         columns.add(Batches.gather(from.columns().get(column), ofColumn));
       }
     }

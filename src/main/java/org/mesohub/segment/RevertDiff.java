@@ -52,6 +52,7 @@ public final class RevertDiff {
   private final List<Tombstone> before;
   private final List<Tombstone> after;
   private final VersionRank rank;
+  private final RenamedRows.@Nullable Source renamed;
   private final Function<RowKey, List<RepeatedCells.Repeat>> repeats;
 
   /**
@@ -60,18 +61,24 @@ public final class RevertDiff {
    */
   public RevertDiff(
       List<Tombstone> physical, List<Tombstone> before, List<Tombstone> after, VersionRank rank) {
-    this(physical, before, after, rank, key -> List.of());
+    this(physical, before, after, rank, key -> List.of(), null);
   }
 
-  /** Keeps the cells that puts repeated; {@code repeats} gives those of a key, oldest first. */
+  /**
+   * Keeps the cells that puts repeated; {@code repeats} gives those of a key, oldest first.
+   *
+   * @param renamed null if no station is renamed
+   */
   @Internal(shared = true)
   public RevertDiff(
       List<Tombstone> physical,
       List<Tombstone> before,
       List<Tombstone> after,
       VersionRank rank,
-      Function<RowKey, List<RepeatedCells.Repeat>> repeats) {
+      Function<RowKey, List<RepeatedCells.Repeat>> repeats,
+      RenamedRows.@Nullable Source renamed) {
     this.repeats = repeats;
+    this.renamed = renamed;
     this.physical = physical;
     this.before = before;
     this.after = after;
@@ -100,16 +107,24 @@ public final class RevertDiff {
   /** All versions of the keys whose logical versions change. */
   public BitSet affected(VersionBatch batch) {
     RepeatedCells views = views(batch);
-    return views.stored(affected(views));
+    return views.stored(affected(views, shared(batch)));
+  }
+
+  private RenamedRows shared(VersionBatch batch) {
+    VersionBatch all = renamed == null ? null : renamed.versions(batch.rows());
+    return renamed == null || all == null
+        ? RenamedRows.NONE
+        : new RenamedRows(views(all), renamed, rank);
   }
 
   private RepeatedCells views(VersionBatch batch) {
     return new RepeatedCells(batch, physical, before, after, rank, repeats);
   }
 
-  private static BitSet affected(RepeatedCells views) {
+  private static BitSet affected(RepeatedCells views, RenamedRows shared) {
     var changed = (BitSet) views.before.clone();
     changed.xor(views.after);
+    changed.or(shared.changed(views.batch.rows()));
     return wholeKeys(views.batch, changed);
   }
 
@@ -139,7 +154,8 @@ public final class RevertDiff {
     BitSet touched = hidden(batch, added);
     touched.and(views.physical);
     boolean hides = !touched.isEmpty();
-    touched.or(affected(views));
+    RenamedRows shared = shared(stored);
+    touched.or(affected(views, shared));
     int[] picks = wholeKeys(batch, touched).stream().toArray();
     if (picks.length == 0) {
       return new Result(null, false, Counts.NONE, networks);
@@ -173,7 +189,7 @@ public final class RevertDiff {
         kept.accept(sources);
       }
       counts = counts.plus(count(was, wanted, key, same));
-      restored.add(key);
+      restored.add(key, shared.shown(some.rows(), keys.start(key)));
     }
     return new Result(restored.build(), hides, counts, networks);
   }

@@ -304,8 +304,12 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public Future<Erased> erase(Selection selection, boolean dryRun) {
-    Selection meant = parts.deletion.withAllIds(parts.networks.canonical(selection));
-    return translated(onContext(parts.upkeep.erase(meant, dryRun)));
+    Future<Erased> erased = Future.succeededFuture(new Erased(0, List.of()));
+    for (Selection rows : parts.deletion.storedRows(parts.networks.canonical(selection))) {
+      erased =
+          erased.compose(before -> onContext(parts.upkeep.erase(rows, dryRun)).map(before::plus));
+    }
+    return translated(erased);
   }
 
   private Future<DeleteOutcome> withoutLost(Selection deleted, DeleteOutcome outcome) {

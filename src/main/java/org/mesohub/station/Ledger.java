@@ -26,7 +26,7 @@ public final class Ledger {
   private final Map<StationKey, Edit> withdrawals = new HashMap<>();
 
   /**
-   * @param edits in any order; of those with one id, the first counts
+   * @param edits in any order; of those with one id and station, the first counts
    */
   public Ledger(Collection<Edit> edits) {
     var sorted = new ArrayList<>(edits);
@@ -35,6 +35,7 @@ public final class Ledger {
     for (Edit edit : sorted) {
       if (distinct.isEmpty()
           || edit.stamp().batch().isEmpty()
+          || !distinct.get(distinct.size() - 1).station().station().equals(edit.station().station())
           || Edit.ORDER.compare(distinct.get(distinct.size() - 1), edit) != 0) {
         distinct.add(edit);
       } else if (edit.change() instanceof Change.Rename rename && rename.join() != null) {

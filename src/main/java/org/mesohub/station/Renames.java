@@ -122,6 +122,12 @@ public final class Renames {
     return Collections.unmodifiableSet(released);
   }
 
+  /** Whether a release of an id from a time is in force. */
+  public boolean isReleasedFrom(StationKey id, long timeMicros) {
+    return released.contains(id)
+        && family(id).at(id, timeMicros).rows.period().fromMicros() == timeMicros;
+  }
+
   /** All ids that name the same station as one, the current id first and the others ascending. */
   public List<StationKey> idsOf(StationKey id) {
     Station station = byName.get(id);
@@ -155,6 +161,17 @@ public final class Renames {
     return released.contains(id)
         ? family(id).at(id, timeMicros).root().name.rows.id()
         : current(id);
+  }
+
+  /**
+   * All ids under which the station of a stored row may have that time stored, its current id
+   * first.
+   */
+  public List<StationKey> idsAt(StationKey id, long timeMicros) {
+    return storedIds(current(id, timeMicros)).stream()
+        .filter(stored -> stored.period().contains(timeMicros))
+        .map(StoredId::id)
+        .toList();
   }
 
   /** An id and all that renames have ever connected it with, ascending. */

@@ -1,5 +1,6 @@
 package org.mesohub.query;
 
+import java.util.IdentityHashMap;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +37,8 @@ final class Oracle {
   private final BiPredicate<BoundingBox, StationKey> listed;
   private final Map<Long, TreeMap<RowKey, History>> histories = new HashMap<>();
   private final Map<Long, OracleEdits> edits = new HashMap<>();
-  private List<Version> versions;
+  private final Map<Version, StationKey> storedIds = new IdentityHashMap<>();
+private List<Version> versions;
 
   /** The existing versions of one key, folded on first use. */
   private final class History {
@@ -112,17 +114,19 @@ final class Oracle {
     return edits.computeIfAbsent(asOf, absent -> new OracleEdits(world, asOf));
   }
 
-  /** In commit order; within a commit, the current id comes last. */
+  private OracleEdits.Reviewed review(OracleRow row, Query query, long asOf) {
+return edits(asOf).review(row, query, column -> ranked(byKey(asOf).get(row.key()).versions).stream().filter(v -> v.cells().containsKey(column)).map(storedIds::get).reduce((earlier, later) -> later).orElseThrow());
+}
+
+/** In commit order; within a commit, the current id comes last. */
   private List<Version> underCurrentIds(List<Version> stored, long asOf) {
-    Function<Version, List<StationKey>> ids = v -> edits(asOf).idsOf(v.key().station());
+    Function<Version, List<StationKey>> ids = v -> edits(asOf).idsAt(v.key());
     return stored.stream()
         .sorted(
             Comparator.<Version>comparingLong(v -> v.origin().commit())
                 .thenComparingInt(v -> -ids.apply(v).indexOf(v.key().station())))
         .map(
-            v ->
-                new Version(
-                    new RowKey(ids.apply(v).get(0), v.key().timeMicros()), v.cells(), v.origin()))
+            v -> { var renamed = new Version(edits(asOf).current(v.key()), v.cells(), v.origin()); storedIds.put(renamed, v.key().station()); return renamed; })
         .toList();
   }
 
@@ -195,7 +199,7 @@ final class Oracle {
             edits(asOf).idsOf(key.station()).stream()
                 .anyMatch(id -> selects(selection, new RowKey(id, key.timeMicros())));
     return rows(selected, asOf).stream()
-        .filter(row -> matches(edits(asOf).review(row, query).row(), selection))
+        .filter(row -> matches(review(row, query, asOf).row(), selection))
         .toList();
   }
 
@@ -342,7 +346,7 @@ final class Oracle {
       }
     }
     return rows.stream()
-        .map(row -> marked(edits(asOf).review(row, query), targets, query))
+        .map(row -> marked(review(row, query, asOf), targets, query))
         .toList();
   }
 

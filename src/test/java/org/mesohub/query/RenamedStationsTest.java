@@ -48,8 +48,7 @@ class RenamedStationsTest {
     rename();
 
     assertThat(engine.count(world.state(), of(OLD), 0, Quality.KEEP)).isEqualTo(1);
-    assertThat(engine.count(world.state(), QueryEngine.withAllIds(world.state(), of(OLD)), 0))
-        .isEqualTo(2);
+    assertThat(engine.count(world.state(), Selection.ALL, 0)).isEqualTo(2);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.mesohub.query;
 
+import org.mesohub.station.Join;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -154,7 +155,7 @@ public final class World implements ChunkSource {
     edits.add(new Edit(station, period, change, "", stamp, 0));
   }
 
-  /** Adds renames, flags and adjustments to the commits so far. */
+  /** Adds renames, joins, releases, flags and adjustments to the commits so far. */
   World curated(int renames, int rules) {
     long[] commits = random.longs(renames + rules, 1, commit + 1).sorted().toArray();
     int renamesLeft = renames;
@@ -167,17 +168,22 @@ public final class World implements ChunkSource {
             commits[i],
             station,
             TimeRange.ALL,
-            new Change.Rename(id.equals(station.station()) ? "L" : id));
+            new Change.Rename(id.equals(station.station()) ? "L" : id, random.nextBoolean() ? new Join(period(), period()) : null));
+if (random.nextInt(3) == 0) { edit(commits[i], station, TimeRange.ALL, new Change.Release(time())); }
       } else {
-        long a = random.nextInt(3) == 0 ? TimeRange.ALL.fromMicros() : time();
-        long b = random.nextInt(3) == 0 ? TimeRange.ALL.toMicros() - 1 : time();
-        edit(commits[i], station, new TimeRange(Math.min(a, b), Math.max(a, b) + 1), rule());
+        edit(commits[i], station, period(), rule());
       }
     }
     return this;
   }
 
-  private Change rule() {
+  private TimeRange period() {
+long a = random.nextInt(3) == 0 ? TimeRange.ALL.fromMicros() : time();
+long b = random.nextInt(3) == 0 ? TimeRange.ALL.toMicros() - 1 : time();
+return new TimeRange(Math.min(a, b), Math.max(a, b) + 1);
+}
+
+private Change rule() {
     String temperature = pick(List.of("air_temperature", "air_temperature", "air_temperature@2"));
     return switch (random.nextInt(7)) {
       case 0, 1 ->

@@ -21,6 +21,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
+import org.mesohub.station.Join;
 import org.mesohub.station.Period;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -175,13 +176,17 @@ public final class StationCommand implements Runnable {
       mixinStandardHelpOptions = true,
       description =
           "Give a station a new id. Both ids find all its rows and records, and rows that are put"
-              + " with the old one continue them.")
+              + " with the old one continue them. If a station has the new id, the two are joined, and each one's edits stay with its own rows.")
   void rename(
       @Mixin StationArguments station,
       @Parameters(index = "1", arity = "0..1", paramLabel = "NEW", description = "The new id.")
           @Nullable String second,
       @Option(names = "--to", paramLabel = "NEW", description = "In place of the argument NEW.")
           @Nullable String option,
+      @Option(
+              names = "--join",
+              description = "Join the two stations also if NEW is a former id of the other.")
+          boolean join,
       @Mixin EditOptions options) {
     String id = either(station, second, option, "the new id");
     StationKey key = station.one();
@@ -194,12 +199,57 @@ public final class StationCommand implements Runnable {
             "new id '%s': a station stays in its network; give the id alone".formatted(id));
       }
       run.commit(
-          List.of(run.edit(key, TimeRange.ALL, new Change.Rename(renamed.station()))),
+          List.of(
+              run.edit(
+                  key,
+                  TimeRange.ALL,
+                  new Change.Rename(renamed.station(), join ? Join.REQUESTED : null))),
+          UNDO,
+          edit -> reportRename(run, edit));
+    }
+  }
+
+  private static void reportRename(EditRun run, Edit edit) {
+    var rename = (Change.Rename) edit.change();
+    String old = edit.station().station();
+    run.report(
+        "  both ids find all its rows, and rows that are put as %s continue them".formatted(old));
+    Join join = rename.join();
+    if (join != null && !join.predecessorPeriod().isEmpty()) {
+      run.report(
+          "  the records of %s apply %s, otherwise those of %s; flags and adjustments stay with their own rows"
+              .formatted(
+                  join.targetSucceeds() ? old : rename.id(),
+                  run.text().period(join.predecessorPeriod()),
+                  join.targetSucceeds() ? rename.id() : old));
+    }
+  }
+
+  @Command(
+      name = "release",
+      mixinStandardHelpOptions = true,
+      description =
+          "Free a former id for another station. Rows under it before --from stay with the renamed"
+              + " station, and later ones are a new station's.")
+  void release(
+      @Mixin StationArguments station,
+      @Mixin PeriodOptions.Event times,
+      @Mixin EditOptions options) {
+    StationKey key = station.one();
+    if (times.from == null || times.to != null) {
+      throw CliException.usage(
+          "a release needs its time, and has no end; give --from TIME or --from now");
+    }
+    var release = new Change.Release(times.period().fromMicros());
+    try (EditRun run = options.connect(console, times.zone())) {
+      KnownStation known = known(run, key);
+      run.commit(
+          List.of(run.edit(key, TimeRange.ALL, release)),
           UNDO,
           edit ->
               run.report(
-                  "  both ids find all its rows, and rows that are put as %s continue them"
-                      .formatted(edit.station().station())));
+                  "  earlier rows that were put as %1$s stay with %2$s; later ones, stored or new, are those of a new station %1$s"
+                      .formatted(key.station(), known.key().station())));
     }
   }
 

@@ -1,7 +1,10 @@
 package org.mesohub.cli.write;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
@@ -22,6 +25,7 @@ import org.mesohub.proto.v1.DeleteResponse;
 import org.mesohub.proto.v1.ObjectInfo;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.StoredId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -98,6 +102,7 @@ public final class DeleteCommand implements Callable<Integer> {
       DeleteResponse preview = send(client, request.setDryRun(true).build());
       long rows = preview.getDeleted();
       if (rows > 0) {
+        reportIds(preview);
         preview.getCopiesList().forEach(copy -> console.message(describe(copy)));
       }
       if (dryRun || rows == 0) {
@@ -121,6 +126,7 @@ public final class DeleteCommand implements Callable<Integer> {
   private int purge(NodeClient client, DeleteRequest.Builder request) {
     if (dryRun || !yes) {
       DeleteResponse preview = send(client, request.setDryRun(true).build());
+      reportIds(preview);
       String rows = Numbers.grouped(preview.getDeleted());
       String versions = Numbers.grouped(preview.getErasedVersions());
       if (dryRun) {
@@ -141,8 +147,29 @@ public final class DeleteCommand implements Callable<Integer> {
                 Numbers.grouped(done.getDeleted()),
                 Numbers.grouped(done.getErasedVersions()),
                 done.getCommit() == 0 ? "" : ", commit " + done.getCommit()));
+    if (yes) {
+      reportIds(done);
+    }
     reportRemainders(done);
     return ExitCode.OK;
+  }
+
+  private void reportIds(DeleteResponse response) {
+    if (response.getIdsCount() > 0) {
+      console.message(
+          "because of renames, this covers the rows that were put as "
+              + response.getIdsList().stream()
+                  .map(DeleteCommand::describe)
+                  .collect(Collectors.joining(", ")));
+    }
+  }
+
+  private static String describe(StoredId id) {
+    return id.getStation().getNetwork()
+        + "/"
+        + id.getStation().getId()
+        + (id.hasFromUs() ? " from " + Instant.EPOCH.plus(id.getFromUs(), ChronoUnit.MICROS) : "")
+        + (id.hasToUs() ? " before " + Instant.EPOCH.plus(id.getToUs(), ChronoUnit.MICROS) : "");
   }
 
   private void reportRemainders(DeleteResponse purged) {

@@ -67,7 +67,7 @@ record EditUnion(
       Predicate<Edit> accepted) {
     var all = new ArrayList<>(union.all());
     peers.forEach(peer -> peer.edits.stream().filter(accepted).forEach(all::add));
-    Query named = QueryEdits.withAllIds(query, new Ledger(all).renames());
+    Query named = QueryEdits.withStoredIds(query, new Ledger(all).renames());
     var own = new ArrayList<>(QueryEdits.of(local, named));
     if (moves != null) {
       own.addAll(moves.apply(named));

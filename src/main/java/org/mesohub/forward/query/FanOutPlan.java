@@ -137,7 +137,7 @@ public record FanOutPlan(
     Query query =
         portable(
             whole.versions() == null
-                ? QueryEdits.withAllIds(whole, edits.union().renames())
+                ? QueryEdits.withStoredIds(whole, edits.union().renames())
                 : whole);
     if (order == Order.STATIONS || !query.selection().hasFilter()) {
       return query.asVersions(VersionRead.UNFILTERED);

@@ -75,6 +75,9 @@ record ResultWithEdits(AnswerStream result, AnswerHeader header) implements Answ
     Selection selection = query.selection();
     Renames renames = ledger.renames();
     boolean versions = query.versions() != null;
+    if (versions && !renames.released().isEmpty()) {
+      throw tooOld(cluster, "has released an id of this query");
+    }
     // The caller drops the rows of ids that it has not named.
     if (!selection.stations().isEmpty()
         && renames.renamed().stream()

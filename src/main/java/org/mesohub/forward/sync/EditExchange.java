@@ -14,6 +14,8 @@ import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.peer.EditAuthority;
 import org.mesohub.forward.peer.SharingPolicies;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.Sharing;
@@ -110,7 +112,8 @@ public final class EditExchange {
   }
 
   private static DaysPart days(Edit edit) {
-    return DaysPart.days(edit.period().firstDay().epochDay(), edit.period().lastDay().epochDay());
+    TimeRange reach = RulePeriod.reach(edit);
+    return DaysPart.days(reach.firstDay().epochDay(), reach.lastDay().epochDay());
   }
 
   /** Records whether a pulling cluster stores edits. Blocks. */

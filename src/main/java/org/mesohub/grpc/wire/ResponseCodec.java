@@ -36,6 +36,7 @@ import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StatusResponse;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.station.StoredId;
 import org.mesohub.store.RejectStore.Rejected;
 
 /** Converts domain results to {@code mesohub.v1} response messages. */
@@ -209,7 +210,18 @@ public final class ResponseCodec {
   }
 
   public static DeleteResponse delete(NodeApi.DeleteOutcome outcome) {
-    return DeleteResponse.newBuilder()
+    var response = DeleteResponse.newBuilder();
+    for (StoredId stored : outcome.ids()) {
+      var id =
+          response
+              .addIdsBuilder()
+              .setStation(
+                  Station.newBuilder()
+                      .setNetwork(stored.id().network())
+                      .setId(stored.id().station()));
+      EditCodec.bounds(stored.period(), id::setFromUs, id::setToUs);
+    }
+    return response
         .setDeleted(outcome.deleted())
         .addAllCopies(outcome.copies().stream().map(ResponseCodec::copy).toList())
         .setCommit(outcome.commit())

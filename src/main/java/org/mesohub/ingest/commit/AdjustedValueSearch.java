@@ -60,7 +60,7 @@ final class AdjustedValueSearch {
     this.store = store;
     this.rules = store.at().edits().rules().adjustments();
     this.rows = rows;
-    Coverage coverage = cover(rows);
+    Coverage coverage = rules.coverStored(rows);
     for (ColumnVector cells : rows.columns()) {
       boolean[] covered = coverage.adjusted(cells.column());
       if (covered != null) {
@@ -94,17 +94,11 @@ final class AdjustedValueSearch {
     }
   }
 
-  private Coverage cover(ObservationBatch batch) {
-    return rules.isEmpty()
-        ? Coverage.NONE
-        : rules.cover(batch.rows(), batch::stationAt, batch.station(), batch.timeMicros());
-  }
-
   private void compare(Renames renames) {
     NavigableMap<RowKey, List<Integer>> byKey = new TreeMap<>();
     for (int row = 0; !incoming.isEmpty() && row < rows.rows(); row++) {
       if (isCovered(row)) {
-        for (StationKey id : renames.idsOf(rows.stationAt(row))) {
+        for (StationKey id : renames.idsAt(rows.stationAt(row), rows.timeMicros()[row])) {
           byKey
               .computeIfAbsent(new RowKey(id, rows.timeMicros()[row]), absent -> new ArrayList<>(1))
               .add(row);
@@ -126,7 +120,7 @@ final class AdjustedValueSearch {
     try (VersionCursor versions = store.of(byKey.navigableKeySet())) {
       for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
         ObservationBatch stored = fold.fold(batch).rows();
-        Coverage coverage = cover(stored);
+        Coverage coverage = rules.coverStored(stored);
         List<List<Integer>> matches =
             IntStream.range(0, stored.rows())
                 .mapToObj(row -> byKey.getOrDefault(RowKey.of(stored, row), List.of()))

@@ -86,17 +86,19 @@ public record EditReverts(EditWriter writer) {
           request, Reason.FORBIDDEN, "it needs the right 'curate'; use a token that has it");
     }
     List<Edit> inForce = named.stream().filter(edit -> ledger.withdrawalOf(edit) == null).toList();
+    List<Edit> withdrawals =
+        inForce.stream()
+            .map(edit -> Edit.withdrawal(edit.station().network(), edit.stamp().batch(), ""))
+            .distinct()
+            .toList();
+    IdChanges.check(writer, state, withdrawals);
     long commit = 0;
     if (inForce.isEmpty() || request.dryRun()) {
       if (!writer.isCurrent(state)) {
         return null;
       }
     } else {
-      List<Edit> withdrawals =
-          inForce.stream()
-              .map(edit -> Edit.withdrawal(edit.station().network(), edit.stamp().batch(), ""))
-              .distinct()
-              .toList();
+
       var record =
           CommitRecord.newBuilder()
               .setKind(CommitRecord.Kind.REVERT)

@@ -36,7 +36,8 @@ public record EditService(
     Vertx vertx, EditWriter writer, Retrieval retrieval, Executor changes, NetworkRules networks)
     implements StationEdits {
   /** The kinds that are never in pages. */
-  private static final Set<String> INLINE_KINDS = Set.of("flag", "adjust", "rename", "withdraw");
+  private static final Set<String> INLINE_KINDS =
+      Set.of("flag", "adjust", "rename", "release", "withdraw");
 
   @Override
   public Future<Outcome> edit(Request request) {
@@ -82,6 +83,7 @@ public record EditService(
                   .filter(
                       edit ->
                           filter.kinds().isEmpty() || filter.kinds().contains(edit.change().kind()))
+                  .flatMap(edit -> ledger.renames().byStation(edit).stream())
                   .filter(
                       edit ->
                           edit.overlaps(filter.selection().range())
@@ -93,11 +95,7 @@ public record EditService(
 
   private static Entry entry(Edit edit, Ledger ledger) {
     Edit withdrawal = ledger.withdrawalOf(edit);
-    return new Entry(
-        edit.change() instanceof Change.Rename
-            ? edit
-            : edit.of(ledger.renames().current(edit.station())),
-        withdrawal == null ? "" : withdrawal.id());
+    return new Entry(edit, withdrawal == null ? "" : withdrawal.id());
   }
 
   @Override

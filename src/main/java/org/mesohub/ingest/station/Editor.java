@@ -26,6 +26,7 @@ import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Target;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
+import org.mesohub.station.EditScope;
 import org.mesohub.station.HistoryBuilder;
 import org.mesohub.station.Ledger;
 
@@ -66,6 +67,7 @@ final class Editor {
       unchanged += changes ? 0 : 1;
     }
     dropEntriesWithoutEffect();
+    warnings.addAll(IdChanges.check(writer, state, added));
     withdrawn.stream()
         .filter(edit -> edit.change() instanceof Change.Adjust)
         .forEach(this::warnOfRepeats);
@@ -210,6 +212,10 @@ final class Editor {
     boolean changes;
     if (edit.change() instanceof Change.Rename rename) {
       changes = !rename.id().equals(station.station());
+    } else if (edit.change() instanceof Change.Release release) {
+      edit = asked;
+      changes =
+          !state.edits().ledger().renames().isReleasedFrom(asked.station(), release.fromMicros());
     } else if (edit.change() instanceof Change.Rule rule) {
       changes = isNewRule(edit, rule);
       if (changes) {
@@ -253,7 +259,8 @@ final class Editor {
       Edit other = others.get(i);
       var known = (Change.Rule) other.change();
       if (known.equals(rule) && other.period().equals(edit.period())) {
-        repeated = true;
+        EditScope scope = state.edits().ledger().renames().scope(other);
+        repeated |= scope == null || !scope.isPartial();
       } else if (conflict(rule, known) && target.overlaps(Target.of(known))) {
         repeated &=
             rule instanceof Change.Adjust || (i < committed && pending.containsKey(content(other)));

@@ -78,7 +78,8 @@ final class RevertSurvey {
             earlier.logicalView(all),
             earlier.plus(reversal.build()).logicalView(all),
             stored.rank(),
-            later::of);
+            later::of,
+            stored.renamed());
     List<Long> commits = target.versions().commits();
     this.deletions = all.stream().filter(t -> target.versions().has(t.commit(), "")).toList();
     this.settled =

@@ -13,11 +13,12 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.result.StationSubset;
 import org.mesohub.station.Renames;
+import org.mesohub.station.StoredId;
 
 /**
  * The renamed stations that a selection covers by any of their ids.
  *
- * @param selection naming all their ids
+ * @param selection naming all their stored ids
  * @param stations their current ids, ascending
  */
 public record RenamedIds(Renames renames, Selection selection, List<StationKey> stations) {
@@ -42,7 +43,7 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
   public static RenamedIds of(Renames renames, Selection selection) {
     List<StationKey> stations = selection.renamed(renames);
     return new RenamedIds(
-        renames, stations.isEmpty() ? selection : selection.withAllIds(renames), stations);
+        renames, stations.isEmpty() ? selection : selection.withStoredIds(renames), stations);
   }
 
   private static boolean namesNetworks(List<StationSelector> named) {
@@ -63,7 +64,11 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
   }
 
   private List<StationKey> storedIds() {
-    return stations.stream().flatMap(station -> renames.idsOf(station).stream()).toList();
+    return stations.stream()
+        .flatMap(station -> renames.storedIds(station).stream())
+        .map(StoredId::id)
+        .distinct()
+        .toList();
   }
 
   /** The rows under any of the ids. Requires a station. */
@@ -71,8 +76,13 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
     return part(storedIds());
   }
 
-  /** The rows under some ids, at least one. */
-  public Part part(List<StationKey> ids) {
+  /** The rows of one of the {@link #chains}. */
+  public Part chain(List<StoredId> chain) {
+    Part part = part(chain.stream().map(StoredId::id).toList());
+    return new Part(part.selection, part.scope.within(chain.get(0).period()));
+  }
+
+  private Part part(List<StationKey> ids) {
     return Part.of(selection.withStations(selectors(ids)));
   }
 
@@ -119,17 +129,18 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
   }
 
   /**
-   * Partitions the ids into few lists in which the stored and the current ids both ascend, so that
-   * the rows of each stay in key order when they are relabelled. A station's current id is in the
-   * last list, and its former ids are in the same order whatever else is selected.
+   * Partitions the ids into few lists of one period in which the stored and the current ids both
+   * ascend, so that the rows of each stay in key order when they are relabelled. A station's
+   * current id is in the last list, and its former ids are in the same order whatever else is
+   * selected.
    */
-  public List<List<StationKey>> chains() {
-    var chains = new ArrayList<List<StationKey>>();
-    int layers = stations.stream().mapToInt(id -> renames.idsOf(id).size()).max().orElse(0);
+  public List<List<StoredId>> chains() {
+    var chains = new ArrayList<List<StoredId>>();
+    int layers = stations.stream().mapToInt(id -> renames.storedIds(id).size()).max().orElse(0);
     for (int layer = layers - 1; layer >= 0; layer--) {
       int first = chains.size();
       for (StationKey station : stations) {
-        List<StationKey> ids = renames.idsOf(station);
+        List<StoredId> ids = renames.storedIds(station);
         if (layer < ids.size()) {
           append(ids.get(layer), chains.subList(first, chains.size()));
         }
@@ -138,22 +149,24 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
     return chains;
   }
 
-  private static void append(StationKey id, List<List<StationKey>> chains) {
-    for (List<StationKey> chain : chains) {
-      if (chain.get(chain.size() - 1).compareTo(id) < 0) {
-        chain.add(id);
+  private static void append(StoredId next, List<List<StoredId>> chains) {
+    for (List<StoredId> chain : chains) {
+      StoredId last = chain.get(chain.size() - 1);
+      if (last.period().equals(next.period()) && last.id().compareTo(next.id()) < 0) {
+        chain.add(next);
         return;
       }
     }
-    chains.add(new ArrayList<>(List.of(id)));
+    chains.add(new ArrayList<>(List.of(next)));
   }
 
   /** Rows of one of the {@link #chains}, under the current ids. */
   public ObservationBatch relabelled(ObservationBatch stored) {
     ObservationBatch rows = StationSubset.reduced(stored);
+    long time = rows.rows() == 0 ? 0 : rows.timeMicros()[0];
     return new ObservationBatch(
         rows.rows(),
-        rows.stations().stream().map(renames::current).toList(),
+        rows.stations().stream().map(id -> renames.current(id, time)).toList(),
         rows.station(),
         rows.timeMicros(),
         rows.columns());

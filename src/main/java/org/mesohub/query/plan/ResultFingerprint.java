@@ -24,6 +24,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.result.Review;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.station.Edit;
+import org.mesohub.station.StoredId;
 
 /**
  * Computes the cache key of a result: a hash of the query and of the runs and tombstones of the
@@ -175,10 +176,15 @@ public final class ResultFingerprint {
     }
     for (StationKey station : renamed.stations()) {
       if (!isShort || networks.contains(station.network())) {
-        List<StationKey> ids = renamed.renames().idsOf(station);
+        List<StoredId> ids = renamed.renames().storedIds(station);
         add(station.network());
         add(ids.size());
-        ids.forEach(id -> add(id.station()));
+        for (StoredId stored : ids) {
+          add(stored.id().station());
+          if (!stored.period().equals(TimeRange.ALL)) {
+            range(stored.period());
+          }
+        }
       }
     }
   }

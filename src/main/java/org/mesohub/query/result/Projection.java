@@ -204,7 +204,7 @@ public record Projection(
       return ValueChecks.marks(hits, review.quality(), coverage, columns, this.sources, rows);
     }
     if (target.equals(GaugeRules.COLUMN)) {
-      return GaugeRules.cells(hits, review.rules());
+      return GaugeRules.cells(hits, review.rules(), coverage, stored());
     }
     if (sources.isEmpty()) {
       return ValueChecks.adjusted(hits, coverage, columns, this.sources, rows);

@@ -73,9 +73,8 @@ public record Review(
   public Coverage cover(ColumnarRows cells, int rows) {
     return rules.isEmpty()
         ? Coverage.NONE
-        : rules
-            .cover(rows, cells::stationAt, cells.station(), cells.timeMicros())
-            .withSpeeds(speeds, cells::column);
+        : IdProvenance.trace(
+            rules.cover(rows, cells::stationAt, cells.station(), cells.timeMicros()), cells, null).withSpeeds(speeds, cells::column);
   }
 
   /** For the cells at {@link Hits#picks}. */
@@ -84,12 +83,12 @@ public record Review(
     if (rules.isEmpty() || picks == null) {
       return cover(hits, hits.count());
     }
-    return rules
-        .cover(
+    Coverage coverage =
+        rules.cover(
             picks.length,
             row -> hits.stationAt(picks[row]),
             SelectionVector.gather(hits.station(), picks),
-            SelectionVector.gather(hits.timeMicros(), picks))
-        .withSpeeds(speeds, hits::picked);
+            SelectionVector.gather(hits.timeMicros(), picks));
+    return IdProvenance.trace(coverage, hits, picks).withSpeeds(speeds, hits::picked);
   }
 }

@@ -18,7 +18,8 @@ import org.mesohub.statistics.time.Periods;
 /**
  * Decodes one kind of report under its {@link GaugeRules}. No amount includes rain of a period that
  * is flagged as bad: a report that reaches into one is dropped, and a counter starts again after
- * it. A counter is decoded as it was read, and its increments take the gain.
+ * it. A counter is decoded as it was read, and its increments take the gain. It also starts again
+ * where a joined station changes from one gauge to the other.
  */
 @Internal(shared = true)
 public final class Gauge {
@@ -56,6 +57,12 @@ public final class Gauge {
   /** The time of a counter's first reading. */
   private long first = NEVER;
 
+  /** See {@link GaugeRules#gauge}. */
+  private String gauge = "";
+
+  /** The time of the last reading of an earlier gauge, before which no later amount may begin. */
+  private long replaced = NEVER;
+
   /** Aligned with the days of a zone. */
   public Gauge(Column kind, ZoneId zone, Amounts out) {
     this(kind, new Periods(Every.DAY, zone, LocalTime.MIDNIGHT, TimeRange.ALL, false), out);
@@ -79,6 +86,9 @@ public final class Gauge {
   public boolean add(long rowTime, long time, double millimetres, String rowRules) {
     if (!rowRules.equals(cell)) {
       cell = rowRules;
+      if (counts) {
+        changeGauge(GaugeRules.gauge(cell));
+      }
       rules = cell.isEmpty() ? rules : new GaugeRules(cell, kind);
     }
     if (!rules.isEmpty()
@@ -98,6 +108,20 @@ public final class Gauge {
     return true;
   }
 
+  /** Ends the readings of the previous gauge under its own rules. */
+  private void changeGauge(String next) {
+    if (next.isEmpty() || next.equals(gauge)) {
+      return;
+    }
+    if (!gauge.isEmpty() && lastRow != NEVER) {
+      decoder.finish();
+      decoder = ReportDecoder.of(kind, periods, this::emit);
+      replaced = lastTime;
+      lastRow = NEVER;
+    }
+    gauge = next;
+  }
+
   /** The value of a counter without its gain. */
   private double reading(long time, double millimetres) {
     double current = cell.isEmpty() ? 1 : rules.gain(time);
@@ -111,6 +135,9 @@ public final class Gauge {
   }
 
   private void emit(long start, long end, double millimetres) {
+    if (start < replaced) {
+      return; // a total since midnight, part of which the earlier gauge has reported
+    }
     if (rules.isEmpty() && gains.isEmpty()) {
       out.add(start, end, millimetres);
     } else if (counts) {
