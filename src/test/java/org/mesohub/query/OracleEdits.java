@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
@@ -15,6 +16,7 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
 import org.mesohub.quality.Target;
+import org.mesohub.segment.RowKey;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Renames;
@@ -36,14 +38,31 @@ final class OracleEdits {
     return renames.idsOf(id);
   }
 
-  Reviewed review(OracleRow row, Query query) {
-    StationKey station = row.key().station();
-    List<Change> rules =
+  List<StationKey> idsAt(RowKey stored) {
+    return renames.idsAt(stored.station(), stored.timeMicros());
+  }
+
+  RowKey current(RowKey stored) {
+    return new RowKey(renames.current(stored.station(), stored.timeMicros()), stored.timeMicros());
+  }
+
+  private boolean covers(Edit rule, StationKey storedId, long time) {
+    return renames.scope(rule) == null
+        || renames.scope(rule).covers(renames.provenance(storedId, time));
+  }
+
+  /**
+   * @param storedId the id under which the row's cell of a column was put
+   */
+  Reviewed review(OracleRow row, Query query, Function<Column, StationKey> storedId) {
+    long time = row.key().timeMicros();
+    Set<StationKey> related = renames.related(row.key().station());
+    List<Edit> rules =
         edits.stream()
             .filter(edit -> query.rules() != RuleMode.RAW && !query.history())
-            .filter(edit -> idsOf(station).contains(edit.station()))
-            .filter(edit -> edit.period().contains(row.key().timeMicros()))
-            .map(Edit::change)
+            .filter(
+                edit -> related.contains(edit.station()) && edit.change() instanceof Change.Rule)
+            .filter(edit -> edit.period().contains(time))
             .toList();
     var result =
         new Reviewed(
@@ -55,7 +74,14 @@ final class OracleEdits {
           .forEach(
               (column, cell) -> {
                 if (column.kind() != ValueKind.TEXT && !cell.equals(Cell.MISSING)) {
-                  review(column, rules, query, result);
+                  review(
+                      column,
+                      rules.stream()
+                          .filter(rule -> covers(rule, storedId.apply(column), time))
+                          .map(Edit::change)
+                          .toList(),
+                      query,
+                      result);
                 }
               });
     }

@@ -1,0 +1,293 @@
+package org.mesohub.node.federation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.node.Federation;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.node.StationCalls;
+import org.mesohub.proto.v1.DeleteRequest;
+import org.mesohub.proto.v1.DeleteResponse;
+import org.mesohub.proto.v1.EditResponse;
+
+/** Renames, joins and released ids, at the owner, a forwarding peer and a copy. */
+@Tag("long")
+class DatedIdsIT {
+  private static final Instant START = Instant.parse("2024-01-01T00:00:00Z");
+  private static final String OFFSET =
+      "reason: 'x', adjust: {variable: 'air_temperature', offset: '-1', unit: 'Cel'}";
+  private static final String BAD = "reason: 'x', flag: {variable: 'all', grade: 'BAD'}";
+
+  private static Federation clusters;
+  private static NodeFixture owner;
+  private static StationCalls calls;
+  private static int networks;
+
+  private final String network = "n" + networks++;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    clusters = new Federation(folder, List.of("a", "b", "c"));
+    owner = clusters.start("a", "");
+    calls = new StationCalls(owner);
+    clusters.start("b", "", clusters.peer("a"));
+    clusters.start("c", "", clusters.peer("a", "pull: {networks: [], every: 1s}"));
+  }
+
+  @AfterAll
+  static void stop() {
+    clusters.close();
+  }
+
+  private static long micros(int hour) {
+    return START.plusSeconds(3_600L * hour).toEpochMilli() * 1_000;
+  }
+
+  /** Hourly values from an hour on; returns the commit. */
+  private long put(String column, String id, int hour, int... values) {
+    var file = new StringBuilder("network,station,time," + column + "\n");
+    for (int i = 0; i < values.length; i++) {
+      file.append(
+          "%s,%s,%s,%d\n"
+              .formatted(network, id, START.plusSeconds(3_600L * (hour + i)), values[i]));
+    }
+    return owner.put(file.toString().getBytes(UTF_8)).getCommit();
+  }
+
+  private long put(String id, int hour, int... celsius) {
+    return put("air_temperature[Cel]", id, hour, celsius);
+  }
+
+  private String edit(String id, String change) {
+    return calls.edit(json(id, change)).getEdits(0).getId();
+  }
+
+  private String json(String id, String change) {
+    return "{network: '%s', station: '%s', %s}".formatted(network, id, change);
+  }
+
+  private EditResponse withdraw(String id) {
+    return calls.edit("{withdraw: '" + id + "'}");
+  }
+
+  private void revert(long commit) {
+    calls.revert("{commit: " + commit + "}");
+  }
+
+  private DeleteResponse delete(String id, boolean purges) {
+    var request = DeleteRequest.newBuilder();
+    (purges ? request.getPurgeBuilder() : request.getSelectionBuilder())
+        .addNetworks(network)
+        .addStations(id);
+    return owner.delete(request.build());
+  }
+
+  /** The rows of a station as {@code ID=VALUE}, without the bad values. */
+  private String read(String cluster, String id, String options) {
+    HttpProbe.Reply reply =
+        new HttpProbe(clusters.at(cluster).port())
+            .get(
+                "/erddap/tabledap/observations.csv0?station,air_temperature&network=%%22%s%%22&station=%%22%s%%22&.qc=remove%s"
+                    .formatted(network, id, options));
+    return reply.status() == 404
+        ? ""
+        : reply.expect(200).text().strip().replace(',', '=').replace('\n', ' ');
+  }
+
+  private void assertReads(String id, String expected) throws InterruptedException {
+    clusters.settle();
+    for (String cluster : List.of("a", "b", "c")) {
+      assertThat(read(cluster, id, "")).as(cluster).isEqualTo(expected);
+    }
+  }
+
+  private void assertCopyReads(String id, String expected) throws InterruptedException {
+    NodeFixture.eventually(
+        "the copy reads " + expected,
+        () -> read("c", id, "&.scope=local").equals(expected) ? true : null);
+  }
+
+  private void assertRain(String options, double millimetres) throws InterruptedException {
+    clusters.settle();
+    for (String cluster : List.of("a", "b", "c")) {
+      List<String> lines =
+          new HttpProbe(clusters.at(cluster).port())
+              .get("/stats.csv?var=precipitation&network=" + network + options)
+              .expect(200)
+              .text()
+              .lines()
+              .toList();
+      int sum = List.of(lines.get(0).split(",")).indexOf("sum");
+      assertThat(Double.parseDouble(lines.get(1).split(",")[sum]))
+          .as(cluster)
+          .isEqualTo(millimetres);
+    }
+  }
+
+  @Test
+  void aRuleFollowsItsStationToANewIdButNotIntoAJoin() throws Exception {
+    put("OLD", 0, 10);
+    edit("OLD", OFFSET);
+    edit("OLD", "rename: 'MID'");
+    put("MID", 1, 10);
+    put("NEW", 2, 10);
+    edit("MID", "rename: 'NEW'");
+    put("NEW", 3, 10);
+    assertReads("OLD", "NEW=9 NEW=9 NEW=10 NEW=10");
+
+    put("NEW", 0, 20);
+    assertReads("NEW", "NEW=19 NEW=9 NEW=10 NEW=10");
+
+    edit("NEW", OFFSET);
+    assertReads("NEW", "NEW=19 NEW=9 NEW=9 NEW=9");
+    assertCopyReads("NEW", "NEW=19 NEW=9 NEW=9 NEW=9");
+  }
+
+  @Test
+  void whereBothStationsHaveRowsEachCellKeepsItsOwnRules() throws Exception {
+    put("OLD", 0, 1, 2, 3);
+    put("relative_humidity[%]", "NEW", 1, 50);
+    put("NEW", 2, 13, 14);
+    edit("OLD", BAD);
+    edit("OLD", "rename: 'NEW'");
+
+    assertReads("NEW", "NEW=NaN NEW=NaN NEW=13 NEW=14");
+  }
+
+  @Test
+  void recordsKeepThePeriodsOfTheirStations() {
+    put("OLD", 0, 1);
+    put("NEW", 5, 1);
+    put("TYPO", 7, 1);
+    edit("OLD", "describe: {name: 'Roof', elevationM: '400'}");
+    edit("NEW", "describe: {elevationM: '900'}");
+    edit("OLD", "fromUs: %d, describe: {status: 'INACTIVE'}".formatted(micros(2)));
+    edit("TYPO", "describe: {name: 'Wrong'}");
+    edit("TYPO", "remove: true");
+    edit("OLD", "rename: 'NEW'");
+    edit("TYPO", "rename: 'NEW'");
+
+    assertThat(calls.periods(network + "/NEW"))
+        .extracting(
+            one ->
+                "%d %s %s %s"
+                    .formatted(
+                        one.getFromUs(),
+                        one.getFields().getName(),
+                        one.getFields().getElevationM(),
+                        one.getFields().getStatus()))
+        .containsExactly("0 Roof 400 ", micros(2) + " Roof 400 INACTIVE", micros(5) + " Roof 900 ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"precipitation_gauge_total[mm]", "precipitation_since_0000_utc[mm]"})
+  void aCounterRestartsAtAJoinButNotAtANewId(String counter) throws Exception {
+    put(counter, "OLD", 1, 0, 1);
+    edit("OLD", "rename: 'MID'");
+    put(counter, "MID", 3, 3, 3);
+    put(counter, "NEW", 5, 85, 85, 89);
+    edit("MID", "reason: 'x', adjust: {variable: 'precipitation', gain: '2'}");
+    edit("MID", "rename: 'NEW'");
+
+    assertRain("", 2 * 3 + 4);
+    assertRain("&raw=true", 3 + 4);
+  }
+
+  @Test
+  void revertsLeaveTheLatestRemainingPutOfAnyId() throws Exception {
+    put("NEW", 0, 7);
+    put("OLD", 0, 55);
+    String rename = edit("OLD", "rename: 'NEW'");
+    long correction = put("NEW", 0, 12);
+    long mistake = put("OLD", 0, 33);
+    assertCopyReads("NEW", "NEW=33");
+
+    revert(mistake);
+    assertReads("NEW", "NEW=12");
+    assertCopyReads("NEW", "NEW=12");
+
+    revert(correction);
+    assertReads("NEW", "NEW=55");
+    assertCopyReads("NEW", "NEW=55");
+
+    revert(delete("NEW", false).getCommit());
+    owner.compact();
+    assertReads("NEW", "NEW=55");
+
+    withdraw(rename);
+    assertReads("NEW", "NEW=7");
+    assertReads("OLD", "OLD=55");
+  }
+
+  @Test
+  void aReleasedIdBelongsToAnotherStationFromItsDate() throws Exception {
+    put("ROOF", 0, 1, 2, 3);
+    put("TEST", 1, 20);
+    edit("ROOF", OFFSET);
+    edit("ROOF", "describe: {name: 'Old roof'}");
+    String rename = edit("ROOF", "rename: 'ROOF_OLD'");
+    assertThatThrownBy(() -> edit("TEST", "rename: 'ROOF'"))
+        .hasMessageContainingAll("former id of", "station release", "--join");
+    assertThatThrownBy(() -> edit("TEST", "releaseFromUs: 0")).hasMessageContaining("current id");
+
+    String release = edit("ROOF", "releaseFromUs: " + micros(3));
+    edit("TEST", "rename: 'ROOF'");
+    put("ROOF", 3, 30);
+
+    assertReads("ROOF_OLD", "ROOF_OLD=0 ROOF_OLD=1 ROOF_OLD=2");
+    assertReads("ROOF", "ROOF=20 ROOF=30");
+    assertCopyReads("ROOF", "ROOF=20 ROOF=30");
+    assertThat(calls.stations("{networks: ['" + network + "']}"))
+        .extracting(
+            one ->
+                List.of(one.getStation().getId(), one.getName(), one.getFirstUs(), one.getLastUs())
+                    .toString())
+        .containsExactly(
+            List.of("ROOF", "", micros(1), micros(3)).toString(),
+            List.of("ROOF_OLD", "Old roof", micros(0), micros(2)).toString());
+    assertThatThrownBy(() -> withdraw(rename)).hasMessageContaining(release);
+    assertThatThrownBy(() -> withdraw(release)).hasMessageContaining("depends on it");
+
+    long deletion = delete("ROOF", false).getCommit();
+    assertReads("ROOF", "");
+    assertReads("ROOF_OLD", "ROOF_OLD=0 ROOF_OLD=1 ROOF_OLD=2");
+    revert(deletion);
+    DeleteResponse purged = delete("ROOF_OLD", true);
+
+    assertThat(purged.getErasedVersions()).isEqualTo(3);
+    assertThat(purged.getIdsList())
+        .extracting(id -> id.getStation().getId() + " " + id.getToUs())
+        .containsExactly("ROOF_OLD 0", "ROOF " + micros(3));
+    assertReads("ROOF_OLD", "");
+    assertReads("ROOF", "ROOF=20 ROOF=30");
+  }
+
+  @Test
+  void aWithdrawnRenameLeavesLaterEditsWithTheirRows() throws Exception {
+    put("OLD", 0, 10);
+    String rename = edit("OLD", "rename: 'NEW'");
+    String rule = edit("OLD", OFFSET);
+    edit("NEW", "describe: {name: 'Roof'}");
+
+    assertThat(withdraw(rename).getWarningsList()).singleElement().asString().contains(rule);
+
+    assertReads("OLD", "OLD=9");
+    assertThat(calls.stations("{networks: ['" + network + "']}"))
+        .extracting(one -> one.getStation().getId() + " " + one.getName())
+        .containsExactly("OLD Roof");
+    withdraw(rule);
+    assertReads("OLD", "OLD=10");
+  }
+}
