@@ -387,7 +387,7 @@ public interface NodeApi {
    * A station that has rows or is described by a station list.
    *
    * @param description from station lists, except for coordinates that rows have: the latest of
-   *     those take precedence
+   *     those take precedence, unless a recorded move replaces them
    * @param firstMicros time of the earliest row; 0 without rows
    * @param lastMicros time of the latest row; 0 without rows
    * @param rows stored row versions

@@ -3,6 +3,7 @@ package org.mesohub.grpc;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -12,10 +13,12 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.DayInfo;
+import org.mesohub.proto.v1.RecordedPosition;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.query.StationPlace;
 import org.mesohub.station.Description;
 import org.mesohub.station.History;
+import org.mesohub.station.Period;
 import org.pcollections.TreePVector;
 
 /** Decodes the lists of another cluster. A malformed entry fails as INVALID. */
@@ -45,6 +48,7 @@ public final class ListCodec {
                   case STATUS -> station.getStatus();
                   case TIME_ZONE -> station.getTimeZone();
                 });
+    Period recorded = Period.always(description.withPositionOf(recorded(station, description)));
     return new NodeApi.StationInfo(
         new StationKey(network, id),
         description,
@@ -54,12 +58,32 @@ public final class ListCodec {
         station.getSource(),
         List.copyOf(station.getVariablesList()),
         station.getPlacesList().stream()
-            .map(at -> new StationPlace(at.getSinceUs(), at.getLatitude(), at.getLongitude()))
+            .filter(at -> Double.isFinite(at.getLatitude() + at.getLongitude()))
+            .sorted(Comparator.comparingLong(at -> at.getSinceUs()))
+            .map(
+                at ->
+                    new StationPlace(
+                        at.getSinceUs(),
+                        at.getLatitude(),
+                        at.getLongitude(),
+                        number(at.getElevationM())))
             .toList(),
-        NodeApi.ListedPlace.NONE,
+        new NodeApi.ListedPlace(recorded.latitude(), recorded.longitude(), recorded.elevation()),
         station.hasHistory()
             ? PeerEditCodec.read(station.getHistory(), new StationKey(network, id))
-            : History.NONE);
+            : recorded.isBlank() ? History.NONE : History.of(recorded.description()));
+  }
+
+  /** Release 0.3.0 sends only one position, which must also stand for that of its station list. */
+  private static Description recorded(StationInfo station, Description listed) {
+    if (!station.hasRecorded()) {
+      return station.getPlacesCount() > 0 && station.getSource().isEmpty()
+          ? Description.NONE
+          : listed;
+    }
+    RecordedPosition own = station.getRecorded();
+    return Description.of(
+        number(own.getLatitude()), number(own.getLongitude()), number(own.getElevationM()));
   }
 
   /** A malformed number counts as unknown. */

@@ -3,6 +3,7 @@ package org.mesohub.query;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,12 +165,17 @@ public record StationTimeline(History history, List<Period> selected, History un
   }
 
   public boolean isSelected(long timeMicros) {
-    return selected.stream().anyMatch(period -> period.range().contains(timeMicros));
+    return Collections.binarySearch(
+            selected,
+            at(timeMicros),
+            Comparator.comparingLong(period -> period.range().fromMicros()))
+        >= 0;
   }
 
   /** Whether all periods that overlap a range are selected. */
   public boolean covers(TimeRange range) {
-    return selected.containsAll(new StationTimeline(history).during(range).selected);
+    return during(range).selected.size()
+        == new StationTimeline(history).during(range).selected.size();
   }
 
   /** The selected periods, of which neighbours with one position and zone are joined. */

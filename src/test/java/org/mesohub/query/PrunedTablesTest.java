@@ -11,22 +11,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.query.Tables.Table;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionRank;
+import org.mesohub.station.Change;
 import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
 import org.mesohub.station.History;
 import org.mesohub.station.Period;
 import org.mesohub.web.Site;
@@ -95,16 +100,45 @@ class PrunedTablesTest {
   }
 
   private static QueryEngine engine(World world) {
+    return engine(world, List.of());
+  }
+
+  /** Every third station moves into or out of the latitudes that queries test. */
+  private static List<Edit> moves(World world) {
+    var moves = new ArrayList<Edit>();
+    for (int i = 0; i < World.STATIONS.size(); i += 3) {
+      var site = Description.of(i % 2 == 0 ? "39.5" : "89", "10", "900");
+      moves.add(
+          new Edit(
+              World.STATIONS.get(i),
+              new TimeRange(world.time(), TimeRange.TIME_END_MICROS),
+              Change.Describe.listed(site),
+              ""));
+    }
+    return moves;
+  }
+
+  private static QueryEngine engine(World world, List<Edit> moves) {
     // As in the node's index, a renamed station is inside under all its ids.
     ListedStations listed =
-        (at, box) -> {
-          var renames = at.edits().ledger().renames();
-          return Set.copyOf(
-              World.STATIONS.subList(0, 14).stream()
-                  .flatMap(key -> renames.idsOf(renames.current(key)).stream())
-                  .toList());
+        new ListedStations() {
+          @Override
+          public List<Edit> moves(
+              CatalogueState at, long commit, Selection selection, StoredStations rows) {
+            return moves;
+          }
+
+          @Override
+          public Set<StationKey> inside(CatalogueState at, BoundingBox box) {
+            var renames = at.edits().ledger().renames();
+            return Set.copyOf(
+                World.STATIONS.subList(0, 14).stream()
+                    .flatMap(key -> renames.idsOf(renames.current(key)).stream())
+                    .toList());
+          }
         };
-    return new QueryEngine(world, new VersionRank(Set.of()), listed, ForkJoinPool.commonPool(), 2);
+    return new QueryEngine(world, new VersionRank(Set.of()), listed, ForkJoinPool.commonPool(), 2)
+        .withStations(new StoredStations(world, new ConcurrentHashMap<>()));
   }
 
   /** In its constraints and functions, $ stands for a column of values. */
@@ -260,7 +294,8 @@ class PrunedTablesTest {
               world.pick(List.of(5, 70)),
               world.pick(List.of(600, 1 << 18, 1 << 18)),
               0);
-      QueryEngine engine = engine(world).withTiles(tiles, settings);
+      List<Edit> moves = seed % 3 == 2 ? moves(world) : List.of();
+      QueryEngine engine = engine(world, moves).withTiles(tiles, settings);
       Places places = seed % 3 == 1 ? places(world) : Places.NONE;
       for (int i = 0; i < 40; i++, queries++) {
         String query = randomQuery(world);
@@ -270,7 +305,9 @@ class PrunedTablesTest {
             request(query.replace(")&orderByLimit", ")&orderByLimit(\"1000000\")&orderByLimit"))
                 .at(places);
         Table expected =
-            read(plain, engine(world).open(world.state(), plain.query().hinting(ScanHint.NONE)));
+            read(
+                plain,
+                engine(world, moves).open(world.state(), plain.query().hinting(ScanHint.NONE)));
         Table ofChunks = read(request, engine.open(world.state(), request.tableQuery()));
         tiles.build(world.state());
         Table ofTiles = read(request, engine.open(world.state(), request.tableQuery()));

@@ -171,6 +171,16 @@ public final class ResponseCodec {
     if (station.history().isDetailed()) {
       info.setHistory(EditCodec.write(station.history()));
     }
+    NodeApi.ListedPlace listed = station.listed();
+    if (!station.places().isEmpty()
+        || !listed.equals(
+            new NodeApi.ListedPlace(
+                station.latitude(), station.longitude(), station.elevation()))) {
+      info.getRecordedBuilder()
+          .setLatitude(listed.latitude())
+          .setLongitude(listed.longitude())
+          .setElevationM(listed.elevationMetres());
+    }
     return info.setStation(
             Station.newBuilder().setNetwork(station.key().network()).setId(station.key().station()))
         .setLatitude(station.latitude())
@@ -195,6 +205,7 @@ public final class ResponseCodec {
                             .setSinceUs(place.sinceMicros())
                             .setLatitude(place.latitude())
                             .setLongitude(place.longitude())
+                            .setElevationM(place.elevation())
                             .build())
                 .toList())
         .build();

@@ -123,10 +123,16 @@ public final class Moves {
     long[] times = keys.timeMicros();
     ColumnVector result = cells;
     for (int from = 0, to = 0; from < rows; from = to) {
-      while (to < rows && codes[key.applyAsInt(to)] == codes[key.applyAsInt(from)]) {
-        to++;
+      long first = Long.MAX_VALUE;
+      long last = Long.MIN_VALUE;
+      for (; to < rows && codes[key.applyAsInt(to)] == codes[key.applyAsInt(from)]; to++) {
+        first = Math.min(first, times[key.applyAsInt(to)]);
+        last = Math.max(last, times[key.applyAsInt(to)]);
       }
       for (Edit edit : of(keys.stationAt(key.applyAsInt(from)))) {
+        if (edit.period().toMicros() <= first || edit.period().fromMicros() > last) {
+          continue;
+        }
         var move = (Describe) edit.change();
         Decimal value = value(move, field, cells.column());
         boolean replaces = value != null || move.cleared().contains(field);

@@ -154,9 +154,12 @@ class StationCommandsIT {
   }
 
   @Test
-  void coordinates_in_rows_are_said_to_take_precedence() {
-    assertThat(ok("station move OWN --from 2024-02 --lat 1 --lon 2 --elevation 3").err)
+  void only_a_move_replaces_coordinates_in_rows_and_its_date_is_local() {
+    assertThat(ok("station set OWN --lat 5 --lon 6 --time-zone America/Sao_Paulo").err)
         .contains("own coordinates, which take precedence");
+    assertThat(ok("station move OWN --on 2024-02-01 --lat 1 --lon 2 --elevation 3").err)
+        .contains("replaces the coordinates", "local day, in America/Sao_Paulo");
+    assertThat(ok("stations -s OWN --moves").out).endsWith("7,OWN,2024-02-01T03:00:00Z,1,2\n");
   }
 
   @Test

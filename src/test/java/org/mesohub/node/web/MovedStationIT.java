@@ -387,7 +387,7 @@ class MovedStationIT {
   }
 
   @Test
-  void localDaysAreInTheZoneOfTheirTimeOrRefused() {
+  void localDaysAreInTheZoneThatHeldLongest() {
     for (String zone : List.of("station", "solar")) {
       String days = DAYS + "&zone=" + zone;
       Map.of("SHED", "&to=2024-06-02", "TWIN", "&from=2024-06-03")
@@ -395,15 +395,16 @@ class MovedStationIT {
               (like, range) ->
                   assertThat(text(days + range + "&station=ROOF"))
                       .isEqualTo(text(days + range + "&station=" + like).replace(like, "ROOF")));
-      assertThat(http.get(days + "&station=ROOF").expect(400).text())
-          .contains("lab/ROOF changed from", MOVE, "separately");
+      assertThat(text(days + "&station=ROOF"))
+          .isEqualTo(
+              text(days + "&station=TWIN").replace("TWIN", "ROOF").replace(",,", ",zone_assumed,"));
       assertThat(text(days + "&" + OLD_BOX)).contains("ROOF");
       assertThat(text(days + "&station=ROOF&as-of=" + commitBefore))
           .isEqualTo(text(days + "&station=SHED").replace("SHED", "ROOF"));
     }
     String days = "/v2/stations/statistics?stid=ROOF&vars=air_temp&period=day&start=20240601&end=";
     assertThat(ids(days + "20240601")).containsExactly("ROOF");
-    assertThat(http.get(days + "20240605").expect(400).text()).contains("lab/ROOF changed from");
+    assertThat(text(days + "20240605")).contains("\"timezone\":\"America/Los_Angeles\"", "SITING");
   }
 
   @Test
