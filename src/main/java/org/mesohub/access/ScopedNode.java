@@ -227,7 +227,8 @@ public final class ScopedNode implements NodeApi {
         .map(named -> view().resolve(named, node::canonical))
         .map(
             selection ->
-                !selection.namedNetworks().isEmpty() || scope().publicOnly()
+                !selection.namedNetworks().isEmpty()
+                        || (scope().publicOnly() && scope().networks().isEmpty())
                     ? selection
                     : view().select(selection, scope().networks()));
   }

@@ -67,6 +67,7 @@ public final class AlertService implements Alerts {
    * What the service uses of a node.
    *
    * @param node a view of this cluster alone, for all networks
+   * @param untracked the networks that {@code health} lacks
    * @param featureLevel the highest that all voters support
    */
   @Internal(shared = true)
@@ -75,6 +76,7 @@ public final class AlertService implements Alerts {
       String cluster,
       NodeApi node,
       Supplier<Future<List<Health>>> health,
+      Supplier<Set<String>> untracked,
       CatalogueLog catalogue,
       BooleanSupplier isLeader,
       IntSupplier featureLevel,
@@ -231,7 +233,9 @@ public final class AlertService implements Alerts {
           "a member does not respond, or runs a release that cannot store alerts; see status");
     }
     try {
-      var round = evaluator.begin(() -> parts.catalogue().state().edits().ledger().renames());
+      var round =
+          evaluator.begin(
+              parts.untracked(), () -> parts.catalogue().state().edits().ledger().renames());
       for (Rule rule : settings.rules()) {
         try {
           Ledger ledger = store.load(rule.name());

@@ -30,12 +30,17 @@ final class Evaluator {
   /** Unchanged rows are read again after this time, as some may no longer be in the future. */
   private static final long REREAD_MICROS = MINUTES.toMicros(1);
 
+  private static final String UNTRACKED =
+      "the network has too many stations for the heap; raise -Xmx, or delete stations";
+
   /**
    * What all rules of one round observe.
    *
    * @param version changes with the rows, flags and adjustments
+   * @param untracked the networks that {@code stations} lacks
    */
-  record Round(NodeApi.Version version, List<Health> stations, Renames renames) {}
+  record Round(
+      NodeApi.Version version, List<Health> stations, Set<String> untracked, Renames renames) {}
 
   private record Read(List<?> key, ValueReader values) {}
 
@@ -63,8 +68,9 @@ final class Evaluator {
     coveredNetworks.keySet().retainAll(rules);
   }
 
-  Round begin(Supplier<Renames> renames) {
-    return new Round(calls.await(node::version), calls.await(health), renames.get());
+  Round begin(Supplier<Set<String>> untracked, Supplier<Renames> renames) {
+    return new Round(
+        calls.await(node::version), calls.await(health), untracked.get(), renames.get());
   }
 
   Ledger step(Rule rule, Ledger ledger, Round round, Timeline time) {
@@ -78,7 +84,7 @@ final class Evaluator {
     RuleMachine machine = machines.computeIfAbsent(rule.name(), name -> new RuleMachine(cluster));
     Map<StationKey, Long> starts = machine.starts(ledger, round.renames()::current);
     ValueReader values = values(rule, covered, starts, round.version(), time.now());
-    var failures = new TreeMap<>(unlisted(starts.keySet(), round));
+    var failures = new TreeMap<>(unlisted(starts.keySet(), selection, round));
     covered.stream()
         .filter(Health::unreadable)
         .forEach(
@@ -111,19 +117,32 @@ final class Evaluator {
   }
 
   /**
-   * The alerted stations that a round may lack only because their rows are lost, with the causes.
+   * The stations that a round lacks although they may exist, with the causes: alerted ones whose
+   * rows are lost, and those of untracked networks, for which the id {@code *} stands.
    */
-  private Map<StationKey, String> unlisted(Set<StationKey> alerted, Round round) {
+  private Map<StationKey, String> unlisted(
+      Set<StationKey> alerted, Selection selection, Round round) {
     var gone = new HashSet<>(alerted);
     round.stations().forEach(one -> gone.remove(one.station()));
-    return calls.isolate(
-        gone,
-        some ->
-            node.stations(
-                Selection.ALL.withStations(
-                    some.stream()
-                        .map(key -> new StationSelector(key.network(), key.station()))
-                        .toList())));
+    var causes = new HashMap<StationKey, String>();
+    Set<String> named = selection.namedNetworks();
+    round.untracked().stream()
+        .filter(network -> named.isEmpty() || named.contains(network))
+        .forEach(network -> causes.put(new StationKey(network, "*"), UNTRACKED));
+    gone.stream()
+        .filter(key -> round.untracked().contains(key.network()))
+        .forEach(key -> causes.put(key, UNTRACKED));
+    gone.removeAll(causes.keySet());
+    causes.putAll(calls.isolate(gone, this::list));
+    return causes;
+  }
+
+  private Future<List<NodeApi.StationInfo>> list(List<StationKey> stations) {
+    return node.stations(
+        Selection.ALL.withStations(
+            stations.stream()
+                .map(key -> new StationSelector(key.network(), key.station()))
+                .toList()));
   }
 
   /**

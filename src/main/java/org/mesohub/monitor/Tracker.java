@@ -240,7 +240,9 @@ final class Tracker {
     }
   }
 
-  /** Returns the stations whose listing is missing or outdated. */
+  /**
+   * Returns the stations whose listing is missing or outdated, up to one more than can be named.
+   */
   private Set<StationKey> addRows(Snapshot snapshot, long after, long nowMicros) {
     long commit = snapshot.state().commit();
     long horizon = Horizon.at(nowMicros);
@@ -251,9 +253,11 @@ final class Tracker {
           if (track != null) {
             track.add(batch, from, to, horizon, version);
           }
-          if (track == null
-              || track.stale
-              || batch.timeMicros()[from] < track.listing.firstMicros()) {
+          boolean outdated =
+              track == null
+                  || track.stale
+                  || batch.timeMicros()[from] < track.listing.firstMicros();
+          if (outdated && unlisted.size() <= NAMED_MAX) {
             unlisted.add(station);
           }
         };

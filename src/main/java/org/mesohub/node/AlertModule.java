@@ -2,6 +2,7 @@ package org.mesohub.node;
 
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.mesohub.alerts.AlertService;
 import org.mesohub.api.Alerts;
@@ -15,6 +16,11 @@ final class AlertModule {
   private final AlertService service;
 
   AlertModule(NodeParts parts, Supplier<Future<List<Health>>> health) {
+    this(parts, health, Set::of);
+  }
+
+  AlertModule(
+      NodeParts parts, Supplier<Future<List<Health>>> health, Supplier<Set<String>> untracked) {
     service =
         new AlertService(
             new AlertService.Parts(
@@ -22,6 +28,7 @@ final class AlertModule {
                 parts.clusterId(),
                 parts.api().calledBy(new Caller("(alerts)", Long.MAX_VALUE)).reaching(Reach.LOCAL),
                 health,
+                untracked,
                 parts.catalogue(),
                 parts.isLeader(),
                 parts.featureLevel(),

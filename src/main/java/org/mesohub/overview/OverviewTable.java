@@ -61,6 +61,7 @@ public final class OverviewTable {
   private final long nowMicros;
   private final ColumnUnits units;
   private final List<Field> fields = new ArrayList<>();
+  private final List<String> unitNotices = new ArrayList<>();
 
   /**
    * Throws {@link InvalidQueryException} for an unknown variable or column.
@@ -104,6 +105,7 @@ public final class OverviewTable {
     for (String name : shown) {
       if (field(name) == null) {
         fields.add(values++, current(name));
+        noteOtherUnits(name);
       }
     }
   }
@@ -222,6 +224,20 @@ public final class OverviewTable {
         });
   }
 
+  private void noteOtherUnits(String name) {
+    String unit = units.of(name);
+    long others =
+        selected.stream()
+            .map(row -> row.status().current().get(name))
+            .filter(value -> value != null && !Units.convertible(value.column().unit(), unit))
+            .count();
+    if (others > 0) {
+      unitNotices.add(
+          "%s is empty at %s, whose unit cannot be converted to '%s'; select them separately"
+              .formatted(name, share(others), unit));
+    }
+  }
+
   private @Nullable Field field(String name) {
     return fields.stream().filter(one -> one.heading.name().equals(name)).findFirst().orElse(null);
   }
@@ -252,7 +268,7 @@ public final class OverviewTable {
   }
 
   private List<String> notices(int unchecked) {
-    var notices = new ArrayList<String>();
+    var notices = new ArrayList<>(unitNotices);
     if (unchecked > 0) {
       notices.add(
           "the checks of %s are not done, so findings may be missing or outdated"

@@ -14,7 +14,9 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Unadjustable;
+import org.mesohub.query.VariableNames;
 
 /** The times of a station's last rows, and the last number in each column. Not thread-safe. */
 @Internal(shared = true)
@@ -57,6 +59,17 @@ public final class Recent {
       Decimal number = row < from ? null : Value.decimal(cells, row);
       if (number != null) {
         values.put(cells.column(), new Value(cells.column(), batch.timeMicros()[row], number));
+      }
+    }
+    for (ColumnVector cells : unadjustable.isEmpty() ? List.<ColumnVector>of() : batch.columns()) {
+      Long time = unadjustable.get(VariableDictionary.label(cells.column()));
+      if (time != null) {
+        // An older value in another unit must not stand in for the unknown one.
+        String name = VariableNames.of(cells.column());
+        values
+            .values()
+            .removeIf(
+                one -> one.timeMicros() < time && VariableNames.of(one.column()).equals(name));
       }
     }
   }

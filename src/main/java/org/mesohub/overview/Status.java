@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.StationPositions;
 import org.mesohub.station.Edit;
 
 /**
@@ -55,10 +56,15 @@ public record Status(
         && listing.recordedZoneAt(nowMicros).isEmpty();
   }
 
-  /** A coordinate: that of its last rows, else the listed one; NaN if unknown. */
+  /**
+   * A coordinate: that of its last rows unless it has a recorded move, else the listed one; NaN if
+   * unknown.
+   */
   double coordinate(String variable, String unit, String listed) {
     Value own = current.get(variable);
-    return own == null ? Listing.number(listed) : own.in(unit);
+    return own == null || new StationPositions(listing.history(), listing.places()).followsMoves()
+        ? Listing.number(listed)
+        : own.in(unit);
   }
 
   public double latitude() {

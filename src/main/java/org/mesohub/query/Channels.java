@@ -207,6 +207,26 @@ public final class Channels {
         quantity.kind());
   }
 
+  /**
+   * A quantity {@link #inUnit in the wanted unit}, then in each stored unit that converts to none
+   * before it, so that one station's unit does not hide the values of others.
+   *
+   * @param stored the columns of the quantity
+   */
+  @Internal(shared = true)
+  public static List<Column> inUnits(
+      Column quantity, List<Column> stored, Function<Variable, String> unit) {
+    var shown = new ArrayList<Column>();
+    var rest = new ArrayList<>(stored);
+    while (!rest.isEmpty()) {
+      Column next = inUnit(quantity, rest, unit);
+      rest.removeIf(
+          one -> one.kind() == ValueKind.TEXT || Units.convertible(one.unit(), next.unit()));
+      shown.add(next);
+    }
+    return shown;
+  }
+
   private static boolean feeds(Column source, Column target) {
     return isOf(source, target) && Units.convertible(source.unit(), target.unit());
   }

@@ -157,7 +157,9 @@ final class Partition {
     String listed = known == null ? "" : known.zone();
     double longitude = known == null ? Double.NaN : known.longitude();
     return calendars.computeIfAbsent(
-        new Calendar(choice.of(station, listed, longitude), choice.fallsBack(listed, longitude)),
+        new Calendar(
+            choice.of(station, listed, longitude),
+            choice.fallsBack(listed, longitude) || (known != null && known.zoneChanged())),
         key -> request.timing().in(key.zone, key.isFallback));
   }
 
@@ -252,16 +254,20 @@ final class Partition {
 
   private Supplier<@Nullable PeriodResult> results(StationKey station, int input, Series series) {
     Supplier<@Nullable PeriodResult> results = series.finish();
+    StationFacts known = facts.get(station);
+    boolean assumesZone = known != null && known.zoneChanged();
     return () -> {
       PeriodResult one = results.get();
-      return one != null && adjusted.has(station, input, one.period())
-          ? new PeriodResult(
-              one.period(),
-              one.values(),
-              one.coverage(),
-              AdjustedPeriods.marked(one.basis()),
-              one.label())
-          : one;
+      if (one == null) {
+        return null;
+      }
+      String basis = assumesZone ? (one.basis() + " " + StationZones.ASSUMED).strip() : one.basis();
+      return new PeriodResult(
+          one.period(),
+          one.values(),
+          one.coverage(),
+          adjusted.has(station, input, one.period()) ? AdjustedPeriods.marked(basis) : basis,
+          one.label());
     };
   }
 

@@ -60,6 +60,16 @@ public final class ResponseMetadata {
     return trailers;
   }
 
+  /** Adds notices, if there are any, to the trailers and the attributes of a response. */
+  public static void addNotices(
+      List<String> notices, Map<String, String> trailers, Map<String, String> attributes) {
+    if (!notices.isEmpty()) {
+      String text = String.join("; ", notices);
+      trailers.put("mesohub-notice", fieldValue(text));
+      attributes.put("mesohub_notice", text);
+    }
+  }
+
   /**
    * The untruncated trailers as file attributes, with {@code _} for {@code -} as netCDF requires.
    */

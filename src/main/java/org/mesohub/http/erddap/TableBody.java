@@ -122,7 +122,9 @@ public final class TableBody implements BodySource {
             () -> {
               AnswerSources sources = table.sources(result.sources());
               trailers.putAll(ResponseMetadata.trailers(sources, result.peers()));
-              return ResponseMetadata.attributes(sources, result.peers());
+              var attributes = ResponseMetadata.attributes(sources, result.peers());
+              ResponseMetadata.addNotices(table.notices(), trailers, attributes);
+              return attributes;
             });
     account(table);
     if (ended && table.isEmpty()) {

@@ -17,7 +17,6 @@ import org.mesohub.web.table.TableWriter;
 /** A table of statistics as a response body. Without rows it has only its heading. */
 final class StatisticsBody implements BodySource {
   private static final String REMOVED = "mesohub-removed-values";
-  private static final String NOTICE = "mesohub-notice";
 
   private final StatisticsQuery.Result stream;
   private final StatisticsTable table;
@@ -61,11 +60,7 @@ final class StatisticsBody implements BodySource {
       trailers.put(REMOVED, Long.toString(stream.removedValues()));
       attributes.put(REMOVED.replace('-', '_'), Long.toString(stream.removedValues()));
     }
-    if (!stream.notices().isEmpty()) {
-      String notice = String.join("; ", stream.notices());
-      trailers.put(NOTICE, ResponseMetadata.fieldValue(notice));
-      attributes.put(NOTICE.replace('-', '_'), notice);
-    }
+    ResponseMetadata.addNotices(stream.notices(), trailers, attributes);
     writer.tail(text, attributes);
     return encoder.finish(text);
   }

@@ -2,7 +2,6 @@ package org.mesohub.web.edr;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import org.mesohub.observation.CellMethods;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Trace;
-import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
@@ -65,13 +63,7 @@ record Parameter(String name, Column column) {
     Channels.byQuantity(observed)
         .forEach(
             (quantity, columns) -> {
-              var rest = new ArrayList<>(columns);
-              while (!rest.isEmpty()) {
-                Column shown = Channels.inUnit(quantity, rest, Variable::unit);
-                rest.removeIf(
-                    one ->
-                        one.kind() == ValueKind.TEXT
-                            || Units.convertible(one.unit(), shown.unit()));
+              for (Column shown : Channels.inUnits(quantity, columns, Variable::unit)) {
                 String name = VariableNames.of(quantity);
                 for (int n = 2; byName.containsKey(name); n++) {
                   name = VariableNames.of(quantity) + "." + n;

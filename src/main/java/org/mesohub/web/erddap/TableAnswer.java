@@ -10,15 +10,17 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.web.table.RowFunction;
 import org.mesohub.web.table.Rows;
@@ -45,11 +47,10 @@ public final class TableAnswer {
   /** The columns that it has listed. */
   private final Set<String> adjusted = new TreeSet<>();
 
-  /**
-   * Whether a value that cannot be adjusted would be missing without a mark or a request to remove
-   * it.
-   */
+  /** Whether a value that cannot be adjusted would be left out of a statistic unasked. */
   private final boolean hidesUnadjustable;
+
+  private final Unadjustable unadjustable = new Unadjustable();
 
   private long written;
 
@@ -67,7 +68,8 @@ public final class TableAnswer {
     this.writer = writer;
     this.names = request.names();
     this.hidesUnadjustable =
-        request.query().quality() == Quality.KEEP && !names.contains(Quality.ADJUSTED.variable());
+        request.query().quality() == Quality.KEEP
+            && request.query().rules() == RuleMode.WITHOUT_BAD;
     this.matching = new Matching(request);
     int count = request.functionsLeft().size();
     // At most two functions hold rows at a time. One more part is for merging and for the writer.
@@ -103,22 +105,17 @@ public final class TableAnswer {
             .forEach(adjusted::add);
       }
     }
-    if (marks >= 0 && hidesUnadjustable) {
-      Unadjustable.find(
-          batch.rows(),
-          0,
-          batch.rows().rows(),
-          (station, time, label) -> refuseIfShown(station, label));
+    unadjustable.add(batch.rows(), 0, batch.rows().rows(), TimeRange.ALL);
+    if (hidesUnadjustable && !notices().isEmpty()) {
+      throw new InvalidQueryException(notices().get(0) + "; add &.qc=remove to leave them out");
     }
     add(matching.of(batch.rows(), null, credits.of(batch)), out);
   }
 
-  private void refuseIfShown(StationKey station, String label) {
-    if (names.contains(FailedChecks.named(label))) {
-      throw new InvalidQueryException(
-          "values of %s %s are unknown: %s; add &.qc=remove, or the variable 'adjusted', which names them"
-              .formatted(station, label, Unadjustable.CAUSE));
-    }
+  /** Sentences that name the stations whose values are unknown. */
+  @Internal(shared = true)
+  public List<String> notices() {
+    return unadjustable.notices();
   }
 
   private void add(Rows matched, ByteBuilder out) {

@@ -12,7 +12,6 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Quality;
-import org.mesohub.query.Unadjustable;
 import org.mesohub.query.ValueMark;
 import org.mesohub.web.mesonet.Checks.Check;
 
@@ -113,7 +112,9 @@ final class FailedValues {
               .filter(check -> mark.has(check.word()))
               .mapToInt(check -> check.bit)
               .sum();
-      if (failed != 0) {
+      if (mark.has(ValueMark.UNADJUSTABLE)) {
+        marks(mark.label(), Series.UNADJUSTABLE).forEach(marks::add);
+      } else if (failed != 0) {
         marks(mark.label(), failed).forEach(marks::add);
       }
     }
@@ -123,7 +124,7 @@ final class FailedValues {
   private List<Mark> parseAdjusted(String text) {
     return Stream.concat(
             Stream.of(text.split(" ", -1)).flatMap(label -> marks(label, Series.ADJUSTED)),
-            Unadjustable.labels(text).stream().flatMap(label -> marks(label, Series.UNADJUSTABLE)))
+            parse(text).stream())
         .toList();
   }
 

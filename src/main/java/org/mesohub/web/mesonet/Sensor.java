@@ -132,12 +132,14 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
           && !MARKS.contains(quantity)
           && Provenance.COLUMNS.stream().noneMatch(c -> c.variable().equals(quantity.variable()))
           && wanted.has(name, quantity.variable())) {
-        Column own = Channels.inUnit(quantity, stored.getValue(), units::of);
-        Column usual = told.computeIfAbsent(name, any -> usual(name, units).orElse(own));
-        boolean fits = own.kind() == usual.kind() && Units.convertible(own.unit(), usual.unit());
-        byName
-            .computeIfAbsent(fits ? name : name + "_in_" + unitName(own), any -> new ArrayList<>())
-            .add(fits ? inUnit(own, usual.unit()) : own);
+        for (Column own : Channels.inUnits(quantity, stored.getValue(), units::of)) {
+          Column usual = told.computeIfAbsent(name, any -> usual(name, units).orElse(own));
+          boolean fits = own.kind() == usual.kind() && Units.convertible(own.unit(), usual.unit());
+          byName
+              .computeIfAbsent(
+                  fits ? name : name + "_in_" + unitName(own), any -> new ArrayList<>())
+              .add(fits ? inUnit(own, usual.unit()) : own);
+        }
       }
     }
     var sensors = new ArrayList<Sensor>();
@@ -173,12 +175,15 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
         : MesonetUnits.label(column.unit()).replaceAll("[^A-Za-z0-9]+", "_");
   }
 
-  /** Whether a column of an answer has values of this sensor, in whatever unit. */
+  /**
+   * Whether a column of an answer has values of this sensor, in any unit that converts to its own.
+   */
   boolean isOf(Column cells) {
     return column.variable().equals(cells.variable())
         && column.level().equals(cells.level())
         && column.sensor() == cells.sensor()
-        && column.intervalSeconds() == cells.intervalSeconds();
+        && column.intervalSeconds() == cells.intervalSeconds()
+        && Units.convertible(cells.unit(), column.unit());
   }
 
   String unitLabel() {

@@ -1,6 +1,7 @@
 package org.mesohub.web.table;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,13 +62,26 @@ public final class TableColumns {
     Set<Column> plain = PlainNames.offered(answer);
     Set<Column> mixed = Channels.byQuantity(List.copyOf(plain)).keySet();
     all.addAll(plain.isEmpty() ? answer : union(answer, List.copyOf(plain)));
+    var inOtherUnits = new ArrayList<TableColumn>();
     for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(all).entrySet()) {
       Column quantity = stored.getKey();
       if (!POSITION.contains(quantity.variable())
           && Provenance.COLUMNS.stream().noneMatch(c -> c.variable().equals(quantity.variable()))) {
-        Column shown = Channels.inUnit(quantity, stored.getValue(), Variable::unit);
-        columns.add(of(shown, mixed.contains(quantity)));
+        List<Column> shown = Channels.inUnits(quantity, stored.getValue(), Variable::unit);
+        columns.add(of(shown.get(0), mixed.contains(quantity)));
+        shown.stream()
+            .skip(1)
+            .map(other -> of(other, mixed.contains(quantity)))
+            .forEach(inOtherUnits::add);
       }
+    }
+    Set<String> names = new HashSet<>(columns.stream().map(TableColumn::name).toList());
+    for (TableColumn other : inOtherUnits) {
+      String name = other.name() + "_in_" + other.units().replaceAll("[^A-Za-z0-9]+", "_");
+      while (!names.add(name)) {
+        name += "_";
+      }
+      columns.add(other.withName(name));
     }
     columns.addAll(aliases(columns));
     return List.copyOf(columns);
