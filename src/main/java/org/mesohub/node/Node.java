@@ -333,7 +333,7 @@ public final class Node {
                 parts.isLeader().getAsBoolean()
                     && !started(ingest).isBusy()
                     && engine.retrieval.running() == 0);
-    alerts = new AlertModule(parts, started(monitor)::health);
+    alerts = new AlertModule(parts, started(monitor)::health, started(monitor)::untracked);
     mqtt = new MqttModule(parts);
     return guarded
         .compose(ready -> federation.start(vertx, () -> metrics.peers(federation.api())))

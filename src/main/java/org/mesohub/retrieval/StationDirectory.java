@@ -30,7 +30,6 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.ChunkStations;
@@ -44,7 +43,6 @@ import org.mesohub.station.Description;
 import org.mesohub.station.History;
 import org.mesohub.station.Period;
 import org.mesohub.station.Renames;
-import org.mesohub.station.StoredId;
 import org.mesohub.store.StoreException;
 
 /** The stations that have rows, and those that station lists describe, with rows or without. */
@@ -63,7 +61,7 @@ public final class StationDirectory {
   static final long STATIONS_MAX = HeapPlan.PREPARED.bytes() / 2_048;
 
   /** The heap of a station without rows, here and in the lists of the HTTP interfaces. */
-  private static final int DESCRIBED_BYTES = 640;
+  private static final int DESCRIBED_BYTES = 768;
 
   /** The same for each further period of its history. */
   private static final int PERIOD_BYTES = 512;
@@ -361,8 +359,6 @@ public final class StationDirectory {
         .filter(info -> box == null || StationRegister.isInside(info, box))
         .toList();
   }
-
-  
 
   private static Selection respelled(
       Selection selection, Function<String, Stream<String>> spellings) {

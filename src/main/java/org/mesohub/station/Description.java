@@ -57,14 +57,16 @@ public record Description(List<String> texts) {
 
   /** Fills the unknown fields from another description. */
   public Description orElse(Description other) {
-    return equals(NONE)
+    return equals(NONE) || equals(other)
         ? other
         : from(field -> get(field).isEmpty() ? other.get(field) : get(field));
   }
 
   /** Replaces all coordinates with those of another description, known or not. */
   public Description withPositionOf(Description other) {
-    return from(field -> field.isCoordinate() ? other.get(field) : get(field));
+    return equals(other)
+        ? this
+        : from(field -> field.isCoordinate() ? other.get(field) : get(field));
   }
 
   /**

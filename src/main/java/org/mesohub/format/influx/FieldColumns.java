@@ -84,6 +84,11 @@ final class FieldColumns {
     return columns;
   }
 
+  /** All that {@link #of} takes from the tags of a point. */
+  static List<Object> meaningOfTags(Point point, List<String> stationTags) {
+    return List.of(isRtl433(point), enclosure(point, stationTags));
+  }
+
   private static boolean isRtl433(Point point) {
     Map<String, String> tags = point.tags();
     String model = tags.getOrDefault("model", point.measurement());

@@ -61,6 +61,9 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
     }
   }
 
+  /** What the fields of a line mean. */
+  private record Fields(Map<String, Column> columns, Set<Column> quantities) {}
+
   private record Row(String network, String station, long micros) {}
 
   private final SourceHints hints;
@@ -75,6 +78,9 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
   private final Map<Row, List<Series>> rows = new LinkedHashMap<>();
   private final Map<String, String> firstSeries = new HashMap<>();
   private final Map<Set<Column>, Set<Column>> quantitySets = new HashMap<>();
+  private final Map<List<Object>, Fields> meanings = new HashMap<>();
+
+  /** The heap of {@link #shapes} and {@link #meanings}. */
   private long shapeBytes;
 
   /** The heap of {@link #firstSeries} and {@link #quantitySets}. */
@@ -206,10 +212,11 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
       // A tag that differs in every line makes as many shapes as lines.
       if (shapeBytes > HeapPlan.READERS.bytes() / 2) {
         shapes.clear();
+        meanings.clear();
         shapeBytes = 0;
         hasDroppedShapes = true;
       }
-      shape = newShape(point);
+      shape = newShape(point, key);
       shapes.put(key, shape);
       shapeBytes += ENTRY_BYTES * (key.size() + point.tags().size()) + 4L * key.toString().length();
       reserve(rows.size());
@@ -217,7 +224,7 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
     return shape;
   }
 
-  private Shape newShape(Point point) throws Point.Invalid {
+  private Shape newShape(Point point, List<Object> key) throws Point.Invalid {
     List<String> naming = stationTags.in(point);
     String given = hints.settings().station();
     String station = naming.isEmpty() ? given : StationTags.station(point, naming);
@@ -230,7 +237,7 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
     if (station.equals(given) || !hints.mapping().isEmpty()) {
       sink.applied(ReadOption.STATION);
     }
-    Map<String, Column> columns = FieldColumns.of(point, naming, sink);
+    Fields fields = fields(point, naming, key);
     var series = new StringBuilder(point.measurement());
     point
         .tags()
@@ -247,11 +254,28 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
       hasSeveralSeries = first != null && !first.equals(name);
       tableBytes += first == null ? ENTRY_BYTES + station.length() + name.length() : 0;
     }
+    return new Shape(new Series(name, fields.quantities), station, fields.columns);
+  }
+
+  /**
+   * Interpreting names is slow, so shapes that differ only in meaningless tags share the result.
+   */
+  private Fields fields(Point point, List<String> naming, List<Object> shapeKey)
+      throws Point.Invalid {
+    var key = new ArrayList<>(shapeKey);
+    key.set(key.indexOf(point.tags()), FieldColumns.meaningOfTags(point, naming));
+    Fields fields = meanings.get(key);
+    if (fields != null) {
+      return fields;
+    }
+    Map<String, Column> columns = FieldColumns.of(point, naming, sink);
     Set<Column> quantities =
         columns.values().stream().map(FieldColumns::quantity).collect(Collectors.toSet());
     Set<Column> known = quantitySets.putIfAbsent(quantities, quantities);
     tableBytes += known == null ? (long) ENTRY_BYTES * quantities.size() : 0;
-    return new Shape(new Series(name, known == null ? quantities : known), station, columns);
+    fields = new Fields(columns, known == null ? quantities : known);
+    meanings.put(key, fields);
+    return fields;
   }
 
   private void reserve(long rowCount) {
