@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,21 +23,27 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
+import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.EditCheck;
+import org.mesohub.quality.Overlaps;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.RuleNames;
 import org.mesohub.query.Selection;
+import org.mesohub.query.VersionRead;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
 
 /**
  * Resolves the stations and variables of a client's edits against the stored data, so that a
@@ -58,6 +65,7 @@ public final class EditPlan {
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<StationKey> created = new HashSet<>();
   private final RenamePlan renames = new RenamePlan(warnings::add);
+  private boolean hasPeers;
 
   private EditPlan(NodeApi node, StationEdits.Request request) {
     this.node = node;
@@ -101,6 +109,7 @@ public final class EditPlan {
                                   + peer.cluster()
                                   + " did not list its stations, so the names were not compared with those"));
               warnings.addAll(unlisted);
+              hasPeers = !listed.peers().isEmpty();
               for (StationInfo station : listed.items()) {
                 Stream.concat(
                         Stream.of(station.key().station()), station.history().formerIds().stream())
@@ -134,14 +143,18 @@ public final class EditPlan {
     Future<?> compared = Future.succeededFuture();
     var seen = new HashSet<Edit>();
     for (Edit edit : rules) {
-      Target target = Target.parse(((Change.Rule) edit.change()).variable());
+      var rule = (Change.Rule) edit.change();
+      Target target = Target.parse(rule.variable()) == null ? null : Target.of(rule);
       boolean brief = rules.size() > COMPARED_FLAGS_MAX && edit.change() instanceof Change.Flag;
       Edit wanted = brief ? new Edit(edit.station(), TimeRange.ALL, edit.change(), "") : edit;
       if (target != null
           && !edit.period().isEmpty()
           && !(brief && isKnown(target))
           && seen.add(wanted)) {
-        compared = compared.compose(before -> compare(wanted, target));
+        compared =
+            compared
+                .compose(before -> compare(wanted, target))
+                .compose(own -> compareWithPeers(edit));
       }
     }
     return compared;
@@ -280,7 +293,7 @@ public final class EditPlan {
 
   /** Compares a rule with the columns of its period, or of all times if that has none of them. */
   private Future<?> compare(Edit edit, Target target) {
-    return columns(edit.station(), edit.period())
+    return columns(edit.station(), RulePeriod.reach(edit))
         .compose(
             own -> {
               if (own.stream().anyMatch(target::covers)) {
@@ -293,7 +306,65 @@ public final class EditPlan {
         .map(
             stored -> {
               check(edit, target, stored);
+              warnOfUncovered(edit, target, stored);
               return stored;
+            });
+  }
+
+  /**
+   * Names a logger's extremes that may be of the instrument, although their names do not show it.
+   */
+  private void warnOfUncovered(Edit edit, Target target, List<Column> stored) {
+    String unit = VariableDictionary.variable(target.variable()).map(Variable::unit).orElse("");
+    if (unit.isEmpty() || target.intervalSeconds() != Target.ANY) {
+      return;
+    }
+    var names = new TreeSet<String>();
+    for (Column column : stored) {
+      LoggedStatistic logged = LoggedStatistic.of(column);
+      if (logged != null
+          && logged.kind() != LoggedStatistic.Kind.DEVIATION
+          && (logged.variable().isEmpty() || logged.variable().equals(target.variable()))
+          && Units.convertible(column.unit(), unit)
+          && !isCovered(edit.station(), column)) {
+        names.add(column.variable());
+      }
+    }
+    if (!names.isEmpty()) {
+      warnings.add(
+          "%s of %s does not include %.500s; name those too that are of the same instrument"
+              .formatted(target, edit.station(), String.join(", ", names)));
+    }
+  }
+
+  private boolean isCovered(StationKey station, Column column) {
+    return resolved.stream()
+        .filter(edit -> edit.station().equals(station))
+        .map(
+            edit ->
+                edit.change() instanceof Change.Rule rule ? Target.parse(rule.variable()) : null)
+        .anyMatch(target -> target != null && target.covers(column));
+  }
+
+  /** Warns of the adjustments of peers that overlap a new one. A version read reports them. */
+  private Future<?> compareWithPeers(Edit edit) {
+    if (!hasPeers || !(edit.change() instanceof Change.Adjust)) {
+      return Future.succeededFuture();
+    }
+    var selector = new StationSelector(edit.station().network(), edit.station().station());
+    var rows = new Selection(edit.period(), List.of(selector), Set.of(), null, List.of());
+    return node.query(Query.of(rows).asVersions(VersionRead.UNFILTERED))
+        .map(
+            result -> {
+              result.close();
+              VersionRead.Context context = result.header().context();
+              new Ledger(context == null ? List.of() : context.edits())
+                  .inForce().stream()
+                      .filter(
+                          known ->
+                              !known.stamp().cluster().isEmpty() && Overlaps.exist(edit, known))
+                      .forEach(known -> warnings.add(Overlaps.warning(edit, known)));
+              return result;
             });
   }
 

@@ -9,8 +9,10 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.query.Selection;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
@@ -60,8 +62,17 @@ public interface StationEdits {
    * @param asOfCommit 0 for the latest
    */
   default Future<String> digest(TimeRange range, long asOfCommit, Predicate<String> networks) {
-    var rows = new Selection(range, List.of(), Set.of(), null, List.of());
+    // A daily summary is stamped up to a day after the period of its rule.
+    var reached =
+        new TimeRange(
+            Math.max(range.fromMicros(), TimeRange.TIME_MIN_MICROS) - Day.MICROS, range.toMicros());
+    var rows = new Selection(reached, List.of(), Set.of(), null, List.of());
     return list(new Filter(rows, Set.of("flag", "adjust", "rename"), false, asOfCommit, networks))
+        .map(
+            all ->
+                all.stream()
+                    .filter(one -> !RulePeriod.reach(one.edit()).intersect(range).isEmpty())
+                    .toList())
         .map(
             all ->
                 all.isEmpty()

@@ -1,13 +1,21 @@
 package org.mesohub.quality;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.Predicate;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
 /** Describes how two adjustments of one station combine, for warnings. */
 @Internal(shared = true)
 public final class Overlaps {
+  private static final int WARNINGS_MAX = 10;
+
   private Overlaps() {}
 
   /** Whether both edits are adjustments that may cover one value. */
@@ -39,6 +47,40 @@ public final class Overlaps {
         + (countOnce(added, known)
             ? " has the same effect as this one; where they overlap, it applies once"
             : " overlaps this one, and both apply; withdraw it if this one replaces it");
+  }
+
+  /**
+   * Names the first adjustments that add to an earlier one, which nobody may have been warned of if
+   * they were made in different stores.
+   *
+   * @param edits in force, under the current ids of their stations
+   * @param wanted the edits of which a pair must have one
+   */
+  public static List<String> warnings(List<Edit> edits, Predicate<Edit> wanted) {
+    var warnings = new ArrayList<String>();
+    var open = new HashMap<StationKey, List<Edit>>();
+    var byStart = new ArrayList<>(edits);
+    byStart.removeIf(edit -> !(edit.change() instanceof Change.Adjust));
+    byStart.sort(Comparator.comparingLong(edit -> edit.period().fromMicros()));
+    for (int i = 0; i < byStart.size() && warnings.size() < WARNINGS_MAX; i++) {
+      Edit edit = byStart.get(i);
+      List<Edit> earlier = open.computeIfAbsent(edit.station(), absent -> new ArrayList<>());
+      earlier.removeIf(other -> !other.overlaps(edit.period()));
+      earlier.stream()
+          .filter(
+              other ->
+                  (wanted.test(edit) || wanted.test(other))
+                      && exist(edit, other)
+                      && !countOnce(edit, other))
+          .findFirst()
+          .ifPresent(
+              other ->
+                  warnings.add(
+                      "%s overlaps %s, and both apply; withdraw one if they are the same correction"
+                          .formatted(name(edit), other.id())));
+      earlier.add(edit);
+    }
+    return warnings;
   }
 
   public static String name(Edit adjustment) {

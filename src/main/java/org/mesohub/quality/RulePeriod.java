@@ -1,5 +1,6 @@
 package org.mesohub.quality;
 
+import java.time.LocalDate;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
@@ -68,6 +69,11 @@ public final class RulePeriod {
   /** Whether a time is 23:59 in some zone, as that of a daily table's row is. */
   public static boolean isLastMinute(long timeMicros) {
     return (timeMicros + MINUTE) % OFFSET_STEP == 0;
+  }
+
+  /** The date of a daily summary that states none, by the time at which it ends. */
+  public static LocalDate dateOfSummary(long timeMicros) {
+    return LocalDate.ofEpochDay(Day.epochDayOf(timeMicros + MINUTE + OFFSET_MAX) - 1L);
   }
 
   private static boolean isShort(TimeRange period) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -159,6 +161,17 @@ public final class GaugeRules {
   /** As {@link #hasBad}, without the flags of whole dates, which a daily table has by its rows. */
   public boolean hasBadHours(long first, long last) {
     return has(first, last, State::badHours);
+  }
+
+  /**
+   * Whether the amount of the 24 hours up to a time includes a bad period. A daily table's row, at
+   * 23:59, is not lost to a flag of another date.
+   */
+  public boolean spoilsDay(long end) {
+    long start = end - Day.MICROS + TimeUnit.MINUTES.toMicros(1);
+    // A day on which the clocks go forward starts an hour later than its interval.
+    return hasBadHours(start, end - 1)
+        || (!RulePeriod.isLastMinute(end) && hasBad(start + TimeUnit.HOURS.toMicros(1), end - 1));
   }
 
   private boolean has(long first, long last, Predicate<State> test) {

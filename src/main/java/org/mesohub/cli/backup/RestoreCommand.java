@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.cli.terminal.QuietOption;
+import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.RestoreResponse;
 import org.mesohub.segment.ChunkId;
 import picocli.CommandLine.Command;
@@ -153,6 +155,19 @@ public final class RestoreCommand implements Callable<Integer> {
       }
       RestoreResponse restored = finish(restore);
       meter.aside(() -> console.line(text(restored, client.node().toString())));
+      if (merge) {
+        meter.aside(() -> warnOfOverlaps(client));
+      }
+    }
+  }
+
+  /** A failure is only reported, because the restore is committed. */
+  private void warnOfOverlaps(NodeClient client) {
+    try {
+      var request = ListEditsRequest.newBuilder().addKinds("adjust").build();
+      StationCalls.overlaps(StationCalls.list(client, request)).forEach(console::message);
+    } catch (CallException | CliException e) {
+      console.message("the merged adjustments cannot be checked for overlaps: " + e.getMessage());
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.EditRequest;
@@ -16,6 +17,7 @@ import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.ShowResponse;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
+import org.mesohub.quality.Overlaps;
 import org.mesohub.station.NetworkDescription;
 
 /**
@@ -53,6 +55,19 @@ public final class StationCalls {
           }
           return edits;
         });
+  }
+
+  /** Warnings of the listed adjustments that add up. */
+  public static List<String> overlaps(List<StationEdit> listed) {
+    return Overlaps.warnings(
+            listed.stream()
+                .filter(edit -> edit.getWithdrawnBy().isEmpty())
+                .map(EditCodec::read)
+                .toList(),
+            any -> true)
+        .stream()
+        .map(warning -> "warning: " + warning)
+        .toList();
   }
 
   public static ShowResponse show(NodeClient client, ShowRequest request) {

@@ -2,23 +2,26 @@ package org.mesohub.cli.station;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.quality.InapplicableRuleException;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Rules;
 import org.mesohub.quality.Target;
 import org.mesohub.query.AnswerBatch;
@@ -33,24 +36,31 @@ final class CoveredValues {
   private final Rules rules;
   private final EditText text;
   private final Set<String> variables = new LinkedHashSet<>();
+  private final CoveredDates dates;
   private long count;
   private String example = "";
 
   private CoveredValues(Edit edit, EditText text) {
     this.edit = edit;
-    this.target = Objects.requireNonNull(Target.parse(((Change.Rule) edit.change()).variable()));
+    this.target = Target.of((Change.Rule) edit.change());
     this.rules = Rules.of(new Ledger(List.of(edit)));
     this.text = text;
+    this.dates = new CoveredDates(edit, text.zone());
   }
 
   /** A read that fails is only reported, because the rule may be committed. */
   static void report(EditRun run, Edit edit) {
+    // The rows of a daily table's dates may lie outside the period.
+    TimeRange read =
+        new TimeRange(
+                edit.period().fromMicros() - Day.MICROS, edit.period().toMicros() + Day.MICROS)
+            .intersect(TimeRange.ALL);
     var request = QueryRequest.newBuilder().setRaw(true).setUnits("source");
     request
         .getSelectionBuilder()
         .addStations(StationArguments.selector(edit.station()))
-        .setFromUs(edit.period().fromMicros())
-        .setToUs(edit.period().toMicros());
+        .setFromUs(read.fromMicros())
+        .setToUs(read.toMicros());
     var covered = new CoveredValues(edit, run.text());
     try (var result =
         QueryResultReader.open(run.client(), ObservationServiceGrpcClient.Query, request.build())) {
@@ -58,6 +68,7 @@ final class CoveredValues {
         covered.add(batch.rows());
       }
       run.report(covered.summary(PeerOutcomeText.isIncomplete(result.peers())));
+      covered.dates.report(run);
       if (covered.multipliesTemperature(result.columns())) {
         run.report("  a gain multiplies temperatures in degrees Celsius, whatever their unit");
       }
@@ -71,9 +82,12 @@ final class CoveredValues {
       if (!target.covers(cells.column())) {
         continue;
       }
+      TimeRange times =
+          RulePeriod.rows(edit.period(), edit.change() instanceof Change.Adjust, cells.column());
+      dates.add(batch, cells, times);
       long before = count;
       for (int row = 0; row < batch.rows(); row++) {
-        count += cells.isPresent(row) ? 1 : 0;
+        count += cells.isPresent(row) && times.contains(batch.timeMicros()[row]) ? 1 : 0;
       }
       if (count > before) {
         variables.add(cells.column().variable());
@@ -85,9 +99,12 @@ final class CoveredValues {
   }
 
   private String example(ObservationBatch batch, ColumnVector cells) {
+    List<Column> speeds =
+        Calms.speedsOf(cells.column(), batch.columns().stream().map(ColumnVector::column).toList());
     ColumnVector adjusted =
         rules
             .cover(batch.rows(), row -> edit.station(), row -> batch.timeMicros()[row])
+            .withSpeeds(speeds, speed -> batch.columns().get(batch.indexOf(speed).orElseThrow()))
             .adjust(cells);
     for (int row = 0; row < batch.rows(); row++) {
       if (cells.isPresent(row)

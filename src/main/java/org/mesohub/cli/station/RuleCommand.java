@@ -16,6 +16,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ListEditsRequest;
+import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.quality.Target;
 import org.mesohub.query.RuleNames;
 import org.mesohub.station.Change;
@@ -136,13 +137,16 @@ abstract class RuleCommand implements Callable<Integer> {
     EditCodec.bounds(times.period(), request::setFromUs, request::setToUs);
     var rules = new RecordList(times.zone());
     try (NodeClient client = options.connection.connect(console)) {
-      StationCalls.list(client, request.build()).stream()
-          .filter(
-              message ->
-                  EditCodec.read(message).change() instanceof Change.Rule rule
-                      && isListed(rule)
-                      && hasVariable(rule))
-          .forEach(rules::add);
+      List<StationEdit> listed =
+          StationCalls.list(client, request.build()).stream()
+              .filter(
+                  message ->
+                      EditCodec.read(message).change() instanceof Change.Rule rule
+                          && isListed(rule)
+                          && hasVariable(rule))
+              .toList();
+      listed.forEach(rules::add);
+      StationCalls.overlaps(listed).forEach(console::message);
     }
     rules.print(console, output);
     if (rules.isEmpty()) {

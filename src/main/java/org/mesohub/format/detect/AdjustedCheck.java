@@ -1,8 +1,10 @@
 package org.mesohub.format.detect;
 
+import java.util.List;
 import java.util.stream.IntStream;
-import org.mesohub.format.FormatException;
+import java.util.stream.Stream;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.read.AdjustedMark;
 import org.mesohub.format.read.ForwardingSink;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -15,6 +17,7 @@ import org.mesohub.observation.VariableDictionary;
  */
 public final class AdjustedCheck extends ForwardingSink {
   private static final String MARKS = "adjusted";
+  private static final String EDR_MARKS = "mesohub_adjusted";
 
   public AdjustedCheck(RowSink sink) {
     super(sink);
@@ -23,15 +26,27 @@ public final class AdjustedCheck extends ForwardingSink {
   @Override
   public void batch(ObservationBatch batch) {
     for (ColumnVector cells : batch.columns()) {
-      if (cells instanceof ColumnVector.Texts marks && cells.column().variable().equals(MARKS)) {
-        IntStream.range(0, batch.rows())
-            .filter(marks::isPresent)
-            .map(row -> marks.codes()[row])
-            .distinct()
-            .forEach(code -> check(marks.dictionary()[code].split(" ", -1)[0], batch));
+      String column = cells.column().variable();
+      if (cells instanceof ColumnVector.Texts marks
+          && (column.equals(MARKS) || column.equals(EDR_MARKS))) {
+        texts(marks, batch).forEach(text -> check(text.split(" |:unadjustable", -1)[0], batch));
+      } else if (cells instanceof ColumnVector.Texts bases
+          && column.equals("basis")
+          && batch.columns().stream()
+              .anyMatch(other -> other.column().variable().equals("coverage"))
+          && texts(bases, batch).anyMatch(text -> List.of(text.split(" ", -1)).contains(MARKS))) {
+        throw AdjustedMark.refusal("the column 'basis'", "these statistics");
       }
     }
     super.batch(batch);
+  }
+
+  private static Stream<String> texts(ColumnVector.Texts cells, ObservationBatch batch) {
+    return IntStream.range(0, batch.rows())
+        .filter(cells::isPresent)
+        .map(row -> cells.codes()[row])
+        .distinct()
+        .mapToObj(code -> cells.dictionary()[code]);
   }
 
   private static void check(String name, ObservationBatch batch) {
@@ -43,12 +58,7 @@ public final class AdjustedCheck extends ForwardingSink {
             stored ->
                 !stored.equals(MARKS)
                     && (stored.equals(variable) || variable.startsWith(stored + "_")))) {
-      throw new FormatException(
-          ("the column 'adjusted' says that values of %.80s are adjusted; they would replace the"
-                  + " originals, and be adjusted again; nothing was stored: get the rows with --raw"
-                  + " (&.raw=true), or remove the column to store adjusted values")
-              .formatted(name),
-          0);
+      throw AdjustedMark.refusal("the column 'adjusted'", name);
     }
   }
 }

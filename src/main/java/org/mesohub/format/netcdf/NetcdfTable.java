@@ -31,6 +31,7 @@ import org.mesohub.format.netcdf.Outputs.Levels;
 import org.mesohub.format.netcdf.TableRows.Output;
 import org.mesohub.format.netcdf.TableRows.Stamp;
 import org.mesohub.format.netcdf.TableVariables.Entry;
+import org.mesohub.format.read.AdjustedMark;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LongValues;
 
@@ -55,6 +56,7 @@ final class NetcdfTable {
   private final Map<Variable, Values> opened = new IdentityHashMap<>();
 
   NetcdfTable(Layer layer, Header header, Storage storage) {
+    AdjustedMark.check(header.texts());
     this.layer = layer;
     this.header = header;
     this.storage = storage;

@@ -10,6 +10,7 @@ import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.SchemaElement;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.container.Members;
+import org.mesohub.format.read.AdjustedMark;
 
 /** The columns of a Parquet file that can be read, with the units that its footer states. */
 final class Schema {
@@ -29,6 +30,7 @@ final class Schema {
     if (footer.isSetKey_value_metadata()) {
       footer.getKey_value_metadata().forEach(pair -> metadata.put(pair.getKey(), pair.getValue()));
     }
+    AdjustedMark.check(metadata);
     boolean hasTime =
         footer.getSchema().stream().anyMatch(e -> e.getName().equalsIgnoreCase("time"));
     Iterator<SchemaElement> elements = footer.getSchema().iterator();

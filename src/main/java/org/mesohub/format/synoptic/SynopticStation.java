@@ -17,6 +17,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.json.JsonCursor;
+import org.mesohub.format.read.AdjustedMark;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.read.RejectReporter;
@@ -197,6 +198,24 @@ final class SynopticStation {
           default -> addOther(name, skipped(json));
         }
       }
+    }
+    Integer sensors = others.get("SENSOR_VARIABLES");
+    if (sensors != null) {
+      requireUnadjusted(source.at(sensors), "", 0);
+    }
+  }
+
+  /** Refuses a response of Mesohub whose sensors are marked; the cursor is at SENSOR_VARIABLES. */
+  private static void requireUnadjusted(JsonCursor json, String parent, int depth) {
+    if (depth > 2 || json.peek() != '{' || !json.enter('{')) {
+      json.skip();
+      return;
+    }
+    for (String name = json.name(); name != null; name = json.name()) {
+      if (name.equals("adjusted") && json.peek() == 't') {
+        throw AdjustedMark.refusal("the member 'adjusted'", parent);
+      }
+      requireUnadjusted(json, name, depth + 1);
     }
   }
 

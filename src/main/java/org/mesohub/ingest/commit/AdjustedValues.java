@@ -1,6 +1,7 @@
 package org.mesohub.ingest.commit;
 
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 
@@ -14,14 +15,22 @@ import org.mesohub.api.ApiException;
 public record AdjustedValues(long equal, long others, String example) {
   static final AdjustedValues NONE = new AdjustedValues(0, 0, "");
 
+  /**
+   * Formats of instruments and programs. No download has one, and a feed cannot act on a refusal.
+   */
+  private static final Set<String> FEEDS =
+      Set.of(
+          "columns", "influx", "tts", "rtl_433", "weewx", "toa5", "metar", "synop", "bufr",
+          "madis");
+
   AdjustedValues plus(AdjustedValues more) {
     return new AdjustedValues(
         equal + more.equal, others + more.others, equal > 0 ? example : more.example);
   }
 
-  /** Null if the equal values are a minority, and may be so by chance. */
-  @Nullable ApiException refusal() {
-    return equal == 0 || equal < others
+  /** Null if the equal values may be so by chance: they are a minority, or come from a feed. */
+  @Nullable ApiException refusal(String format) {
+    return equal == 0 || equal < others || FEEDS.contains(format)
         ? null
         : new ApiException(
             ApiException.Reason.INVALID,

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOptions;
@@ -219,9 +220,9 @@ public final class PutGroupCommit {
   }
 
   private List<PutJob> propose(List<PutJob> jobs, PreparedCommit draft, int attempt) {
-    if (hasRefusal(draft)) {
+    if (hasRefusal(jobs, draft)) {
       for (int i = 0; i < jobs.size(); i++) {
-        fail(List.of(jobs.get(i)), draft.tallies().get(i).adjusted().refusal());
+        fail(List.of(jobs.get(i)), refusal(jobs, draft, i));
       }
       List<PutJob> others = jobs.stream().filter(job -> !job.done().isDone()).toList();
       commit(others);
@@ -285,7 +286,7 @@ public final class PutGroupCommit {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       PreparedCommit draft = drafter.rebased(early, pinned.state(), REREAD_ROWS_MAX);
       if (draft == null
-          || hasRefusal(draft)
+          || hasRefusal(jobs, draft)
           || shortage(space) != null
           || jobs.stream().anyMatch(job -> hasToken(pinned.state(), job))) {
         return false;
@@ -306,8 +307,12 @@ public final class PutGroupCommit {
     }
   }
 
-  private static boolean hasRefusal(PreparedCommit draft) {
-    return draft.tallies().stream().anyMatch(tally -> tally.adjusted().refusal() != null);
+  private static boolean hasRefusal(List<PutJob> jobs, PreparedCommit draft) {
+    return IntStream.range(0, jobs.size()).anyMatch(put -> refusal(jobs, draft, put) != null);
+  }
+
+  private static @Nullable ApiException refusal(List<PutJob> jobs, PreparedCommit draft, int put) {
+    return draft.tallies().get(put).adjusted().refusal(jobs.get(put).info().format());
   }
 
   private static boolean hasToken(CatalogueState state, PutJob job) {

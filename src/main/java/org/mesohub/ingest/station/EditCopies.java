@@ -12,15 +12,20 @@ import org.mesohub.ingest.IngestLimits;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.RecordedPut;
+import org.mesohub.quality.Overlaps;
 import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Stamp;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads and stores edits for replication between clusters. Blocks. */
 public record EditCopies(EditWriter writer) {
+  private static final Logger LOG = LoggerFactory.getLogger(EditCopies.class);
+
   /** The edits that were committed after a commit, those in pages too, in {@link Edit#ORDER}. */
   public List<Edit> after(long commit) {
     try (Pins.Pinned pinned = writer.pins().pin(writer.catalogue()::state)) {
@@ -63,9 +68,14 @@ public record EditCopies(EditWriter writer) {
         added.stream().noneMatch(edit -> edit.stamp().isOfList())
             ? Map.of()
             : new ListDiff(described, List.of()).shortened(ListDiff.surplusMax(state.edits()));
-    return writer.commit(state, added, shortened, CommitRows.newBuilder(), record) == null
-        ? null
-        : true;
+    if (writer.commit(state, added, shortened, CommitRows.newBuilder(), record) == null) {
+      return null;
+    }
+    if (added.stream().anyMatch(edit -> edit.change() instanceof Change.Adjust)) {
+      List<Edit> inForce = writer.catalogue().state().edits().ledger().inForce();
+      Overlaps.warnings(inForce, edit -> batches.contains(edit.stamp().batch())).forEach(LOG::warn);
+    }
+    return true;
   }
 
   private static void requireRoom(DescribedStations described, List<Edit> added, String from) {

@@ -105,7 +105,7 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
 
   /** The rules of its rows. */
   Coverage cover(Review review) {
-    return review.rules().cover(key(), timeMicros());
+    return review.rules().cover(key(), timeMicros()).withSpeeds(review.speeds(), this::column);
   }
 
   /** The cells of a decimal column after a review; null if all are absent. */

@@ -7,9 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.quality.RulePeriod;
 import org.mesohub.query.GaugeRules;
 import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
@@ -158,20 +156,8 @@ public final class Gauge {
         : rules.hasBadHours(lastRow, lastRow + Micros.DAY - Micros.LAG);
   }
 
-  /**
-   * For an amount with an interval. That of a daily table is not lost to a flag of another date.
-   */
   private boolean isBadAmount(long end) {
-    if (!IntervalExtremes.coversDay(kind)) {
-      return includesBad(end - interval, end);
-    }
-    long start = end - interval + SLACK;
-    if (interval > Micros.DAY) {
-      return rules.hasBad(start, end - 1);
-    }
-    // A day on which the clocks go forward starts an hour later than its interval.
-    return rules.hasBadHours(start, end - 1)
-        || (!RulePeriod.isLastMinute(end) && rules.hasBad(start + Micros.HOUR, end - 1));
+    return interval == Micros.DAY ? rules.spoilsDay(end) : includesBad(end - interval, end);
   }
 
   /** A flag's end is exclusive, so a report of up to an hour at that very time is a good one. */

@@ -14,6 +14,14 @@ class AdjustedCheckTest {
   }
 
   @Test
+  void statistics_of_adjusted_values_are_refused() {
+    var table =
+        TextInput.of(
+            "station,date,tmax_c,coverage,basis", "A,2024-01-02,12,1.0,air_temperature adjusted");
+    assertThat(table.refusal()).contains("'basis'", "--raw");
+  }
+
+  @Test
   void rows_that_name_adjusted_values_are_refused() {
     assertThat(table("TMPF").refusal()).contains("values of TMPF are adjusted", "--raw");
     assertThat(table("air_temperature_2 dew_point").refusal()).contains("--raw");

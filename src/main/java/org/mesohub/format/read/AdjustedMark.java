@@ -1,0 +1,30 @@
+package org.mesohub.format.read;
+
+import java.util.Map;
+import org.mesohub.format.FormatException;
+
+/**
+ * Refuses a download that marks values as adjusted: as observations, they would be adjusted again.
+ */
+public final class AdjustedMark {
+  private static final String ATTRIBUTE = "mesohub_adjusted";
+
+  private AdjustedMark() {}
+
+  /** Throws {@link FormatException} if the attributes of a file name adjusted columns. */
+  public static void check(Map<String, String> attributes) {
+    String names = attributes.get(ATTRIBUTE);
+    if (names != null && !names.isBlank()) {
+      throw refusal("the attribute '" + ATTRIBUTE + "'", names);
+    }
+  }
+
+  public static FormatException refusal(String mark, String names) {
+    return new FormatException(
+        ("%s says that values of %.80s are adjusted; they would replace the originals, and be adjusted"
+                + " again; nothing was stored: get the rows with --raw (&.raw=true; raw=1 in /v2), or remove"
+                + " the mark to store them where no adjustment applies")
+            .formatted(mark, names),
+        0);
+  }
+}
