@@ -76,7 +76,7 @@ public final class Overlaps {
           .ifPresent(
               other ->
                   warnings.add(
-                      "%s overlaps %s, and both apply; withdraw one if they are the same correction"
+                      "%s overlaps %s, and both apply where they cover the same values; withdraw one if they are the same correction"
                           .formatted(name(edit), other.id())));
       earlier.add(edit);
     }

@@ -1,12 +1,10 @@
 package org.mesohub.quality;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
@@ -50,7 +48,8 @@ public final class Repeats {
   private final Map<Object, NavigableMap<Long, Map<List<String>, Integer>>> counts =
       new HashMap<>();
 
-  private final Set<List<Object>> seen = new HashSet<>();
+  /** By effect and entry, the end of each range that it has covered, by its start. */
+  private final Map<List<Object>, NavigableMap<Long, Long>> seen = new HashMap<>();
 
   /**
    * Takes the next adjustment, and passes on the parts of its rows or times in which it counts.
@@ -58,22 +57,24 @@ public final class Repeats {
    * @param effect equal for adjustments that change a value alike
    */
   public void add(Object effect, Entry entry, long from, long to, Part counted) {
-    if (!seen.add(List.of(effect, entry, from))) {
-      return;
-    }
+    var covered = seen.computeIfAbsent(List.of(effect, entry), absent -> new TreeMap<>());
     var parts =
         counts.computeIfAbsent(effect, absent -> new TreeMap<>(Map.of(Long.MIN_VALUE, Map.of())));
     for (long cut : new long[] {from, to}) {
       parts.put(cut, new HashMap<>(Objects.requireNonNull(parts.floorEntry(cut)).getValue()));
     }
-    parts
-        .subMap(from, to)
-        .forEach(
-            (start, byOrigin) -> {
-              int applied = byOrigin.values().stream().reduce(0, Math::max);
-              if (byOrigin.merge(entry.origin(), 1, Integer::sum) > applied) {
-                counted.accept(start, Objects.requireNonNull(parts.higherKey(start)));
-              }
-            });
+    for (var part : parts.subMap(from, to).entrySet()) {
+      long start = part.getKey();
+      long end = Objects.requireNonNull(parts.higherKey(start));
+      Map.Entry<Long, Long> before = covered.floorEntry(start);
+      if (before != null && before.getValue() > start) {
+        continue;
+      }
+      covered.put(before != null && before.getValue() == start ? before.getKey() : start, end);
+      int applied = part.getValue().values().stream().reduce(0, Math::max);
+      if (part.getValue().merge(entry.origin(), 1, Integer::sum) > applied) {
+        counted.accept(start, end);
+      }
+    }
   }
 }

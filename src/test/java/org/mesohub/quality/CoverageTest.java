@@ -77,6 +77,22 @@ class CoverageTest {
     assertThat(adjusted(Column.decimal("wind_speed_of_gust", 0, "m/s"), 10)).containsExactly(11);
   }
 
+  @Test
+  void a_repetition_for_more_rows_counts_in_the_further_ones() {
+    offset("", "wind_speed", 1, 0);
+    var repeats = new Repeats();
+    var counted = new ArrayList<Long>();
+    for (long to : new long[] {2, 5, 4}) {
+      repeats.add(
+          1,
+          Repeats.Entry.of(edits.get(0)),
+          0,
+          to,
+          (start, end) -> counted.addAll(List.of(start, end)));
+    }
+    assertThat(counted).containsExactly(0L, 2L, 2L, 5L);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "air_temperature, OFFSET, AirTF_Min, [degF], true",

@@ -92,7 +92,7 @@ final class Editor {
         state.edits().rules().select(undone.period(), List.of(station), Set.of()).edits()) {
       if (!withdrawn.contains(other) && Overlaps.countOnce(undone, other)) {
         warnings.add(
-            "%s repeats %s, and still applies; withdraw it too"
+            "%s repeats %s, and still applies; withdraw it too if it is the same correction"
                 .formatted(Overlaps.name(other), undone.id()));
       }
     }

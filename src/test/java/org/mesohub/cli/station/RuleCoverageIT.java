@@ -35,6 +35,7 @@ import org.mesohub.node.HttpProbe;
 class RuleCoverageIT {
   private static final String TENTH = " --from 2024-06-10 --to 2024-06-11";
   private static final String TABLE = "?network,station,time,air_temperature&station=%22$%22";
+  private static final String EDR = "/edr/collections/insitu-observations/locations/7:$?f=GeoJSON";
   private static final String SERIES =
       "/v2/stations/timeseries?stid=$&start=202406100000&end=202406110000";
 
@@ -182,6 +183,7 @@ class RuleCoverageIT {
         "parquet",
         "parquetWMeta",
         "xlsx",
+        EDR,
         SERIES,
         SERIES + "&output=csv",
         SERIES + "&output=csv&units=english"
@@ -195,7 +197,7 @@ class RuleCoverageIT {
             .bytes();
 
     assertRefused("a", download);
-    if (List.of("nc", "ncCF", "parquet", "parquetWMeta", SERIES).contains(type)) {
+    if (List.of("nc", "ncCF", "parquet", "parquetWMeta", EDR, SERIES).contains(type)) {
       assertRefused("b", download);
     }
     assertThat(values("a", "air_temperature")).containsExactly(12.0, 13.37);
@@ -363,25 +365,5 @@ class RuleCoverageIT {
             .orElseThrow()
             .group();
     assertThat(ok("new", undo).err).contains("still applies");
-  }
-
-  @Test
-  void probe() {
-    hourly("a", "air_temperature[Cel],latitude[deg],longitude[deg]", "10,40,7", "11.37,40,7");
-    rule("a", "adjust -v temperature --offset=2Cel");
-    var h = new HttpProbe(clusters.at("a").port());
-    for (String p :
-        List.of(
-            "/indices.csv?station=$&index=TX,air_temperature&every=day&min-coverage=0",
-            "/indices.json?station=$&index=air_temperature&every=day&min-coverage=0",
-            "/edr/collections/7/locations/7:$",
-            "/edr/collections/7/locations/7:$?f=GeoJSON")) {
-      var r = h.get(named(p));
-      System.out.println(
-          "PROBE "
-              + ("%s %.900s => %.900s")
-                  .formatted(p, r.text(), run("a", "put - --dry-run --network 7", r.bytes()))
-                  .replace('\n', '|'));
-    }
   }
 }
