@@ -224,7 +224,8 @@ public final class StationCache {
                 previous != null && previous.own == own.stations()
                     ? Future.succeededFuture(previous)
                     : vertx.executeBlocking(() -> snapshot(own, Listed.own(own.stations())), false))
-        .onSuccess(known -> last = known);
+        .onSuccess(known -> last = known)
+        .onFailure(e -> last = null);
   }
 
   private static Known snapshot(ReadableStations readable, Listed<StationInfo> stations) {

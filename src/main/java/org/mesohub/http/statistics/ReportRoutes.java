@@ -101,8 +101,7 @@ public final class ReportRoutes {
     exchange.local().checkAccess(request.selection());
     Selection named = exchange.local().canonical(request.selection());
     return caches
-        .stations(exchange)
-        .confirmed(exchange, exchange.scope(), named)
+        .stations(exchange, named, cache -> cache.confirmed(exchange, exchange.scope(), named))
         .map(
             known -> {
               known.readable().requireComplete(TimeRange.ALL);

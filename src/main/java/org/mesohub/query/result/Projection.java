@@ -215,6 +215,11 @@ public record Projection(
       if (picked == null) {
         continue;
       }
+      if (review.quality() != Quality.REMOVE
+          && !coverage.isEmpty()
+          && !columns.contains(Quality.ADJUSTED)) {
+        coverage.adjust(picked); // throws for an inapplicable rule, which sums cannot mark
+      }
       ColumnVector converted =
           CellConversion.apply(
               review.isIdentity()

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Target;
+import org.mesohub.quality.check.Finding;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
@@ -290,7 +291,7 @@ final class ReportText {
                 ", ",
                 rule.variable() + " " + rule.effect(),
                 times.isEmpty() ? "at all times" : times),
-            edit.reason()));
+            Finding.publishedReason(edit)));
   }
 
   private String time(long micros) {

@@ -201,7 +201,7 @@ class OnePositionIT {
             text(
                 at,
                 "/stats.csv?station=FIXED&var=air_pressure_at_mean_sea_level&derive=true&stat=mean&every=all&from=2024-01-15&to=2024-03-01"))
-        .contains(",1014.4");
+        .contains(",1014.39,");
     assertThat(around(at, "46,7")).containsExactly("FIXED 46.0 1640 1");
     assertThat(around(at, "48,9")).containsExactly("FIXED 48.0 2953 2");
     assertThat(edr(at, "9 48"))
