@@ -58,9 +58,8 @@ public final class DerivedReads {
             .flatMap(condition -> Derived.testedBy(condition).stream())
             .distinct()
             .toList();
-    // A count applies the default rules, which matter only to conditions.
-    if (tested.isEmpty()
-        && (query.rules() == RuleMode.APPLY || query.selection().where().isEmpty())) {
+    // A count applies the default rules, which matter only to conditions and boxes.
+    if (tested.isEmpty() && (query.rules() == RuleMode.APPLY || !query.selection().hasFilter())) {
       return StoredNames.resolveConditions(node, query, tested)
           .compose(known -> node.count(known.selection(), query.asOfCommit(), query.quality()));
     }

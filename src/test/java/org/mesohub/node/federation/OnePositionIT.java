@@ -230,8 +230,8 @@ class OnePositionIT {
   @MethodSource("names")
   void aChangedZoneIsAssumedAndNamed(String at) {
     String report = "/report.html?station=EDGE&month=2024-";
-    assertThat(text(at, report + "01")).contains("00:00, Z;", "7.49° E", "zone has changed");
-    assertThat(text(at, report + "11")).contains("00:00, +01:00;", "7.51° E");
+    assertThat(text(at, report + "01")).contains("00:00, UTC;", "7.49° E", "zone has changed");
+    assertThat(text(at, report + "11")).contains("00:00, UTC+01:00;", "7.51° E");
     assertThat(text(at, "/indices.csv?network=n&index=TXx&every=year&from=2024&to=2025").lines())
         .filteredOn(line -> line.contains("EDGE"))
         .singleElement()
