@@ -141,6 +141,11 @@ public final class EditPlan {
       }
     }
     Future<?> compared = Future.succeededFuture();
+    for (Edit edit : resolved) {
+      if (edit.change() instanceof Change.Release) {
+        compared = compared.compose(before -> requireLocalRows(edit.station()));
+      }
+    }
     var seen = new HashSet<Edit>();
     for (Edit edit : rules) {
       var rule = (Change.Rule) edit.change();
@@ -158,6 +163,24 @@ public final class EditPlan {
       }
     }
     return compared;
+  }
+
+  /** A peer that lacks a release would list both stations as one. */
+  private Future<?> requireLocalRows(StationKey id) {
+    StationInfo anywhere = first(id);
+    var named = List.of(new StationSelector(id.network(), id.station()));
+    return node.stations(Selection.ALL.withStations(named))
+        .map(
+            local -> {
+              if (anywhere != null
+                  && anywhere.rows() > 0
+                  && local.stream().allMatch(one -> one.rows() == 0)) {
+                throw invalid(
+                    "the rows of %s are at another cluster; rename the station and release its id there"
+                        .formatted(id));
+              }
+              return local;
+            });
   }
 
   private static boolean isKnown(Target target) {

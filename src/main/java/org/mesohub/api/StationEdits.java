@@ -67,7 +67,7 @@ public interface StationEdits {
         new TimeRange(
             Math.max(range.fromMicros(), TimeRange.TIME_MIN_MICROS) - Day.MICROS, range.toMicros());
     var rows = new Selection(reached, List.of(), Set.of(), null, List.of());
-    return list(new Filter(rows, Set.of("flag", "adjust", "rename"), false, asOfCommit, networks))
+    return list(new Filter(rows, Set.of("flag", "adjust", "rename", "release"), false, asOfCommit, networks))
         .map(
             all ->
                 all.stream()

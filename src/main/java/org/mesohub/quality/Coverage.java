@@ -58,9 +58,7 @@ public final class Coverage {
   /** Whether the rules or the counters of some rows depend on the ids that they were put with. */
   public boolean needsProvenance() {
     return !isEmpty()
-        && spans.stream()
-            .anyMatch(
-                span -> span.rule.isPartial() || span.rule.edit.change() instanceof Change.Rename);
+        && spans.stream().anyMatch(span -> span.rule.isPartial() || span.rule.joins());
   }
 
   /**

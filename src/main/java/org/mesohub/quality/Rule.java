@@ -98,6 +98,10 @@ final class Rule {
     return scope != null && scope.isPartial();
   }
 
+  boolean joins() {
+    return edit.change() instanceof Change.Rename;
+  }
+
   boolean adjusts() {
     return edit.change() instanceof Change.Adjust;
   }

@@ -127,6 +127,13 @@ public final class Rules {
         : speeds;
   }
 
+  /** Only the joins, which change no value. */
+  public Rules joins() {
+    var found = new BitSet();
+    selected.stream().filter(entry -> index.rule(entry).joins()).forEach(found::set);
+    return new Rules(index, found);
+  }
+
   /** Without the flags. */
   public Rules adjustments() {
     if (isEmpty()) {

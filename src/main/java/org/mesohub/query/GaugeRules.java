@@ -65,6 +65,10 @@ public final class GaugeRules {
    * @param badHours whether a flag that is not one of {@link RulePeriod#isDates dates} makes it bad
    * @param rowGrade that of a report whose row has this time
    */
+  private static final Set<String> COUNTERS =
+      Set.of(
+          PlainNames.SINCE_0000_UTC, PlainNames.SINCE_LOCAL_MIDNIGHT, "precipitation_gauge_total");
+
   /** Begins the line that names a gauge. As a rule, it would cover no column. */
   private static final String NAME = "(gauge) ";
 
@@ -195,8 +199,25 @@ public final class GaugeRules {
     return all;
   }
 
+  /**
+   * Whether a query without rules is for a total, which still has to know where gauges were joined.
+   * Totals read a counter station by station, or together with the evidence on other reports.
+   */
+  public static boolean isRawTotal(Query query) {
+    List<String> variables = query.variables();
+    return query.rules() == RuleMode.RAW
+        && !query.history()
+        && query.hint() instanceof ScanHint.Order order
+        && variables.stream().anyMatch(COUNTERS::contains)
+        && (order != ScanHint.Order.KEYS
+            || (variables.containsAll(COUNTERS) && variables.contains(METAR.variable())));
+  }
+
   /** The columns that explain to a total what some rules have done to its rows. */
   public static List<Column> columns(Query query, Collection<Column> returned, Rules rules) {
+    if (isRawTotal(query)) {
+      return rules.isEmpty() ? List.of() : List.of(COLUMN);
+    }
     if (query.rules() != RuleMode.WITHOUT_BAD
         || rules.isEmpty()
         || !(query.hint() instanceof ScanHint.Order)) {
@@ -251,7 +272,7 @@ public final class GaugeRules {
     List<ColumnVector> reports =
         stored.stream()
             .filter(GAUGE::covers)
-            .sorted(Comparator.comparing(column -> column.variable().startsWith("lwe_")))
+            .sorted(Comparator.comparing(column -> !COUNTERS.contains(column.variable())))
             .map(hits::picked)
             .filter(Objects::nonNull)
             .toList();

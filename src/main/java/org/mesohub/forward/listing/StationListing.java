@@ -112,6 +112,15 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
                                 .map(id -> new StationKey(one.key().network(), id)))
                         .toList()));
     Renames local = own.get();
+    // A cluster that lacks a release still lists the id as a former one.
+    groups.replaceAll(
+        ids ->
+            ids.stream()
+                .filter(
+                    id ->
+                        !local.released().contains(id)
+                            || local.current(id).equals(local.current(ids.get(0))))
+                .toList());
     local.renamed().forEach(id -> groups.add(local.idsOf(id)));
     groups.sort(Comparator.comparingInt(List::size));
     return new Renames(

@@ -7,6 +7,7 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
 import org.mesohub.quality.Coverage;
 import org.mesohub.quality.Rules;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
@@ -40,6 +41,16 @@ public record Review(
    * @param all the rules of the snapshot
    */
   public static Review of(Query query, Rules all) {
+    if (GaugeRules.isRawTotal(query)) {
+      return new Review(
+          query.quality(),
+          all.select(
+                  query.selection().range(),
+                  query.selection().stations(),
+                  query.selection().networks())
+              .joins(),
+          false);
+    }
     Rules rules = query.history() || query.rules() == RuleMode.RAW ? Rules.NONE : all;
     boolean withoutBad = query.rules() == RuleMode.WITHOUT_BAD;
     rules =
@@ -74,7 +85,10 @@ public record Review(
     return rules.isEmpty()
         ? Coverage.NONE
         : IdProvenance.trace(
-            rules.cover(rows, cells::stationAt, cells.station(), cells.timeMicros()), cells, null).withSpeeds(speeds, cells::column);
+                rules.cover(rows, cells::stationAt, cells.station(), cells.timeMicros()),
+                cells,
+                null)
+            .withSpeeds(speeds, cells::column);
   }
 
   /** For the cells at {@link Hits#picks}. */

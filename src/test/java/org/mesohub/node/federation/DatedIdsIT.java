@@ -28,7 +28,7 @@ class DatedIdsIT {
   private static final Instant START = Instant.parse("2024-01-01T00:00:00Z");
   private static final String OFFSET =
       "reason: 'x', adjust: {variable: 'air_temperature', offset: '-1', unit: 'Cel'}";
-  private static final String BAD = "reason: 'x', flag: {variable: 'all', grade: 'BAD'}";
+  private static final String BAD = "reason: 'x', flag: {variable: 'all', grade: BAD}";
 
   private static Federation clusters;
   private static NodeFixture owner;
@@ -75,15 +75,15 @@ class DatedIdsIT {
   }
 
   private String json(String id, String change) {
-    return "{network: '%s', station: '%s', %s}".formatted(network, id, change);
+    return "network: '%s', station: '%s', %s".formatted(network, id, change);
   }
 
   private EditResponse withdraw(String id) {
-    return calls.edit("{withdraw: '" + id + "'}");
+    return calls.edit("withdraw: '" + id + "'");
   }
 
   private void revert(long commit) {
-    calls.revert("{commit: " + commit + "}");
+    calls.revert("commit: " + commit);
   }
 
   private DeleteResponse delete(String id, boolean purges) {
@@ -103,7 +103,7 @@ class DatedIdsIT {
                     .formatted(network, id, options));
     return reply.status() == 404
         ? ""
-        : reply.expect(200).text().strip().replace(',', '=').replace('\n', ' ');
+        : reply.expect(200).text().strip().replace(".0", "").replace(',', '=').replace('\n', ' ');
   }
 
   private void assertReads(String id, String expected) throws InterruptedException {
@@ -171,9 +171,9 @@ class DatedIdsIT {
     put("OLD", 0, 1);
     put("NEW", 5, 1);
     put("TYPO", 7, 1);
-    edit("OLD", "describe: {name: 'Roof', elevationM: '400'}");
-    edit("NEW", "describe: {elevationM: '900'}");
-    edit("OLD", "fromUs: %d, describe: {status: 'INACTIVE'}".formatted(micros(2)));
+    edit("OLD", "describe: {name: 'Roof', elevation_m: '400'}");
+    edit("NEW", "describe: {elevation_m: '900'}");
+    edit("OLD", "from_us: %d, describe: {status: 'INACTIVE'}".formatted(micros(2)));
     edit("TYPO", "describe: {name: 'Wrong'}");
     edit("TYPO", "remove: true");
     edit("OLD", "rename: 'NEW'");
@@ -240,16 +240,16 @@ class DatedIdsIT {
     String rename = edit("ROOF", "rename: 'ROOF_OLD'");
     assertThatThrownBy(() -> edit("TEST", "rename: 'ROOF'"))
         .hasMessageContainingAll("former id of", "station release", "--join");
-    assertThatThrownBy(() -> edit("TEST", "releaseFromUs: 0")).hasMessageContaining("current id");
+    assertThatThrownBy(() -> edit("TEST", "release_from_us: 0")).hasMessageContaining("current id");
 
-    String release = edit("ROOF", "releaseFromUs: " + micros(3));
+    String release = edit("ROOF", "release_from_us: " + micros(3));
     edit("TEST", "rename: 'ROOF'");
     put("ROOF", 3, 30);
 
     assertReads("ROOF_OLD", "ROOF_OLD=0 ROOF_OLD=1 ROOF_OLD=2");
     assertReads("ROOF", "ROOF=20 ROOF=30");
     assertCopyReads("ROOF", "ROOF=20 ROOF=30");
-    assertThat(calls.stations("{networks: ['" + network + "']}"))
+    assertThat(calls.stations("networks: ['" + network + "']"))
         .extracting(
             one ->
                 List.of(one.getStation().getId(), one.getName(), one.getFirstUs(), one.getLastUs())
@@ -284,7 +284,7 @@ class DatedIdsIT {
     assertThat(withdraw(rename).getWarningsList()).singleElement().asString().contains(rule);
 
     assertReads("OLD", "OLD=9");
-    assertThat(calls.stations("{networks: ['" + network + "']}"))
+    assertThat(calls.stations("networks: ['" + network + "']"))
         .extracting(one -> one.getStation().getId() + " " + one.getName())
         .containsExactly("OLD Roof");
     withdraw(rule);
