@@ -16,6 +16,7 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Channels;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.query.Quality;
 import org.mesohub.query.VariableNames;
 
@@ -56,6 +57,7 @@ record Parameter(String name, Column column) {
     List<Column> observed =
         stored.stream()
             .filter(one -> !POSITION.contains(one.variable()) && !one.equals(Quality.ADJUSTED))
+            .filter(one -> !one.equals(GaugeRules.COLUMN))
             .sorted(
                 Comparator.comparing(one -> VariableDictionary.variable(one.variable()).isEmpty()))
             .toList();
