@@ -72,6 +72,16 @@ share_commit() {
   return 1
 }
 
+# Stores a join, a release, and a deletion on both sides of the release.
+reuse_id() {
+  { echo 'network,station,time,air_temperature (degC)'; printf 'ids,%s,2018-03-18T0%s:00:00Z,10\n' A 0 A 1 B 2 A 3 B 4 B 5; } >ids.csv
+  mesohub put ids.csv
+  mesohub adjust -s ids/A -v air_temperature --offset '-1 Cel' --reason drift
+  mesohub station rename ids/A B
+  mesohub station release ids/A --from '2018-03-18 03:00'
+  mesohub delete --station ids/B --from '2018-03-18 01:00' --to '2018-03-18 05:00' --yes
+}
+
 # Stores a dated list, a list that needs a page, a rename, a flag, an adjustment and a withdrawal.
 edit_stations() {
   local flag=(flag -s lab/TOWER -v air_temperature --reason test --from '2018-03-18 01:00')
@@ -87,6 +97,9 @@ edit_stations() {
   mesohub adjust -s lab/TOWER -v air_temperature --from '2018-03-18 03:00' --offset '-1.2 Cel' --reason drift
   mesohub "${flag[@]}" --as suspect
   mesohub revert --commit "$(mesohub commits -f csv | sed -n '2s/,.*//p')" --yes
+  if mesohub station --help | grep -w release >/dev/null; then
+    reuse_id
+  fi
   mesohub get --raw -f csv >fixture/expected/raw.csv
   mesohub get --qc mark -f csv >fixture/expected/marked.csv
 }

@@ -51,7 +51,9 @@ class StoredFormatsIT {
   }
 
   private static void assertEdits(StationCalls calls) {
-    assertThat(calls.edits("kinds: ['rename', 'flag', 'adjust', 'withdraw'] withdrawn: true"))
+    assertThat(
+            calls.edits(
+                "networks: 'lab' kinds: ['rename', 'flag', 'adjust', 'withdraw'] withdrawn: true"))
         .map(edit -> edit.getChangeCase() + (edit.getWithdrawnBy().isEmpty() ? "" : " withdrawn"))
         .containsExactly("RENAME", "FLAG", "ADJUST", "FLAG withdrawn", "WITHDRAW");
     assertThat(calls.periods("MAST"))
