@@ -12,7 +12,6 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.quality.RulePeriod;
 import org.mesohub.query.Selection;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
@@ -67,12 +66,8 @@ public interface StationEdits {
         new TimeRange(
             Math.max(range.fromMicros(), TimeRange.TIME_MIN_MICROS) - Day.MICROS, range.toMicros());
     var rows = new Selection(reached, List.of(), Set.of(), null, List.of());
-    return list(new Filter(rows, Set.of("flag", "adjust", "rename", "release"), false, asOfCommit, networks))
-        .map(
-            all ->
-                all.stream()
-                    .filter(one -> !RulePeriod.reach(one.edit()).intersect(range).isEmpty())
-                    .toList())
+    return list(new Filter(
+            rows, Set.of("flag", "adjust", "rename", "release"), false, asOfCommit, networks))
         .map(
             all ->
                 all.isEmpty()

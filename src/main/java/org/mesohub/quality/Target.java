@@ -75,6 +75,8 @@ public record Target(
         "wind_speed",
         List.of(
             "wind_speed_maximum",
+            "wind_speed_minimum",
+            "wind_speed_midrange",
             "wind_speed_of_gust",
             "peak_wind_speed",
             "wind_speed_vector_mean"));

@@ -35,7 +35,6 @@ import org.mesohub.node.HttpProbe;
 class RuleCoverageIT {
   private static final String TENTH = " --from 2024-06-10 --to 2024-06-11";
   private static final String TABLE = "?network,station,time,air_temperature&station=%22$%22";
-  private static final String EDR = "/edr/collections/insitu-observations/locations/7:$?f=GeoJSON";
   private static final String SERIES =
       "/v2/stations/timeseries?stid=$&start=202406100000&end=202406110000";
 
@@ -183,7 +182,6 @@ class RuleCoverageIT {
         "parquet",
         "parquetWMeta",
         "xlsx",
-        EDR,
         SERIES,
         SERIES + "&output=csv",
         SERIES + "&output=csv&units=english"
@@ -197,7 +195,7 @@ class RuleCoverageIT {
             .bytes();
 
     assertRefused("a", download);
-    if (List.of("nc", "ncCF", "parquet", "parquetWMeta", EDR, SERIES).contains(type)) {
+    if (List.of("nc", "ncCF", "parquet", "parquetWMeta", SERIES).contains(type)) {
       assertRefused("b", download);
     }
     assertThat(values("a", "air_temperature")).containsExactly(12.0, 13.37);

@@ -14,10 +14,19 @@ class AdjustedCheckTest {
   }
 
   @Test
+  void the_mark_of_edr_is_recognized() {
+    var table =
+        TextInput.of(
+            "station,time,temp_c,mesohub:adjusted", "A,2024-01-02T10:00:00Z,12,air_temperature");
+    assertThat(table.refusal()).contains("values of air_temperature are adjusted");
+  }
+
+  @Test
   void statistics_of_adjusted_values_are_refused() {
     var table =
         TextInput.of(
-            "station,date,tmax_c,coverage,basis", "A,2024-01-02,12,1.0,air_temperature adjusted");
+            "station,time,temp_c,coverage,basis",
+            "A,2024-01-02T10:00:00Z,12,1.0,air_temperature adjusted");
     assertThat(table.refusal()).contains("'basis'", "--raw");
   }
 
