@@ -230,6 +230,17 @@ tests:
             exp_annotations: {summary: "Maintenance keeps failing on a. Its log has the reason."}
   - interval: 1m
     input_series:
+      - {series: 'mesohub_oldest_pinned_snapshot_age_seconds{job="mesohub", instance="a"}', values: 21700+60x70}
+      - {series: 'mesohub_oldest_pinned_snapshot_age_seconds{job="mesohub", instance="b"}', values: 21000+60x70}
+    alert_rule_test:
+      - {alertname: MesohubSnapshotPinned, eval_time: 4m, exp_alerts: []}
+      - alertname: MesohubSnapshotPinned
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: mesohub, instance: a}
+            exp_annotations: {summary: "a has pinned a snapshot for over 6 hours, which blocks garbage collection and purges. Look for a slow download or backup."}
+  - interval: 1m
+    input_series:
       - {series: 'mesohub_saturated{job="mesohub", instance="a"}', values: 1+0x70}
       - {series: 'mesohub_saturated{job="mesohub", instance="b"}', values: 1 1 0+0x70}
     alert_rule_test:

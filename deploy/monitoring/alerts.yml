@@ -139,6 +139,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Maintenance keeps failing on {{ $labels.instance }}. Its log has the reason."
+      - alert: MesohubSnapshotPinned
+        expr: mesohub_oldest_pinned_snapshot_age_seconds > 6 * 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has pinned a snapshot for over 6 hours, which blocks garbage collection and purges. Look for a slow download or backup."
       - alert: MesohubSaturated
         expr: avg_over_time(mesohub_saturated[5m]) > 0.8
         for: 10m

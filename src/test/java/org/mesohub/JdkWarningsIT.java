@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.mesohub.node.LeakCheck;
 
 /** Nodes and clients print no warnings on the JDKs that are installed. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -134,7 +135,8 @@ class JdkWarningsIT {
     return finish(start(jdk, command), 0);
   }
 
-  private static void stop(Run node) throws Exception {
+  private void stop(Run node) throws Exception {
+    LeakCheck.assertReleased(node.process().pid(), port, folder.resolve("data"));
     node.process().destroy();
     finish(node, 143);
   }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.LeakCheck;
 
 /**
  * Runs the commands of the README, the tutorial, the how-to pages and the page of formats in a
@@ -58,6 +59,14 @@ class ManualIT {
     run("formats", formats);
     run("howto", steps("docs/HOWTO.md"));
     run("maintain", steps("docs/MAINTAIN.md"));
+    ProcessHandle node =
+        processes
+            .get(0)
+            .children()
+            .filter(child -> child.info().command().orElse("").endsWith("java"))
+            .findAny()
+            .orElseThrow();
+    LeakCheck.assertReleased(node.pid(), port, root.resolve("data"));
 
     try (Stream<Path> folders = Files.list(root.resolve("tmp"))) {
       Path plot =

@@ -109,8 +109,11 @@ final class PrefetchingResultStream implements AnswerStream {
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
-      answer.close();
-      onClose.run();
+      try {
+        answer.close();
+      } finally {
+        onClose.run();
+      }
     }
   }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.ChildJvm;
 import org.mesohub.FreePorts;
 import org.mesohub.cli.NodeConnection;
+import org.mesohub.node.LeakCheck;
 
 /** The load and the checker of {@code test-cluster} with one real node that is killed amid puts. */
 @Tag("long")
@@ -42,7 +43,11 @@ class LoadIT {
 
   @AfterEach
   void stop() throws Exception {
-    process.destroyForcibly().waitFor();
+    try {
+      LeakCheck.assertReleased(process.pid(), port, folder.resolve("data"));
+    } finally {
+      kill();
+    }
   }
 
   @Test

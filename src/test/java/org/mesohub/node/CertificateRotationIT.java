@@ -99,8 +99,12 @@ class CertificateRotationIT {
 
   @AfterEach
   void stop() {
-    NodeFixture.await(
-        Future.join(Stream.of(nodes).filter(Objects::nonNull).map(Node::close).toList()));
+    List<Node> started = Stream.of(nodes).filter(Objects::nonNull).toList();
+    try {
+      started.forEach(node -> LeakCheck.assertReleased(node, LeakCheck.PATIENCE));
+    } finally {
+      NodeFixture.await(Future.join(started.stream().map(Node::close).toList()));
+    }
   }
 
   @Test
@@ -122,7 +126,7 @@ class CertificateRotationIT {
 
     issue(next, next);
     reloadAll();
-    NodeFixture.await(nodes[1].close());
+    LeakCheck.close(nodes[1]);
     nodes[1] = NodeFixture.await(Node.start(config(1)));
     putAtBoth("after");
   }

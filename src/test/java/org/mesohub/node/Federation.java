@@ -108,6 +108,11 @@ public final class Federation implements AutoCloseable {
         .collect(Collectors.toMap(name -> name, name -> at(name).status().getCommit()));
   }
 
+  /** Closes all clusters without the {@link LeakCheck}. */
+  public void abandon() {
+    nodes.values().forEach(NodeFixture::abandon);
+  }
+
   @Override
   public void close() {
     NodeFixture.closeAll(nodes.values());

@@ -83,7 +83,7 @@ class MqttIT {
         awaitConnected(client);
         broker.publish("wx/A", untimed(2_000));
         eventually("a commit", () -> assertThat(rows(client)).isPositive());
-        ProcessHandle.of(killed.pid()).orElseThrow().destroyForcibly();
+        killed.kill();
       }
       broker.publish("wx/A", List.of("x".repeat(2 << 20)));
       broker.publish(

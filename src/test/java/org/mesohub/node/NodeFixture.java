@@ -68,7 +68,10 @@ import org.mesohub.proto.v1.StatusRequest;
 import org.mesohub.proto.v1.StatusResponse;
 import org.mesohub.retrieval.Blocking;
 
-/** A whole node in this process, without background work of its own, and a client of it. */
+/**
+ * A whole node in this process, without background work of its own, and a client of it. Stopping or
+ * closing it runs the {@link LeakCheck}.
+ */
 public final class NodeFixture implements AutoCloseable {
   /** Longest wait for any one call; long, since machines that test are busy. */
   private static final long PATIENCE_S = 120;
@@ -106,6 +109,7 @@ public final class NodeFixture implements AutoCloseable {
   private final GrpcClient client =
       GrpcClient.client(vertx, new GrpcClientOptions().setMaxMessageSize(MESSAGE_BYTES_MAX));
   private Node node;
+  private volatile boolean running;
   private int port;
   private HttpClient http;
   private volatile long scrapedNanos = System.nanoTime() - SCRAPE_CACHE_MS * 1_000_000;
@@ -302,17 +306,40 @@ public final class NodeFixture implements AutoCloseable {
   }
 
   public void stop() {
-    await(node.close());
+    if (running) {
+      running = false;
+      LeakCheck.close(node);
+    }
+  }
+
+  /** Stops the node amid its work, and therefore without the {@link LeakCheck}. */
+  public void interrupt() {
+    if (running) {
+      running = false;
+      await(node.close());
+    }
+  }
+
+  /** Closes the node and its client without the {@link LeakCheck}. */
+  public void abandon() {
+    closeClient();
+    interrupt();
+  }
+
+  /** Waits until the node holds no snapshot, slot, budget or temporary file. */
+  public void assertReleased(Duration patience) {
+    LeakCheck.assertReleased(node, patience);
   }
 
   public void start() {
     node = await(Node.start(config, surroundings));
+    running = true;
     port = node.port();
     forgetConnections();
   }
 
   public void restart() {
-    await(node.close());
+    stop();
     start();
   }
 
@@ -693,10 +720,12 @@ public final class NodeFixture implements AutoCloseable {
 
   @Override
   public void close() {
+    closeClient();
+    stop();
+  }
+
+  private void closeClient() {
     forgetConnections();
     await(vertx.close());
-    if (node != null) {
-      await(node.close());
-    }
   }
 }

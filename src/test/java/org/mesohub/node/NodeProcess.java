@@ -17,6 +17,7 @@ public final class NodeProcess implements AutoCloseable {
 
   private final Process process;
   private final int port;
+  private final Path data;
 
   /**
    * Starts it and waits until it listens.
@@ -34,6 +35,7 @@ public final class NodeProcess implements AutoCloseable {
    * @param listen 0: any
    */
   public NodeProcess(Path data, int listen, String more, String... jvm) throws Exception {
+    this.data = data;
     Path config = data.resolveSibling(data.getFileName() + ".yaml");
     Files.writeString(config, "data: " + data + "\nlisten: 127.0.0.1:" + listen + "\n" + more);
     var command = new ArrayList<String>();
@@ -46,7 +48,7 @@ public final class NodeProcess implements AutoCloseable {
     try {
       port = port(output);
     } catch (Exception e) {
-      close();
+      kill();
       throw e;
     }
     // Or the pipe fills, and the node waits for it.
@@ -79,9 +81,20 @@ public final class NodeProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** kill -9. */
+  /** Runs the {@link LeakCheck} unless the process has ended, and then kills it. */
   @Override
   public void close() throws InterruptedException {
+    try {
+      if (isAlive()) {
+        LeakCheck.assertReleased(pid(), port, data);
+      }
+    } finally {
+      kill();
+    }
+  }
+
+  /** kill -9. */
+  public void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 }

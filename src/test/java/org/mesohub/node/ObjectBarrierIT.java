@@ -37,7 +37,7 @@ class ObjectBarrierIT {
       views.forEach(view -> assertStatFails(view, ApiException.Reason.UNAVAILABLE));
     } finally {
       deposed = false;
-      await(node.close());
+      LeakCheck.close(node);
     }
   }
 

@@ -106,6 +106,7 @@ class SupervisorIT {
       ((RatisLog) log.get()).fail("the disk of this test is broken");
       assertThat(eventually("503", () -> http.get("/health/live").expect(503)).text())
           .contains("the disk of this test is broken");
+      LeakCheck.assertReleased(node, LeakCheck.PATIENCE);
     } finally {
       NodeFixture.await(supervisor.close());
     }

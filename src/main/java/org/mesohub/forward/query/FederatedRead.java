@@ -3,6 +3,8 @@ package org.mesohub.forward.query;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,7 @@ final class FederatedRead implements PreparedRead {
   private final Function<Consumer<Runnable>, Future<AnswerStream>> begin;
 
   // Guarded by this.
-  private @Nullable Runnable cancel;
+  private final List<Runnable> cancellations = new ArrayList<>();
   private boolean begun;
   private boolean closed;
 
@@ -63,7 +65,7 @@ final class FederatedRead implements PreparedRead {
             result -> {
               synchronized (this) {
                 begun = true;
-                cancel = null;
+                cancellations.clear();
               }
             });
   }
@@ -71,7 +73,9 @@ final class FederatedRead implements PreparedRead {
   private void onCancel(Runnable action) {
     synchronized (this) {
       if (!closed) {
-        cancel = begun ? null : action;
+        if (!begun) {
+          cancellations.add(action);
+        }
         return;
       }
     }
@@ -80,15 +84,13 @@ final class FederatedRead implements PreparedRead {
 
   @Override
   public void close() {
-    @Nullable Runnable action;
+    List<Runnable> actions;
     synchronized (this) {
       closed = !begun;
-      action = cancel;
-      cancel = null;
+      actions = List.copyOf(cancellations);
+      cancellations.clear();
     }
-    if (action != null) {
-      action.run();
-    }
+    actions.forEach(Runnable::run);
     local.close();
   }
 }

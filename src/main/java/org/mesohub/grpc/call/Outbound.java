@@ -102,7 +102,8 @@ public final class Outbound {
         call.onDrain(this::run);
       } else {
         pending = true;
-        Inbound.attempt(next).onComplete(this::write, failed::accept);
+        Inbound.attempt(next)
+            .onComplete(page -> Inbound.guarded(call, () -> write(page)), failed::accept);
       }
     }
     running = false;

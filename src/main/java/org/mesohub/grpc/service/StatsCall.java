@@ -22,8 +22,14 @@ import org.mesohub.proto.v1.StatsRequest;
 record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
   void serve(Call call, NodeApi node, StatsRequest message) {
     StatisticsQuery.of(node, StatisticsCodec.options(message), System.currentTimeMillis() * 1_000)
-        .compose(query -> query.prepare().map(read -> pages(call, query, read)))
+        .compose(query -> query.prepare().compose(read -> pagesOrClose(call, query, read)))
         .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
+  }
+
+  private Future<Pages> pagesOrClose(Call call, StatisticsQuery query, PreparedRead read) {
+    return Future.succeededFuture()
+        .map(start -> pages(call, query, read))
+        .onFailure(e -> read.close());
   }
 
   private Pages pages(Call call, StatisticsQuery query, PreparedRead read) {

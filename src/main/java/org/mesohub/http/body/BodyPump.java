@@ -99,7 +99,7 @@ public final class BodyPump {
         awaitDrain();
       } else {
         pending = true;
-        pull().onComplete(this::write, this::fail);
+        pull().onComplete(this::writeOrFail, this::fail);
       }
     }
     running = false;
@@ -126,6 +126,18 @@ public final class BodyPump {
     LOG.info("a response was cancelled: the client has not read for {} ms", stalledMillis);
     finish();
     abort();
+  }
+
+  /** An exception in a listener would leave the response open, and its snapshot pinned. */
+  private void writeOrFail(@Nullable Buffer bytes) {
+    try {
+      write(bytes);
+    } catch (RuntimeException e) {
+      if (done) {
+        throw e;
+      }
+      fail(e);
+    }
   }
 
   private void write(@Nullable Buffer bytes) {
@@ -156,8 +168,8 @@ public final class BodyPump {
 
   private void begin() {
     if (!begun) {
-      begun = true;
       head.run();
+      begun = true;
       response.setChunked(!response.headers().contains("content-length"));
     }
   }

@@ -502,7 +502,12 @@ public final class Exchange {
     BodySource body;
     String contentKey = "";
     if (name == null || results == null || bypass) {
-      body = BodySource.closing(create.apply(new BodyEncoder(gzip)), close);
+      try {
+        body = BodySource.closing(create.apply(new BodyEncoder(gzip)), close);
+      } catch (Throwable e) {
+        close.run();
+        throw e;
+      }
     } else {
       // A body that may differ when it is recomputed is compressed for each client.
       boolean sharedGzip = gzip && name.lasting();

@@ -19,9 +19,13 @@ public record PreparedReads(List<PreparedRead> list) {
     return PreparedRead.unnamed(() -> latest ? node.latest(query) : node.query(query));
   }
 
-  /** Prepares a read that may be begun several times. */
+  /**
+   * Prepares a read that may be begun several times. Never throws, so that {@link #all} can close
+   * the reads that were prepared before.
+   */
   public static Future<PreparedRead> prepare(NodeApi node, Query query, boolean latest) {
-    return RestartableRead.of(() -> node.prepare(query, latest));
+    return Future.succeededFuture()
+        .compose(start -> RestartableRead.of(() -> node.prepare(query, latest)));
   }
 
   /** A single read, which is prepared again if it must restart. */

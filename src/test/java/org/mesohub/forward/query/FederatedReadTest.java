@@ -33,6 +33,25 @@ class FederatedReadTest {
   }
 
   @Test
+  void closing_runs_the_cancellation_of_every_sub_query() {
+    var twice =
+        new FederatedRead(
+            PreparedRead.unnamed(() -> Future.failedFuture("not asked")),
+            "",
+            Long.MAX_VALUE,
+            whenGone -> {
+              whenGone.accept(takenBack::incrementAndGet);
+              whenGone.accept(takenBack::incrementAndGet);
+              return answer.future();
+            });
+    twice.begin();
+
+    twice.close();
+
+    assertThat(takenBack).hasValue(2);
+  }
+
+  @Test
   void an_answer_that_has_begun_goes_on() {
     Future<AnswerStream> begun = read.begin();
     answer.complete();

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.config.ConfigFile;
+import org.mesohub.node.LeakCheck;
 import org.mesohub.node.Node;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.NodeProcess;
@@ -103,6 +104,7 @@ final class DamageMatrix implements AutoCloseable {
       put(node, "H", 5, 300);
       RecoveryRig.run(node, "backup", folder.resolve("backup").toString()).succeeded();
       RecoveryRig.awaitMark(data, last());
+      process.kill();
     }
     keep("live", Ending.KILLED.name());
     RecoveryRig.start(config).close();
@@ -211,7 +213,7 @@ final class DamageMatrix implements AutoCloseable {
         assertThat(status.code()).as(status.text()).isEqualTo(1);
         assertThat(status.out()).contains("damaged day");
       } finally {
-        NodeFixture.await(started.close());
+        LeakCheck.close(started);
       }
     }
     return recover(one, config, data);

@@ -70,7 +70,7 @@ class KillIT {
       }
       NodeFixture.await(Future.any(running.get(1), running.get(2), running.get(3)));
       Thread.sleep(random.nextInt(KILL_MS_MAX));
-      process.close();
+      process.kill();
       running.forEach(call -> assertThat(NodeFixture.await(call.otherwiseEmpty().map(1))).isOne());
     }
   }

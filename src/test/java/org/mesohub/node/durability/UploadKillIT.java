@@ -302,7 +302,7 @@ class UploadKillIT {
 
   private static void kill(NodeProcess process) {
     try {
-      process.close();
+      process.kill();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }

@@ -118,6 +118,7 @@ class CrowdIT {
         NodeFixture.await(idle.get(i).ask());
       }
       assertThat(process.isAlive()).isTrue();
+      clients.forEach(NodeFixture::close);
     } finally {
       clients.forEach(NodeFixture::close);
       vertx.close();
@@ -146,6 +147,7 @@ class CrowdIT {
       byte[] read = NodeFixture.eventually("one has been cut", () -> reader.get("radar", 0, 0));
       assertThat(read).isEqualTo(bytes);
       assertThat(process.isAlive()).isTrue();
+      clients.forEach(NodeFixture::close);
     } finally {
       clients.forEach(NodeFixture::close);
     }

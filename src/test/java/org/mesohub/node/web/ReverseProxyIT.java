@@ -56,7 +56,7 @@ class ReverseProxyIT {
         assertLinksHaveThePrefix(http);
         try (InputStream stock = http.open(TABLE);
             InputStream documented = http.open("/weather" + TABLE)) {
-          node.close();
+          node.kill();
           assertThatThrownBy(stock::readAllBytes).isInstanceOf(IOException.class);
           assertThatThrownBy(documented::readAllBytes).isInstanceOf(IOException.class);
         }
