@@ -6,15 +6,16 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.Isolation;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.observation.StationKey;
-import org.mesohub.retrieval.ApiErrors;
 
 /** Makes calls of the node on a context, and blocks until they end. */
 record NodeCalls(Context context) {
@@ -36,10 +37,14 @@ record NodeCalls(Context context) {
             stations,
             some -> await(() -> call.apply(some)),
             e ->
-                !(e.getCause() instanceof TimeoutException)
-                    && Isolation.concernsStations(ApiErrors.toApi(e)))
+                e.getCause() instanceof ApiException api
+                    ? Isolation.concernsStations(api)
+                    : !(e.getCause() instanceof TimeoutException))
         .forEach(
-            (station, e) -> causes.put(station, String.valueOf(ApiErrors.toApi(e).getMessage())));
+            (station, e) ->
+                causes.put(
+                    station,
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage())));
     return causes;
   }
 }

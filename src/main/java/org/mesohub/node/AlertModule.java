@@ -15,10 +15,6 @@ import org.mesohub.overview.Health;
 final class AlertModule {
   private final AlertService service;
 
-  AlertModule(NodeParts parts, Supplier<Future<List<Health>>> health) {
-    this(parts, health, Set::of);
-  }
-
   AlertModule(
       NodeParts parts, Supplier<Future<List<Health>>> health, Supplier<Set<String>> untracked) {
     service =

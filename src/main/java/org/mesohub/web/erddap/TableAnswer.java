@@ -18,9 +18,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
-import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
-import org.mesohub.query.RuleMode;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.web.table.RowFunction;
 import org.mesohub.web.table.Rows;
@@ -47,9 +45,6 @@ public final class TableAnswer {
   /** The columns that it has listed. */
   private final Set<String> adjusted = new TreeSet<>();
 
-  /** Whether a value that cannot be adjusted would be left out of a statistic unasked. */
-  private final boolean hidesUnadjustable;
-
   private final Unadjustable unadjustable = new Unadjustable();
 
   private long written;
@@ -67,9 +62,7 @@ public final class TableAnswer {
       TableRequest request, TableWriter writer, @Nullable SpillSpace space, long cellsMax) {
     this.writer = writer;
     this.names = request.names();
-    this.hidesUnadjustable =
-        request.query().quality() == Quality.KEEP
-            && request.query().rules() == RuleMode.WITHOUT_BAD;
+
     this.matching = new Matching(request);
     int count = request.functionsLeft().size();
     // At most two functions hold rows at a time. One more part is for merging and for the writer.
@@ -106,9 +99,7 @@ public final class TableAnswer {
       }
     }
     unadjustable.add(batch.rows(), 0, batch.rows().rows(), TimeRange.ALL);
-    if (hidesUnadjustable && !notices().isEmpty()) {
-      throw new InvalidQueryException(notices().get(0) + "; add &.qc=remove to leave them out");
-    }
+
     add(matching.of(batch.rows(), null, credits.of(batch)), out);
   }
 

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
@@ -421,7 +422,8 @@ public final class MesonetAnswer {
       quality.add(read.inputs());
       reporting.addAll(reporting(read.inputs()));
     }
-    if (!(present.isEmpty() ? request.showEmpty() : request.wanted().isMet(reporting))) {
+    boolean unknown = IntStream.range(0, read.sensors.size()).anyMatch(read::hasUnadjustable);
+    if (!(present.isEmpty() ? unknown || request.showEmpty() : request.wanted().isMet(reporting))) {
       return;
     }
     told.add(site.key());

@@ -47,11 +47,11 @@ final class StationJson {
     this.request = request;
   }
 
-  /** Positions of the sensors that have values, be they only unadjustable ones. */
+  /** Positions of the sensors that have values. */
   static List<Integer> present(Series series) {
     var present = new ArrayList<Integer>();
     for (int i = 0; i < series.sensors.size(); i++) {
-      if (series.has(i) || series.hasUnadjustable(i)) {
+      if (series.has(i)) {
         present.add(i);
       }
     }
@@ -61,7 +61,10 @@ final class StationJson {
   /** Positions of the sensors to write. */
   List<Integer> shown(Series series) {
     if (!request.options().emptyVariables()) {
-      return present(series);
+      return IntStream.range(0, series.sensors.size())
+          .filter(i -> series.has(i) || series.hasUnadjustable(i))
+          .boxed()
+          .toList();
     }
     // A derived sensor and the empty one of its variable must be adjacent.
     List<String> order = series.sensors.stream().map(Sensor::name).toList();

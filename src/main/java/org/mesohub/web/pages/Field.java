@@ -81,6 +81,9 @@ public final class Field {
     offered.addAll(PlainNames.offered(columns));
     targets = new ArrayList<>(Quantities.of(offered, request.units()));
     targets.removeIf(target -> !target.variable().equals(request.variable()));
+    // A map has one unit, which is the first of each quantity.
+    targets.retainAll(
+        Channels.byQuantity(targets).values().stream().map(units -> units.get(0)).toList());
     targets.replaceAll(this::inDisplayUnit);
     var all = new ArrayList<>(targets);
     all.add(Quantities.LATITUDE);

@@ -32,9 +32,8 @@ final class Quantities {
     for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(answer).entrySet()) {
       Column quantity = stored.getKey();
       if (!POSITION.contains(quantity.variable())) {
-        Column target =
-            Channels.inUnit(quantity, stored.getValue(), variable -> unit(variable, system));
-        targets.add(target);
+        targets.addAll(
+            Channels.inUnits(quantity, stored.getValue(), variable -> unit(variable, system)));
       }
     }
     return new ArrayList<>(targets);

@@ -176,7 +176,7 @@ class FailingStationIT {
       assertThat(client.ok("get --qc mark"))
           .contains("battery[%]:unadjustable,battery[%]:unadjustable");
       assertThat(client.ok("get --raw")).contains(",87");
-      assertThat(client.run("indices --index max(battery)", "").err()).contains(notice);
+      assertThat(client.run("indices --index max(battery.max)", "").err()).contains(notice);
       client.ok("check");
       assertThat(
               get(client, table + "?station,battery,battery_in_V&battery_in_V%3E12.5")
@@ -200,6 +200,16 @@ class FailingStationIT {
     assertThat(ops.refused("get --where battery>50%", ""))
         .contains("secret/HUT", "cannot be applied");
     ops.ok("export " + folder.resolve("export"));
+    for (String path :
+        List.of(
+            "qcsegments?recent=60",
+            "statistics?recent=60",
+            "latest?output=geojson",
+            "timeseries?recent=60&output=csv")) {
+      assertThat(get(ops, "/v2/stations/" + path + "&stid=HUT").expect(200).text())
+          .as(path)
+          .doesNotContain("87.0");
+    }
     String mean = table + "?station,battery,battery_in_V&orderByMean(%22station%22)";
     assertThat(get(ops, mean + "&.qc=remove").expect(200).text())
         .contains("A,NaN,13.0", "HUT,NaN,12.2");
