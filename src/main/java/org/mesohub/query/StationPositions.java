@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
@@ -73,9 +74,14 @@ public record StationPositions(History recorded, List<StationPlace> places) {
   public List<Stay> stays() {
     var stays = new ArrayList<Stay>();
     var repeated = new HashSet<StationPlace>();
-    long firstMove = firstChange(List.of(Field.LATITUDE, Field.LONGITUDE, Field.ELEVATION));
-    long firstNewSite = firstChange(List.of(Field.LATITUDE, Field.LONGITUDE));
-    Period before = recorded.periods().get(0);
+    Period first = recorded.periods().get(0);
+    long firstMove = start(one -> isMove(first, one));
+    long firstNewSite =
+        start(
+            one ->
+                !one.latitude().equals(first.latitude())
+                    || !one.longitude().equals(first.longitude()));
+    Period before = first;
     for (Period record : recorded.periods()) {
       long from = record.range().fromMicros();
       boolean isMove = isMove(before, record);
@@ -116,13 +122,9 @@ public record StationPositions(History recorded, List<StationPlace> places) {
         : place < places.size() ? places.get(place).sinceMicros() : TimeRange.TIME_END_MICROS;
   }
 
-  private long firstChange(List<Field> fields) {
-    Description first = recorded.periods().get(0).description();
+  private long start(Predicate<Period> test) {
     return recorded.periods().stream()
-        .filter(
-            one ->
-                fields.stream()
-                    .anyMatch(field -> !one.description().get(field).equals(first.get(field))))
+        .filter(test)
         .mapToLong(one -> one.range().fromMicros())
         .findFirst()
         .orElse(TimeRange.TIME_END_MICROS);

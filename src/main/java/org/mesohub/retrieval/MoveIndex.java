@@ -2,15 +2,13 @@ package org.mesohub.retrieval;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.hash.Sha256;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -26,7 +24,6 @@ import org.mesohub.store.StoreException;
 
 /** The stations with recorded moves, and when these prevail over their rows. Thread-safe. */
 final class MoveIndex {
-  private static final int ID_BYTES = 16;
 
   /** The moves of the stations that were requested since the rows last changed. */
   private record Resolved(
@@ -75,20 +72,16 @@ final class MoveIndex {
               at,
               Selection.ALL.withStations(
                   missing.stream()
-                      
                       .map(id -> new StationSelector(id.network(), id.station()))
                       .toList()),
-              described.ledger().renames(), (failure, days) -> {
+              described.ledger().renames(),
+              (failure, days) -> {
                 if (!StoreException.isDamage(failure)) {
                   throw failure;
                 }
               });
       for (StationKey key : missing) {
-        known.moves.put(
-            key,
-            resolve(
-                key,
-                rows.get(key)));
+        known.moves.put(key, resolve(key, rows.get(key)));
       }
     }
     return selected.stream()
@@ -96,8 +89,6 @@ final class MoveIndex {
         .filter(move -> move.overlaps(selection.range()))
         .toList();
   }
-
-  
 
   private Resolved resolved(CatalogueState at) {
     var origin = StationDirectory.Origin.of(at);
@@ -150,13 +141,10 @@ final class MoveIndex {
     String content =
         List.of(key, period.fromMicros(), period.toMicros(), move.values().texts(), move.cleared())
             .toString();
-    byte[] hash = Sha256.newDigest().digest(content.getBytes(StandardCharsets.UTF_8));
-    return new Edit(
-        key,
-        period,
-        move,
-        "",
-        new Stamp(HexFormat.of().formatHex(hash, 0, ID_BYTES), cluster, 0, 1, "", ""),
-        0);
+    String id =
+        UUID.nameUUIDFromBytes(content.getBytes(StandardCharsets.UTF_8))
+            .toString()
+            .replace("-", "");
+    return new Edit(key, period, move, "", new Stamp(id, cluster, 0, 1, "", ""), 0);
   }
 }

@@ -108,7 +108,12 @@ public final class ForwardedQueryHandler {
     result =
         withEdits(result, query.of(during(query.selection(), days), 0), denied, relayed, forwarder);
     TimeRange range = query.selection().range();
-    return sums == null ? result : result.map(rows -> new SummedResult(rows, sums, range));
+    Future<AnswerStream> opened = result;
+    return sums == null
+        ? opened
+        : opened
+            .<AnswerStream>map(rows -> new SummedResult(rows, sums, range))
+            .onFailure(e -> opened.onSuccess(AnswerStream::close));
   }
 
   /** Implements {@link org.mesohub.api.FederationApi#split}. */

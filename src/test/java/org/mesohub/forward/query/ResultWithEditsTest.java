@@ -18,7 +18,9 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEdits;
 import org.mesohub.query.Selection;
+import org.mesohub.query.VersionRead;
 import org.mesohub.station.Change;
+import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Stamp;
 
@@ -51,6 +53,25 @@ class ResultWithEditsTest {
     List<Edit> flags =
         IntStream.rangeClosed(1, count).mapToObj(i -> flag.stamped(stamp, i)).toList();
     return ResultWithEdits.of(new NoRows(), Query.of(Selection.ALL), flags, true, "far");
+  }
+
+  @Test
+  void a_caller_without_moves_gets_resolved_rows_but_no_versions() {
+    var move =
+        new Edit(
+            new StationKey("n", "S"),
+            TimeRange.ALL,
+            Change.Describe.listed(Description.of("48", "9")),
+            "");
+    Query rows = Query.of(Selection.ALL);
+    AnswerStream result = ResultWithEdits.of(new NoRows(), rows, List.of(move), true, "far");
+
+    assertThat(ResultWithEdits.requireNoMoves(result, rows, "far")).isSameAs(result);
+    assertThatThrownBy(
+            () ->
+                ResultWithEdits.requireNoMoves(
+                    result, rows.asVersions(VersionRead.UNFILTERED), "far"))
+        .hasMessageContaining("has recorded a move");
   }
 
   @Test

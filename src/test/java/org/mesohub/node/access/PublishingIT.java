@@ -141,8 +141,8 @@ class PublishingIT {
             "uni,ROOF,Roof,41,-112,1400,,0-840-0-ROOF,2024-05-01T12:00:00Z,2024-06-01T12:00:00Z");
     assertThat(rows("station_history.csv"))
         .contains(
-            "uni,ROOF,field,latitude,40,,2024-05-15T00:00:00Z",
-            "uni,ROOF,field,latitude,41,2024-05-15T00:00:00Z,");
+            "uni,ROOF,field,latitude,40,,2024-05-15T07:00:00Z",
+            "uni,ROOF,field,latitude,41,2024-05-15T07:00:00Z,");
     ops.refused("put --dry-run " + folder.resolve("station_history.csv"), "");
     assertThat(rows("flags.csv"))
         .containsExactly(
