@@ -206,7 +206,10 @@ class FailingStationIT {
             "statistics?recent=60",
             "latest?output=geojson",
             "timeseries?recent=60&output=csv")) {
-      assertThat(get(ops, "/v2/stations/" + path + "&stid=HUT").expect(200).text())
+      assertThat(
+              get(ops, "/v2/stations/" + path + "&stid=HUT&vars=battery,air_temp")
+                  .expect(200)
+                  .text())
           .as(path)
           .doesNotContain("87.0");
     }
