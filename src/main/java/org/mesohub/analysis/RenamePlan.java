@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
@@ -17,6 +18,7 @@ import org.mesohub.station.Join;
 /** Finds the renames of one request that join two stations, and the periods of their rows. */
 final class RenamePlan {
   private final Consumer<String> warnings;
+  private final long nowMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
 
   /** The periods of rows by the new ids of earlier renames in the request. */
   private final Map<StationKey, TimeRange> renamed = new HashMap<>();
@@ -66,10 +68,11 @@ final class RenamePlan {
     return new Change.Rename(asked.id(), new Join(own, other));
   }
 
-  private static TimeRange rows(NodeApi.StationInfo station) {
+  /** A wrong clock must not extend a period of record into the future. */
+  private TimeRange rows(NodeApi.StationInfo station) {
     return station.rows() == 0
         ? Join.NO_ROWS
-        : new TimeRange(station.firstMicros(), station.lastMicros() + 1);
+        : new TimeRange(station.firstMicros(), Math.min(station.lastMicros(), nowMicros) + 1);
   }
 
   private static Instant time(long micros) {

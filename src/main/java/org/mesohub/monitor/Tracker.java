@@ -156,7 +156,10 @@ final class Tracker {
 
   private void forgetRenamed(Renames before, Renames after) {
     Stream.concat(before.renamed().stream(), after.renamed().stream())
-        .filter(id -> before.events(id).size() != after.events(id).size())
+        .filter(
+            id ->
+                before.events(id).size() != after.events(id).size()
+                    || before.isJoined(id) != after.isJoined(id))
         .forEach(tracks::remove);
   }
 

@@ -97,7 +97,8 @@ final class RuleIndex {
   }
 
   private String hashOfEvents(StationKey id) {
-    return " " + renames.events(id).stream().mapToLong(event -> Rule.hash(event.id(), 1)).sum();
+    return " "
+        + renames.events(id).stream().mapToLong(event -> Rule.hash(event.revision(), 1)).sum();
   }
 
   private void add(StationKey id, List<Rule> own) {

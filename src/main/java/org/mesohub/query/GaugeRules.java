@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.function.IntUnaryOperator;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -61,10 +61,6 @@ public final class GaugeRules {
 
   public static final GaugeRules NONE = new GaugeRules("", METAR_HOUR);
 
-  /**
-   * @param badHours whether a flag that is not one of {@link RulePeriod#isDates dates} makes it bad
-   * @param rowGrade that of a report whose row has this time
-   */
   private static final Set<String> COUNTERS =
       Set.of(
           PlainNames.SINCE_0000_UTC, PlainNames.SINCE_LOCAL_MIDNIGHT, "precipitation_gauge_total");
@@ -72,6 +68,10 @@ public final class GaugeRules {
   /** Begins the line that names a gauge. As a rule, it would cover no column. */
   private static final String NAME = "(gauge) ";
 
+  /**
+   * @param badHours whether a flag that is not one of {@link RulePeriod#isDates dates} makes it bad
+   * @param rowGrade that of a report whose row has this time
+   */
   private record State(boolean bad, boolean badHours, @Nullable Grade rowGrade, double gain) {
     State flagged(Grade grade, boolean dates) {
       return new State(

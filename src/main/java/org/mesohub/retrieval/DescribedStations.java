@@ -83,7 +83,7 @@ public final class DescribedStations {
     return Stream.concat(undatedLine(id), entries.getOrDefault(id, List.of()).stream())
         .map(edit -> scope(edit, id))
         .distinct()
-        .flatMap(scope -> scope.described().stream())
+        .flatMap(scope -> scope.stations().stream())
         .map(station -> station.equals(named) ? id : station)
         .toList();
   }

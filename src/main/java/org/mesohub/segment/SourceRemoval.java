@@ -8,13 +8,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.segment.diff.Revision;
 import org.mesohub.segment.diff.ShownCells;
@@ -42,6 +45,7 @@ public final class SourceRemoval {
   /** The window of the input that later keys may be in; null at the end. */
   private @Nullable Revision window;
 
+  private Set<StationKey> renamed = Set.of();
   private int nextGroup;
   private long correctedRows;
 
@@ -66,6 +70,16 @@ public final class SourceRemoval {
     this.input = input;
     this.rank = rank;
     nextWindow();
+  }
+
+  /**
+   * Makes corrections under some ids rank like the cells that they replace, and not above later
+   * puts under the station's other ids.
+   */
+  @Internal(shared = true)
+  public SourceRemoval withRenamed(Set<StationKey> ids) {
+    renamed = ids;
+    return this;
   }
 
   /** Whether versions of an origin are replaced. */
@@ -133,15 +147,23 @@ public final class SourceRemoval {
     if (stale.isEmpty()) {
       return;
     }
+    RowKey key = row.all.key(row.key);
+    long time =
+        renamed.contains(key.station())
+            ? stale.stream()
+                .mapToLong(cell -> row.all.origin(cell.version).originTimeMicros())
+                .max()
+                .orElseThrow()
+            : 0;
     List<Cell> restored = restored(row, stale);
     stale.removeIf(
         cell ->
             !cell.cells.isPresent(cell.version)
                 || restored.stream().anyMatch(back -> hides(back, cell.cells.column())));
     correctedRows += stale.isEmpty() && restored.isEmpty() ? 0 : 1;
-    RowKey key = row.all.key(row.key);
-    byOrigin(row.all, stale).forEach((origin, cells) -> corrections.add(key, origin, cells, false));
-    byOrigin(row.others, restored)
+    byOrigin(row.all, stale, time)
+        .forEach((origin, cells) -> corrections.add(key, origin, cells, false));
+    byOrigin(row.others, restored, time)
         .forEach((origin, cells) -> corrections.add(key, origin, cells, true));
   }
 
@@ -174,12 +196,16 @@ public final class SourceRemoval {
   }
 
   /** Corrections keep the source and licence of the cells that they withdraw or restore. */
-  private static Map<Origin, List<Cell>> byOrigin(ShownCells versions, List<Cell> cells) {
+  private static Map<Origin, List<Cell>> byOrigin(
+      ShownCells versions, List<Cell> cells, long originTimeMicros) {
     Map<Origin, List<Cell>> byOrigin = new LinkedHashMap<>();
     for (Cell cell : cells) {
       Origin origin = versions.origin(cell.version);
       byOrigin
-          .computeIfAbsent(Origin.local(origin.source(), origin.licence()), o -> new ArrayList<>())
+          .computeIfAbsent(
+              new Origin(
+                  Origin.OWN, "", Origin.OWN, originTimeMicros, origin.source(), origin.licence()),
+              o -> new ArrayList<>())
           .add(cell);
     }
     return byOrigin;

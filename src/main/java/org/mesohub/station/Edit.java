@@ -37,6 +37,13 @@ public record Edit(
     return index == 0 ? stamp.batch() : stamp.batch() + "." + index;
   }
 
+  /**
+   * Its id, and whether it is a join: a cluster of 0.3.0 stores a copy of one as a plain rename.
+   */
+  public String revision() {
+    return change instanceof Change.Rename rename && rename.join() != null ? id() + " join" : id();
+  }
+
   /** Whether a text is its id or that of its batch. */
   public boolean isNamedBy(String target) {
     return target.startsWith(stamp.batch())

@@ -1,6 +1,5 @@
 package org.mesohub.station;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,32 +21,21 @@ public final class EditScope {
   final Set<Lineage> nodes;
 
   private final Set<StationKey> stations = new LinkedHashSet<>();
-  private final List<StationKey> described = new ArrayList<>(1);
+
   private final boolean partial;
 
-  /**
-   * @param aliases nodes that were no stations of their own before a withdrawn rename
-   */
-  EditScope(IdFamily family, Set<Lineage> nodes, Set<Lineage> aliases) {
+  EditScope(IdFamily family, Set<Lineage> nodes) {
     this.family = family;
     this.nodes = nodes;
     this.partial = !nodes.stream().map(Lineage::root).allMatch(nodes::contains);
     for (Lineage node : nodes) {
       stations.add(node.root().name.rows.id());
-      if (!aliases.contains(node)) {
-        described.add(node.root().name.rows.id());
-      }
     }
   }
 
   /** The current ids of the stations of which it covers rows. */
   public Set<StationKey> stations() {
     return Collections.unmodifiableSet(stations);
-  }
-
-  /** The {@link #stations} without ids that only a withdrawn rename had introduced. */
-  public List<StationKey> described() {
-    return Collections.unmodifiableList(described);
   }
 
   /** Whether one of its stations also has rows that it does not cover. */

@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +42,7 @@ final class IdFamily {
   private final List<Undone> undone = new ArrayList<>(0);
   private final Map<StationKey, List<Edit>> undoneReleases = new HashMap<>();
 
-  /** By the node of an edit's id and the last event before the edit. */
+  /** By the node of an edit's id, the last event before the edit, and its kind. */
   private final Map<List<Object>, EditScope> scopes = new ConcurrentHashMap<>();
 
   /**
@@ -139,18 +140,19 @@ final class IdFamily {
             edit.station(),
             node -> Edit.ORDER.compare(Objects.requireNonNull(node.release), edit) <= 0);
     Edit event = events.floor(edit);
-    // A line of a list is about the id that it names, also after a rename is withdrawn.
-    boolean follows = !edit.stamp().isOfList();
+    boolean isLine = edit.stamp().isOfList();
     return scopes.computeIfAbsent(
-        List.of(named, Optional.ofNullable(event), follows),
-        absent -> scope(named.rootAt(edit), edit, follows ? undone : List.of()));
+        List.of(named, Optional.ofNullable(event), isLine, edit.change() instanceof Change.Entry),
+        absent ->
+            new EditScope(
+                this, isLine ? Set.of(named.listedAt(edit)) : connected(named.rootAt(edit), edit)));
   }
 
-  /** Adds the stations that renames, withdrawn since, had made one with that of an edit. */
-  private EditScope scope(Lineage own, Edit edit, List<Undone> renames) {
+  /** A station, and those that renames, withdrawn since, had made one with it at an edit. */
+  private Set<Lineage> connected(Lineage own, Edit edit) {
     var neighbours = new HashMap<Lineage, List<Lineage>>();
     var aliases = new HashSet<Lineage>();
-    for (Undone rename : renames) {
+    for (Undone rename : undone) {
       Lineage source = rename.source.rootAt(edit);
       Lineage target = rename.target.rootAt(edit);
       if (source != target && Withdrawals.wasInForce(rename.chain, edit)) {
@@ -169,6 +171,12 @@ final class IdFamily {
         }
       }
     }
-    return new EditScope(this, found, aliases);
+    // The new id of a withdrawn rename keeps no records, and no rules once a rename has found it
+    // free.
+    found.removeIf(
+        node ->
+            aliases.contains(node)
+                && (edit.change() instanceof Change.Entry || node.part() != node));
+    return found;
   }
 }

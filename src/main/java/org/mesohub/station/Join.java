@@ -1,6 +1,7 @@
 package org.mesohub.station;
 
 import org.mesohub.Internal;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 
 /**
@@ -17,9 +18,25 @@ public record Join(TimeRange source, TimeRange target) {
   /** A client's consent to a join; the node fills in the periods. */
   public static final Join REQUESTED = new Join(NO_ROWS, NO_ROWS);
 
-  /** Whether the target continues the source. Otherwise the source continues the target. */
+  /**
+   * Whether the target continues the source. Otherwise the source continues the target. The
+   * successor ends later, or begins later if both end within a day.
+   */
   public boolean targetSucceeds() {
-    return source.isEmpty() || target.isEmpty() || target.toMicros() >= source.toMicros();
+    return source.isEmpty()
+        || target.isEmpty()
+        || (endTogether()
+            ? target.fromMicros() >= source.fromMicros()
+            : target.toMicros() > source.toMicros());
+  }
+
+  private boolean endTogether() {
+    return Math.abs(target.toMicros() - source.toMicros()) < Day.MICROS;
+  }
+
+  /** Whether the predecessor's id may still be the one that reports. */
+  boolean predecessorMayContinue() {
+    return !targetSucceeds() || (!source.intersect(target).isEmpty() && endTogether());
   }
 
   /** When the records of the predecessor apply; those of the successor apply at all other times. */
@@ -49,13 +66,15 @@ public record Join(TimeRange source, TimeRange target) {
             own.fromMicros() <= other.fromMicros()
                 ? TimeRange.TIME_MIN_MICROS
                 : Math.min(own.fromMicros(), other.toMicros()),
-            own.toMicros() >= other.toMicros()
+            ofSource != targetSucceeds()
                 ? TimeRange.TIME_END_MICROS
                 : Math.max(own.toMicros(), other.fromMicros()));
   }
 
   /** Whether a row under the target's id can only be a correction or a copy of the source's. */
   boolean isOnlySourceAt(long timeMicros) {
-    return source.contains(timeMicros) && !target.contains(timeMicros);
+    return source.contains(timeMicros)
+        && !target.contains(timeMicros)
+        && (!targetSucceeds() || target.isEmpty() || timeMicros < target.fromMicros());
   }
 }

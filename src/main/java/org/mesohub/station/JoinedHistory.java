@@ -73,6 +73,16 @@ public final class JoinedHistory {
           earlier.contains(from)
               ? filled(predecessor.at(from), successor.at(from))
               : filled(successor.at(from), predecessor.at(from));
+      // A retired id must not take a reporting one out of the overview and the alerts.
+      if (join.predecessorMayContinue()
+          && isRetired(facts)
+          && isRetired(successor.at(Long.MAX_VALUE))
+          && !isRetired(predecessor.at(from))) {
+        facts =
+            facts.with(
+                new Change.Describe(
+                    Description.NONE, Set.of(Field.STATUS), Map.of(), Map.of(), false));
+      }
       if (!periods.isEmpty() && periods.get(periods.size() - 1).hasFactsOf(facts)) {
         from = periods.remove(periods.size() - 1).range().fromMicros();
       }
@@ -89,11 +99,11 @@ public final class JoinedHistory {
         own.hasPosition()
             && Stream.of(Field.LATITUDE, Field.LONGITUDE)
                 .anyMatch(field -> own.description().isChangedBy(theirs, field));
-    boolean retired = theirs.get(Field.STATUS).equalsIgnoreCase("INACTIVE");
+
     Description shared =
         Description.from(
             field ->
-                (field == Field.STATUS && retired) || (field.isCoordinate() && elsewhere)
+                (field == Field.STATUS && isRetired(other)) || (field.isCoordinate() && elsewhere)
                     ? ""
                     : theirs.get(field));
     return new Period(
@@ -108,5 +118,9 @@ public final class JoinedHistory {
     var all = new HashMap<>(other);
     all.putAll(own);
     return Map.copyOf(all);
+  }
+
+  private static boolean isRetired(Period period) {
+    return period.description().get(Field.STATUS).equalsIgnoreCase("INACTIVE");
   }
 }

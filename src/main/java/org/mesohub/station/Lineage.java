@@ -71,6 +71,19 @@ final class Lineage {
     return climb(node -> node.linkedAt.test(edit));
   }
 
+  /**
+   * What a line of a station list with its id is about: a former id stands for its side of a join.
+   */
+  Lineage listedAt(Edit line) {
+    Lineage current = root().name;
+    return climb(
+        node -> {
+          Junction both = Objects.requireNonNull(node.parent).junction;
+          return node.linkedAt.test(line)
+              && (both == null || both.source != node || current.isWithin(Set.of(node)));
+        });
+  }
+
   /** The first id of the station that it belonged to before any join; a join is its own part. */
   Lineage part() {
     return climb(node -> Objects.requireNonNull(node.parent).junction == null);

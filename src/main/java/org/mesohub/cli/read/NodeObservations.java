@@ -176,7 +176,7 @@ final class NodeObservations implements Observations {
     if (query.getRaw()) {
       return List.of();
     }
-    var request = ListEditsRequest.newBuilder().addKinds("flag").addKinds("rename");
+    var request = ListEditsRequest.newBuilder().addKinds("flag");
     try {
       return StationCalls.list(client, request.setAsOfCommit(query.getAsOfCommit()).build())
           .stream()

@@ -48,7 +48,7 @@ public final class CommitEdits {
   private static List<String> kinds(String commitKind) {
     return switch (commitKind) {
       case "flag", "adjust" -> List.of(commitKind);
-      case "stations" -> List.of("describe", "sensor", "note", "rename", "remove");
+      case "stations" -> List.of("describe", "sensor", "note", "rename", "release", "remove");
       default -> List.of();
     };
   }

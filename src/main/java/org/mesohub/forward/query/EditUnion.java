@@ -90,8 +90,8 @@ record EditUnion(
   }
 
   private static Stream<Edit> onlyIn(Ledger one, Ledger other) {
-    Set<String> ids = other.inForce().stream().map(Edit::id).collect(Collectors.toSet());
-    return one.inForce().stream().filter(edit -> !ids.contains(edit.id()));
+    Set<String> ids = other.inForce().stream().map(Edit::revision).collect(Collectors.toSet());
+    return one.inForce().stream().filter(edit -> !ids.contains(edit.revision()));
   }
 
   private static Days days(Edit edit) {

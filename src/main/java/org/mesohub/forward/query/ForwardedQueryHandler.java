@@ -184,7 +184,7 @@ public final class ForwardedQueryHandler {
                     all ->
                         relayed.knowsMoves()
                             ? all
-                            : ResultWithEdits.requireNoMoves(all, query, settings.cluster()))
+                            : ResultWithEdits.requireOlderEdits(all, query, settings.cluster()))
                 .onFailure(e -> rows.close()));
   }
 

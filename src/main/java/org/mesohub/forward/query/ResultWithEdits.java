@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.catalog.Snapshots;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
@@ -44,18 +45,24 @@ record ResultWithEdits(AnswerStream result, AnswerHeader header) implements Answ
     return new ResultWithEdits(result, new AnswerHeader(header.commit(), header.columns(), sent));
   }
 
-  /** Throws INVALID if a result has versions whose coordinates the caller would have to replace. */
-  static AnswerStream requireNoMoves(AnswerStream result, Query query, String cluster) {
+  /**
+   * Throws INVALID if a result has versions to which a caller of 0.3.0 would have to apply a move,
+   * a join or a release.
+   */
+  static AnswerStream requireOlderEdits(AnswerStream result, Query query, String cluster) {
     if (query.versions() != null) {
-      requireNoMoves(
+      requireOlderEdits(
           Objects.requireNonNullElse(result.header().context(), Context.NONE).edits(), cluster);
     }
     return result;
   }
 
-  private static void requireNoMoves(List<Edit> edits, String cluster) {
+  private static void requireOlderEdits(List<Edit> edits, String cluster) {
     if (edits.stream().anyMatch(edit -> edit.change() instanceof Change.Describe)) {
       throw tooOld(cluster, "has recorded a move that replaces the coordinates of these rows");
+    }
+    if (Snapshots.levelOf(edits) > Snapshots.WITH_EDITS) {
+      throw tooOld(cluster, "has joined stations or released an id of this query");
     }
   }
 
@@ -75,9 +82,7 @@ record ResultWithEdits(AnswerStream result, AnswerHeader header) implements Answ
     Selection selection = query.selection();
     Renames renames = ledger.renames();
     boolean versions = query.versions() != null;
-    if (versions && !renames.released().isEmpty()) {
-      throw tooOld(cluster, "has released an id of this query");
-    }
+
     // The caller drops the rows of ids that it has not named.
     if (!selection.stations().isEmpty()
         && renames.renamed().stream()
@@ -92,7 +97,7 @@ record ResultWithEdits(AnswerStream result, AnswerHeader header) implements Answ
     if (ledger.inForce().stream().anyMatch(edit -> edit.change() instanceof Change.Rule)) {
       throw tooOld(cluster, "has flags or adjustments for these rows");
     }
-    requireNoMoves(ledger.inForce(), cluster);
+    requireOlderEdits(ledger.inForce(), cluster);
     if (context.inside().crossing(selection.range()).anyMatch(selection::covers)) {
       throw tooOld(cluster, "has a station that moved into or out of this box");
     }

@@ -84,8 +84,10 @@ final class AdjustedValueSearch {
     if (diff.changed() == null || store.at().edits().isEmpty()) {
       return;
     }
-    // A download has the current id, so it is new beside the rows of a former one.
+
     Renames renames = store.at().edits().ledger().renames();
+    PutTally.noteReleasedIds(renames, rows, putOf, tallies);
+    // A download has the current id, so it is new beside the rows of a former one.
     if (diff.counts().stream().anyMatch(put -> put.corrected() > 0)
         || (!renames.isEmpty() && rows.stations().stream().anyMatch(renames.renamed()::contains))) {
       var search = new AdjustedValueSearch(store, rows);

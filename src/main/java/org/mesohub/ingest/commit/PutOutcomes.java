@@ -29,7 +29,7 @@ public final class PutOutcomes {
   }
 
   static PutOutcome of(PutInfo info, PutTally tally, long commit, Conflicts conflicts) {
-    PutFindings own = info.with(List.of(), tally.adjusted().warnings()).findings();
+    PutFindings own = info.with(List.of(), tally.warnings()).findings();
     PutFindings findings = ConflictReport.addTo(own, info.format(), conflicts);
     return of(info, tally, commit, false, "", findings);
   }

@@ -149,7 +149,8 @@ public final class SourceCleanup {
     Set<Day> days = new HashSet<>();
     try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
       var removal =
-          new SourceRemoval(source, lastCommit, windows, stored.rank(), put.scope()::permits);
+          new SourceRemoval(source, lastCommit, windows, stored.rank(), put.scope()::permits)
+              .withRenamed(state.edits().ledger().renames().renamed());
       for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
         Day day = entry.getKey();
         if (only == null ? !stored.mayHave(day, removal::isReplaced) : !only.contains(day)) {

@@ -53,8 +53,8 @@ public record EditCopies(EditWriter writer) {
     var known = new HashSet<String>();
     described.ledger().all().stream()
         .filter(edit -> batches.contains(edit.stamp().batch()))
-        .forEach(edit -> known.add(edit.id()));
-    List<Edit> added = edits.stream().filter(edit -> known.add(edit.id())).toList();
+        .forEach(edit -> known.addAll(List.of(edit.id(), edit.revision())));
+    List<Edit> added = edits.stream().filter(edit -> known.add(edit.revision())).toList();
     if (added.isEmpty()) {
       return true;
     }

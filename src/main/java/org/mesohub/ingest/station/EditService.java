@@ -83,11 +83,10 @@ public record EditService(
                   .filter(
                       edit ->
                           filter.kinds().isEmpty() || filter.kinds().contains(edit.change().kind()))
+                  // Late rows under a former id may extend a rule beyond the period that is shown.
+                  .filter(edit -> edit.overlaps(filter.selection().range()))
                   .flatMap(edit -> ledger.renames().byStation(edit).stream())
-                  .filter(
-                      edit ->
-                          edit.overlaps(filter.selection().range())
-                              && selected.test(edit.station()))
+                  .filter(edit -> selected.test(edit.station()))
                   .map(edit -> entry(edit, ledger))
                   .toList();
         });

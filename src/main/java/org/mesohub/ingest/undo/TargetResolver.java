@@ -122,14 +122,18 @@ final class TargetResolver {
           versions, List.of(), range, Set.copyOf(reversal.getNetworksList()), false, 0);
     }
     int days = record == null ? 0 : record.getDays();
-    for (Tombstone deletion : state.tombstones()) {
-      if (deletion.commit() == commit) {
-        if (!deletion.cluster().isEmpty()) {
-          throw refuse.copied();
-        }
-        TimeRange range = deletion.range().intersect(TimeRange.ALL);
-        return new RevertTarget(versions, List.of(), range, deletion.networks(), false, days);
+    List<Tombstone> deletions =
+        state.tombstones().stream().filter(one -> one.commit() == commit).toList();
+    if (!deletions.isEmpty()) {
+      if (!deletions.get(0).cluster().isEmpty()) {
+        throw refuse.copied();
       }
+      TimeRange range =
+          deletions.stream().map(Tombstone::range).reduce(TimeRange::span).orElseThrow();
+      Set<String> networks =
+          deletions.stream().flatMap(one -> one.networks().stream()).collect(Collectors.toSet());
+      return new RevertTarget(
+          versions, List.of(), range.intersect(TimeRange.ALL), networks, false, days);
     }
     return record == null
         ? new RevertTarget(versions, List.of(), TimeRange.ALL, Set.of(), true, 0)

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.StationCalls;
 import org.mesohub.proto.v1.DeleteRequest;
 import org.mesohub.proto.v1.DeleteResponse;
@@ -244,7 +246,7 @@ class DatedIdsIT {
 
     String release = edit("ROOF", "release_from_us: " + micros(3));
     edit("TEST", "rename: 'ROOF'");
-    put("ROOF", 3, 30);
+    put("ROOF", 99, 30);
 
     assertReads("ROOF_OLD", "ROOF_OLD=0 ROOF_OLD=1 ROOF_OLD=2");
     assertReads("ROOF", "ROOF=20 ROOF=30");
@@ -255,7 +257,7 @@ class DatedIdsIT {
                 List.of(one.getStation().getId(), one.getName(), one.getFirstUs(), one.getLastUs())
                     .toString())
         .containsExactly(
-            List.of("ROOF", "", micros(1), micros(3)).toString(),
+            List.of("ROOF", "", micros(1), micros(99)).toString(),
             List.of("ROOF_OLD", "Old roof", micros(0), micros(2)).toString());
     assertThatThrownBy(() -> withdraw(rename)).hasMessageContaining(release);
     assertThatThrownBy(() -> withdraw(release)).hasMessageContaining("depends on it");
@@ -287,7 +289,58 @@ class DatedIdsIT {
     assertThat(calls.stations("networks: ['" + network + "']"))
         .extracting(one -> one.getStation().getId() + " " + one.getName())
         .containsExactly("OLD Roof");
+    put("OTHER", 0, 20);
+    edit("OTHER", "rename: 'NEW'");
+    put("NEW", 1, 21);
+    assertReads("NEW", "NEW=20 NEW=21");
+    assertThat(calls.names(network + "/NEW")).containsExactly("");
     withdraw(rule);
     assertReads("OLD", "OLD=10");
+  }
+
+  @Test
+  void neitherALateRowNorARepeatedListRetiresTheSuccessor() {
+    byte[] list =
+        "network,station,latitude,longitude,status\n%1$s,OLD,1,1,INACTIVE\n%1$s,NEW,2,2,\n"
+            .formatted(network)
+            .getBytes(UTF_8);
+    put("OLD", 0, 1, 1, 1, 1);
+    put("NEW", 2, 1);
+    owner.put(list);
+    edit("OLD", "rename: 'NEW'");
+    owner.put(list);
+
+    assertThat(calls.periods(network + "/NEW"))
+        .extracting(one -> one.getFields().getLatitude() + one.getFields().getStatus())
+        .containsExactly("1INACTIVE", "2");
+  }
+
+  @Test
+  void aReplacedFileDoesNotOutrankALaterPutOfAnotherId(@TempDir Path folder) throws Exception {
+    String row =
+        "network,station,time,air_temperature[Cel]\n" + network + ",OLD,2024-01-01T0%d:00:00Z,33\n";
+    Path file = Files.writeString(folder.resolve("logger.csv"), row.formatted(0));
+    put("OLD", 0, 55);
+    RecoveryRig.run(owner, "put", file.toString()).succeeded();
+    edit("OLD", "rename: 'NEW'");
+    put("NEW", 0, 12);
+
+    RecoveryRig.run(owner, "put", "--replace", Files.writeString(file, row.formatted(1)).toString())
+        .succeeded();
+
+    assertReads("NEW", "NEW=12 NEW=33");
+  }
+
+  @Test
+  void aPutFromBeforeAReleaseNamesTheStationThatGetsIt() {
+    put("A", 0, 1);
+    edit("A", "rename: 'B'");
+    edit("A", "release_from_us: " + micros(1));
+    String row =
+        "network,station,time,air_temperature[Cel]\n" + network + ",A,2024-01-01T0%d:00:00Z,2\n";
+
+    assertThat(owner.put(row.formatted(0).getBytes(UTF_8)).toString())
+        .contains("belong to " + network + "/B");
+    assertThat(owner.put(row.formatted(1).getBytes(UTF_8)).toString()).doesNotContain("belong to");
   }
 }
