@@ -75,7 +75,7 @@ class ArchitectureTest {
           retrieval ingest;
       upkeep: heap proto concurrent observation segment catalog query store cluster api access retrieval
           ingest;
-      deletion: proto concurrent observation segment catalog query store cluster api access retrieval
+      deletion: proto concurrent observation station segment catalog query store cluster api access retrieval
           upkeep;
       backup: proto concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep;

@@ -66,10 +66,10 @@ class ResultWithEditsTest {
     Query rows = Query.of(Selection.ALL);
     AnswerStream result = ResultWithEdits.of(new NoRows(), rows, List.of(move), true, "far");
 
-    assertThat(ResultWithEdits.requireNoMoves(result, rows, "far")).isSameAs(result);
+    assertThat(ResultWithEdits.requireOlderEdits(result, rows, "far")).isSameAs(result);
     assertThatThrownBy(
             () ->
-                ResultWithEdits.requireNoMoves(
+                ResultWithEdits.requireOlderEdits(
                     result, rows.asVersions(VersionRead.UNFILTERED), "far"))
         .hasMessageContaining("has recorded a move");
   }
