@@ -21,7 +21,6 @@ import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.Refusal;
-import org.mesohub.concurrent.Cleanups;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Statuses;

@@ -1,4 +1,4 @@
-package org.mesohub.concurrent;
+package org.mesohub.grpc.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,8 @@
-package org.mesohub.concurrent;
+package org.mesohub.grpc.call;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,15 +10,14 @@ import org.slf4j.LoggerFactory;
  * The actions that release the resources of one operation. Each runs once, in reverse order of
  * registration, even if another throws. Thread-safe; actions run outside the lock.
  */
-@Internal(shared = true)
-public final class Cleanups {
+final class Cleanups {
   private static final Logger LOG = LoggerFactory.getLogger(Cleanups.class);
 
   /** Newest first; null once {@link #run} was called. Guarded by this. */
   private @Nullable Deque<Runnable> actions = new ArrayDeque<>(2);
 
   /** Adds an action. After {@link #run}, it runs at once. */
-  public void add(Runnable action) {
+  void add(Runnable action) {
     synchronized (this) {
       if (actions != null) {
         actions.push(action);
@@ -30,7 +28,7 @@ public final class Cleanups {
   }
 
   /** Runs the actions; idempotent. */
-  public void run() {
+  void run() {
     Deque<Runnable> due;
     synchronized (this) {
       due = actions;
