@@ -87,4 +87,9 @@ public enum HeapPlan {
     return "%s would exceed the limit of %d MiB for %s (%d/%d of the node's heap); %s, or raise -Xmx"
         .formatted(subject, bytes() >> 20, label, numerator, denominator, remedy);
   }
+
+  /** Whether a message quotes {@link #exceededBy}; a peer's failure arrives only as text. */
+  public boolean isExceededIn(String message) {
+    return message.contains(" MiB for " + label + " (");
+  }
 }

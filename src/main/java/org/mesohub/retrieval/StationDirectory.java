@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,6 +68,9 @@ public final class StationDirectory {
   private static final int PERIOD_BYTES = 512;
 
   private static final int DETAIL_BYTES = 16;
+
+  /** The dataset and the collection of a network, and their entries in documents. */
+  private static final int NETWORK_BYTES = 16 << 10;
 
   private static final int SELECTIONS_MAX = 64;
 
@@ -327,10 +331,12 @@ public final class StationDirectory {
     Map<StationKey, StationInfo> infos = new TreeMap<>();
     var names = new HashMap<List<String>, List<String>>();
     var bytes = new AtomicLong();
+    var networks = new HashSet<String>();
     long bytesMax = spareBytes(register.heapBytes());
     UnaryOperator<StationInfo> counted =
         info -> {
-          if (bytes.addAndGet(heapBytes(info)) > bytesMax) {
+          long ofNetwork = networks.add(info.key().network()) ? NETWORK_BYTES : 0;
+          if (bytes.addAndGet(heapBytes(info) + ofNetwork) > bytesMax) {
             throw StoredStations.tooMany();
           }
           return info;

@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PeerOutcome.State;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.proto.v1.StationsResponse;
+import org.mesohub.query.StoredStations;
 
 /**
  * A server-streaming call to a peer whose response is small enough to be buffered in full. Confined
@@ -22,11 +25,15 @@ public final class ListCall<Q, R extends Message> {
   /** Most bytes that are kept: a quarter of a million stations. */
   private static final long BYTES_MAX = 64L << 20;
 
+  /** The heap of a decoded message for each of its bytes. */
+  private static final int EXPANSION = 5;
+
   private final Promise<List<R>> answered = Promise.promise();
   private final List<R> messages = new ArrayList<>();
   private @Nullable GrpcClientRequest<Q, R> request;
   private boolean closed;
   private long bytes;
+  private long stations;
 
   /**
    * Asks once.
@@ -66,7 +73,14 @@ public final class ListCall<Q, R extends Message> {
       return;
     }
     bytes += message.getSerializedSize();
-    if (bytes > BYTES_MAX) {
+    stations += message instanceof StationsResponse list ? list.getStationsCount() : 0;
+    if (stations > 0
+        && EXPANSION * bytes + StoredStations.STATION_BYTES * stations
+            > HeapPlan.STATIONS.bytes()) {
+      close(
+          new PeerFailure(
+              State.REFUSED, HeapPlan.STATIONS.exceededBy("its list", "name smaller networks")));
+    } else if (bytes > BYTES_MAX) {
       close(new PeerFailure(State.REFUSED, "its list exceeds the size limit"));
     } else {
       messages.add(message);

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.mesohub.access.NetworkView;
-import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.observation.TimeRange;
@@ -75,8 +75,7 @@ public final class MetadataCaches {
         .recover(
             failure -> {
               boolean tooMany =
-                  failure instanceof ApiException api
-                      && api.reason() == ApiException.Reason.TOO_LARGE;
+                  HeapPlan.STATIONS.isExceededIn(String.valueOf(failure.getMessage()));
               if (!tooMany || (named.networks().isEmpty() && named.stations().isEmpty())) {
                 return Future.failedFuture(failure);
               }
