@@ -59,10 +59,10 @@ public record IngestLimits(
     return Math.max(rows, 2 * bytes / ROW_BYTES);
   }
 
-  /** Bytes of large buffers that all readers together may hold: half of what rows may take. */
+  /** Bytes of large buffers that all readers together may hold, in proportion to the rows. */
   @Internal
   public long readerBytesMax() {
-    return rowsInMemoryMax * ROW_BYTES / 2;
+    return rowsInMemoryMax * ROW_BYTES / (HeapPlan.PUT_ROWS.bytes() / HeapPlan.READERS.bytes());
   }
 
   /**

@@ -205,8 +205,12 @@ public final class StationDirectory {
       return read(state, selection);
     }
     if (!selection.equals(Selection.ALL)) {
-      return selected.get(
-          Map.entry(Origin.of(state), selection), same -> readMany(state, selection));
+      Origin origin = Origin.of(state);
+      selected
+          .asMap()
+          .keySet()
+          .removeIf(key -> !key.getKey().equals(origin)); // they hold old states
+      return selected.get(Map.entry(origin, selection), same -> readMany(state, selection));
     }
     // Compacting an archive takes many steps, and changes only the numbers of row versions.
     Listing known = last;
