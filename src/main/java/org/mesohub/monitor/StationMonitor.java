@@ -94,6 +94,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   private final Preparation preparation = new Preparation();
   private long usedNanos;
   private boolean holdsState;
+  private long updatedCommit;
 
   private volatile long heapBytes;
   private volatile Set<String> untracked = Set.of();
@@ -263,6 +264,11 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       holdsState = true;
       expire();
     }
+    CatalogueState at = snapshot.state();
+    if (!untracked.isEmpty() && at.mayHaveDeleted(updatedCommit, at.days().keySet().stream())) {
+      tracker.clear(); // an untracked network may fit now
+    }
+    updatedCommit = at.commit();
     var limited =
         new Snapshot(
             snapshot.state(),

@@ -56,7 +56,9 @@ class SmallHeapIT {
 
   @BeforeEach
   void start() throws Exception {
-    node = new NodeProcess(folder.resolve("data"), "", "-XX:+ExitOnOutOfMemoryError");
+    node =
+        new NodeProcess(
+            folder.resolve("data"), "cluster: {id: owner}", "-XX:+ExitOnOutOfMemoryError");
     put(ROWS + "small,ROOF," + now + ",7\n");
     put("network,station,name,latitude,longitude\nsmall,ROOF,Roof,46,7\n");
   }
@@ -142,13 +144,58 @@ class SmallHeapIT {
   }
 
   @Test
-  void too_many_ids_in_rows_leave_other_networks_readable() {
+  void too_many_ids_in_rows_leave_other_networks_readable() throws Exception {
     put(ROWS + lines(250_000, i -> "ids,R" + i + "," + now + ",1"));
 
     assertConcurrentListingsEnd();
     assertTooLarge(get("/overview.csv?network=ids").join(), LIMIT);
     assertTooLarge(get("/v2/stations/metadata?network=small,ids").join(), LIMIT);
     assertSmallNetworkIsServed();
+    String config =
+        "cluster: {id: peer}\npeers: [{cluster: owner, endpoints: ['127.0.0.1:%d']}]"
+            .formatted(node.port());
+    try (var peer = new NodeProcess(folder.resolve("peer"), config)) {
+      var uri =
+          URI.create("http://127.0.0.1:" + peer.port() + "/v2/stations/metadata?network=small");
+      assertThat(
+              ok(
+                  client.send(
+                      HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())))
+          .contains("ROOF");
+    }
+
+    ok(call("ObservationService/Delete", "{'selection': {'networks': ['ids']}}"));
+
+    assertThat(ok(get("/overview.csv").join())).contains("ROOF");
+  }
+
+  @Test
+  @Tag("slow")
+  void rules_are_accepted_up_to_a_limit_and_stay_readable() {
+    String flag =
+        "{'network': 'small', 'station': 'ROOF', 'fromUs': %d, 'toUs': %d, 'reason': '%s', 'flag': {'variable': 'air_temperature', 'grade': 'BAD'}}";
+    HttpResponse<String> response;
+    int count = 0;
+    do {
+      List<String> edits =
+          IntStream.range(count, count + 2_000)
+              .mapToObj(i -> flag.formatted(i, i + 1, "x".repeat(300) + i))
+              .toList();
+      response = call("StationService/Edit", "{'edits': " + edits + "}");
+      count += edits.size();
+    } while (response.statusCode() == 200);
+
+    assertThat(response.body()).contains("would exceed 32 MiB");
+    assertSmallNetworkIsServed();
+  }
+
+  private HttpResponse<String> call(String method, String json) {
+    return send(
+            "/mesohub.v1." + method,
+            HttpRequest.newBuilder()
+                .header("content-type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))))
+        .join();
   }
 
   private static String list(int stations) {
