@@ -66,7 +66,9 @@ final class ValueReader {
     this.rule = rule;
     this.asked = asked;
     this.now = now;
-    stations.forEach(one -> covered.put(one.station(), one));
+    stations.stream()
+        .filter(one -> !one.unreadable())
+        .forEach(one -> covered.put(one.station(), one));
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -353,6 +354,19 @@ public final class EditPlan {
         names.add(column.variable());
       }
     }
+    List<String> stems =
+        stored.stream()
+            .filter(target::covers)
+            .map(LoggedStatistic::of)
+            .filter(Objects::nonNull)
+            .map(LoggedStatistic::stem)
+            .distinct()
+            .toList();
+    if (stems.size() > 1) {
+      warnings.add(
+          "%s of %s includes the statistics of %.500s; if these are several instruments, give the others' columns a rule of their own"
+              .formatted(target, edit.station(), String.join(", ", stems)));
+    }
     if (!names.isEmpty()) {
       warnings.add(
           "%s of %s does not include %.500s; name those too that are of the same instrument"
@@ -387,8 +401,13 @@ public final class EditPlan {
                           known ->
                               !known.stamp().cluster().isEmpty() && Overlaps.exist(edit, known))
                       .forEach(known -> warnings.add(Overlaps.warning(edit, known)));
-              return result;
-            });
+              return true;
+            })
+        .otherwise(
+            failure ->
+                warnings.add(
+                    "the adjustments of other clusters were not compared: "
+                        + failure.getMessage()));
   }
 
   private static void check(Edit edit, Target target, List<Column> stored) {

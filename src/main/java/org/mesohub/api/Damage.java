@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.segment.ChunkId;
 
@@ -114,17 +115,22 @@ public record Damage(boolean checked, List<Loss> losses, long unreachable) {
 
   /** What is affected, for a message: {@code rows of 2018-03-16 (network 1)}. */
   public String affected() {
+    return affected(true);
+  }
+
+  /**
+   * @param named whether it names networks and objects, which not every reader may know of
+   */
+  @Internal(shared = true)
+  public String affected(boolean named) {
     List<String> parts = new ArrayList<>();
     SortedMap<Day, OfDay> days = days();
     if (!days.isEmpty()) {
       var networks = new TreeSet<String>();
       days.values().forEach(day -> networks.addAll(day.networks));
-      parts.add(
-          "rows of %s (network%s %s)"
-              .formatted(
-                  abbreviate(days.keySet()),
-                  networks.size() == 1 ? "" : "s",
-                  abbreviate(networks)));
+      String names =
+          " (network%s %s)".formatted(networks.size() == 1 ? "" : "s", abbreviate(networks));
+      parts.add("rows of " + abbreviate(days.keySet()) + (named ? names : ""));
     }
     if (count(Kind.STATION_PAGE) > 0) {
       parts.add("station descriptions");
@@ -133,7 +139,7 @@ public record Damage(boolean checked, List<Loss> losses, long unreachable) {
       parts.add("the object index");
     }
     if (!objects().isEmpty()) {
-      parts.add("object " + abbreviate(objects()));
+      parts.add(named ? "object " + abbreviate(objects()) : "the object");
     }
     return parts.isEmpty()
         ? "superseded rows or an unfinished upload"

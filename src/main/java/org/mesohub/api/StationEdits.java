@@ -74,7 +74,7 @@ public interface StationEdits {
                     ? ""
                     : UUID.nameUUIDFromBytes(
                             all.stream()
-                                .map(one -> one.edit().id())
+                                .map(one -> one.edit().revision() + one.edit().period())
                                 .toList()
                                 .toString()
                                 .getBytes(StandardCharsets.UTF_8))

@@ -139,7 +139,34 @@ public final class Coverage {
         addInScope(span, column, own);
       }
     }
-    return own;
+    return own.size() > 1
+            && own.stream().anyMatch(span -> span.rule.target.yieldsTo(column.variable()))
+        ? withoutYielding(own, column.variable())
+        : own;
+  }
+
+  /**
+   * Cuts from the spans that {@link Target#yieldsTo} a variable the rows with a rule of its own.
+   */
+  private static List<Span> withoutYielding(List<Span> spans, String variable) {
+    var adjusted = new BitSet();
+    var flagged = new BitSet();
+    spans.stream()
+        .filter(span -> span.rule.target.variable().equals(variable))
+        .forEach(span -> (span.rule.adjusts() ? adjusted : flagged).set(span.from, span.to));
+    var rest = new ArrayList<Span>();
+    for (Span span : spans) {
+      var rows = new BitSet();
+      rows.set(span.from, span.to);
+      if (span.rule.target.yieldsTo(variable)) {
+        rows.andNot(span.rule.adjusts() ? adjusted : flagged);
+      }
+      for (int from = rows.nextSetBit(0), to; from >= 0; from = rows.nextSetBit(to)) {
+        to = rows.nextClearBit(from);
+        rest.add(new Span(span.rule, from, to, span.ofSummaries));
+      }
+    }
+    return rest;
   }
 
   /** Adds the runs of a span whose values are those for which its rule was made. */

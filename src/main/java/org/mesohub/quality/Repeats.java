@@ -13,7 +13,7 @@ import org.mesohub.station.Edit;
 
 /**
  * Finds where the adjustments of one column repeat each other. Those with an equal effect add up
- * only if one cluster made them for one variable and different periods, as the steps of a drift.
+ * only if one cluster made them for different variables or periods, as the steps of a drift.
  * Otherwise they are one correction that was entered twice, and count once. Not thread-safe.
  */
 @Internal(shared = true)
@@ -28,11 +28,7 @@ public final class Repeats {
 
     /** Whether the two count once where both cover a value. */
     public boolean repeats(Entry other) {
-      return equals(other) || !origin().equals(other.origin());
-    }
-
-    private List<String> origin() {
-      return List.of(cluster, target.variable());
+      return equals(other) || !cluster.equals(other.cluster);
     }
   }
 
@@ -43,10 +39,9 @@ public final class Repeats {
   }
 
   /**
-   * By effect, and by the position from which they hold: the number of adjustments of each origin.
+   * By effect, and by the position from which they hold: the number of adjustments of each cluster.
    */
-  private final Map<Object, NavigableMap<Long, Map<List<String>, Integer>>> counts =
-      new HashMap<>();
+  private final Map<Object, NavigableMap<Long, Map<String, Integer>>> counts = new HashMap<>();
 
   /** By effect and entry, the end of each range that it has covered, by its start. */
   private final Map<List<Object>, NavigableMap<Long, Long>> seen = new HashMap<>();
@@ -72,7 +67,7 @@ public final class Repeats {
       }
       covered.put(before != null && before.getValue() == start ? before.getKey() : start, end);
       int applied = part.getValue().values().stream().reduce(0, Math::max);
-      if (part.getValue().merge(entry.origin(), 1, Integer::sum) > applied) {
+      if (part.getValue().merge(entry.cluster, 1, Integer::sum) > applied) {
         counted.accept(start, end);
       }
     }

@@ -226,7 +226,11 @@ public final class Rules {
         Bounds after = rule.apply(bounds, column);
         TimeRange period = RulePeriod.rows(rule.edit.period(), rule.adjusts(), column);
         boolean changesAll =
-            !mayRepeat && !rule.isPartial() && period.contains(first) && period.contains(last);
+            !mayRepeat
+                && !rule.isPartial()
+                && !rule.target.yieldsTo(column.variable())
+                && period.contains(first)
+                && period.contains(last);
         bounds = changesAll ? after : bounds.union(after);
         mayRepeat |= rule.adjusts();
       }

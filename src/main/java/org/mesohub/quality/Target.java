@@ -48,6 +48,14 @@ public record Target(
   /** By variable, the others that its instrument reports. */
   private static final Map<String, List<String>> INCLUDED = new HashMap<>();
 
+  private static final Set<String> OTHER_WINDS =
+      Set.of(
+          "wind_speed_of_gust",
+          "peak_wind_speed",
+          "wind_speed_vector_mean",
+          "wind_gust_from_direction",
+          "peak_wind_from_direction");
+
   /** By variable, what its instrument also reports, and only flags and gains cover. */
   private static final Map<String, String> UNSHIFTED =
       Map.of(
@@ -122,6 +130,17 @@ public record Target(
             : coversLogged(column));
   }
 
+  /**
+   * Whether it gives way to the rules that name a variable which it covers: a gust, a deviation or
+   * a logger's column, but not an extreme of the dictionary.
+   */
+  boolean yieldsTo(String other) {
+    return !variable.equals(ALL)
+        && !variable.equals(other)
+        && !(INCLUDED.getOrDefault(variable, List.of()).contains(other)
+            && !OTHER_WINDS.contains(other));
+  }
+
   private boolean isAt(String otherLevel, int otherSensor) {
     return (level == null || isSameLevel(level, otherLevel))
         && (sensor == ANY || sensor == otherSensor);
@@ -161,9 +180,10 @@ public record Target(
         || (IntervalExtremes.includes(id) && VariableDictionary.variable(variable).isEmpty());
   }
 
-  /** Whether some column may be covered by both. */
+  /** Whether some column may get both. */
   public boolean overlaps(Target other) {
-    return (includes(other.variable) || other.includes(variable))
+    return ((includes(other.variable) && !yieldsTo(other.variable))
+            || (other.includes(variable) && !other.yieldsTo(variable)))
         && (level == null || other.level == null || isSameLevel(level, other.level))
         && (sensor == ANY || other.sensor == ANY || sensor == other.sensor)
         && (intervalSeconds == ANY

@@ -34,9 +34,17 @@ public final class ConditionProbe {
    */
   public ConditionProbe(Condition condition, List<Column> columns) {
     this.condition = condition;
+    // A station with another kind of unit has no value to test, and must not fail the others.
+    List<Column> comparable =
+        columns.stream()
+            .filter(
+                one -> condition.unit().isEmpty() || Units.convertible(one.unit(), unit(condition)))
+            .toList();
     this.predicate =
         PredicateCompiler.compile(
-            Selection.ALL.filteredBy(null, List.of(condition)), columns, InsideStations.NONE);
+            Selection.ALL.filteredBy(null, List.of(condition)),
+            comparable.isEmpty() ? columns : comparable,
+            InsideStations.NONE);
     this.tested = predicate.columns().stream().mapToInt(columns::indexOf).toArray();
   }
 

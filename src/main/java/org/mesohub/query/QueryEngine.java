@@ -467,7 +467,7 @@ public final class QueryEngine {
         plan.columns().stream().allMatch(query.hint()::needs)
             ? plan.columns()
             : ColumnList.of(plan.columns().stream().filter(query.hint()::needs).toList());
-    Projection projection = ResultColumns.projection(query, review(at, query), needed, empty);
+    Projection projection = ResultColumns.projection(query, review(at, query, plan), needed, empty);
     if (versions == null) {
       return new Shape(predicate, projection, null);
     }
@@ -508,8 +508,8 @@ public final class QueryEngine {
             stations);
   }
 
-  private Review review(CatalogueState at, Query query) {
-    List<Edit> moves = moves(at, query);
+  private Review review(CatalogueState at, Query query, QueryPlan plan) {
+    List<Edit> moves = Moves.concern(plan.columns()) ? moves(at, query) : List.of();
     Review review = Review.of(at, query);
     return moves.isEmpty()
         ? review
@@ -547,7 +547,9 @@ public final class QueryEngine {
     long commit = commit(at, query.asOfCommit());
     KeyScope scope = KeyScope.of(renamed.selection());
     QueryPlan plan = counter.chunks(at, planner.plan(at, scope));
-    RowPredicate predicate = predicate(at, query.selecting(renamed.selection()), plan);
+    Query keys =
+        query.toBuilder().selection(renamed.selection()).variables(Query.KEYS_ONLY).build();
+    RowPredicate predicate = predicate(at, keys, plan);
     ScanContext scan =
         scan(at, scope, plan, predicate, Set.of(), commit, false, keeps(plan, scope, 0));
     long stored = RowCounter.count(plan, scan, workers, lookAhead);
@@ -894,7 +896,7 @@ public final class QueryEngine {
                 commit(at, query.asOfCommit()),
                 box,
                 selection.range().intersect(TimeRange.ALL));
-    Review review = review(at, query);
+    Review review = review(at, query, plan);
     return PredicateCompiler.compile(selection, plan.columns(), inside)
         .checking(review, plan.columns())
         .withHint(query, review, at.edits().ledger().renames(), plan.columns());

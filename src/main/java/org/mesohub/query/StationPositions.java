@@ -38,11 +38,14 @@ public record StationPositions(History recorded, List<StationPlace> places) {
   public record Stay(
       TimeRange range, Period record, Description position, @Nullable Describe move) {}
 
-  /** Whether rows have too many places to list, or on average a new one at least daily. */
+  /**
+   * Whether rows have too many places to list, or more than two and on average a new one at least
+   * daily.
+   */
   public boolean isMobile() {
     int moves = places.size() - 1;
     return isTruncated()
-        || (moves > 0
+        || (moves > 1
             && places.get(moves).sinceMicros() - places.get(0).sinceMicros() <= moves * Day.MICROS);
   }
 
@@ -81,6 +84,8 @@ public record StationPositions(History recorded, List<StationPlace> places) {
             one ->
                 !one.latitude().equals(first.latitude())
                     || !one.longitude().equals(first.longitude()));
+    Period opening =
+        recorded.periods().stream().filter(Period::hasPosition).findFirst().orElse(first);
     Period before = first;
     for (Period record : recorded.periods()) {
       long from = record.range().fromMicros();
@@ -94,8 +99,18 @@ public record StationPositions(History recorded, List<StationPlace> places) {
           continue;
         }
         StationPlace place = places.isEmpty() ? null : places.get(Math.max(0, i));
+        // The start of the records is no move if all rows follow it, and agree with its site.
+        boolean opens =
+            !first.hasPosition()
+                && !isMove(opening, record)
+                && opening.range().fromMicros() <= since(0)
+                && place != null
+                && place.isNear(record);
         Describe move =
-            from >= firstMove && !isMobile() && (place == null || repeated.contains(place))
+            from >= firstMove
+                    && !opens
+                    && !isMobile()
+                    && (place == null || repeated.contains(place))
                 ? move(record, from >= firstNewSite, place)
                 : null;
         // The first place also stands for earlier times, unless the station has moved since.
@@ -132,10 +147,12 @@ public record StationPositions(History recorded, List<StationPlace> places) {
 
   /**
    * Whether rows had a place before a time. Rows that begin later are assumed to have had their
-   * first, unless they show several moves.
+   * first, unless they show several moves or the earlier site is recorded.
    */
   private boolean predates(StationPlace place, long timeMicros) {
-    return (places.size() <= 2 && place.equals(places.get(0)))
+    return (!recorded.periods().get(0).hasPosition()
+            && places.size() <= 2
+            && place.equals(places.get(0)))
         || places.stream()
             .anyMatch(other -> other.sinceMicros() < timeMicros && other.isNear(place));
   }

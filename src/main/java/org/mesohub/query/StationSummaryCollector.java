@@ -103,7 +103,10 @@ final class StationSummaryCollector {
           || changes(longitudes, row)) {
         double latitude = degrees(latitudes, row);
         double longitude = degrees(longitudes, row);
-        if (!Double.isNaN(latitude) && !Double.isNaN(longitude)) {
+        // A GPS without a fix reports 0, 0.
+        if (!Double.isNaN(latitude)
+            && !Double.isNaN(longitude)
+            && (latitude != 0 || longitude != 0)) {
           new StationPlace(time[row], latitude, longitude, metres(elevations, row))
               .addTo(places.get(station[row]));
         }

@@ -52,7 +52,7 @@ public final class Unadjustable {
   }
 
   /** The labels of the unadjustable values in a cell of {@link Quality#ADJUSTED}. */
-  public static List<String> labels(String cell) {
+  private static List<String> labels(String cell) {
     return ValueMark.parse(cell).stream()
         .filter(mark -> mark.has(ValueMark.UNADJUSTABLE))
         .map(ValueMark::label)

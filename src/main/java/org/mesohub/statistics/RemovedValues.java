@@ -71,7 +71,11 @@ final class RemovedValues {
   private int removed(String cell) {
     return (int)
         ValueMark.parse(cell).stream()
-            .filter(mark -> onlyBad ? mark.has(ValueMark.BAD) : mark.isFailed())
+            .filter(
+                mark ->
+                    onlyBad
+                        ? mark.has(ValueMark.BAD) || mark.has(ValueMark.UNADJUSTABLE)
+                        : mark.isFailed())
             .map(ValueMark::label)
             .filter(labels::contains)
             .distinct()

@@ -73,8 +73,10 @@ class CoverageTest {
   @Test
   void an_extreme_that_was_adjusted_separately_is_adjusted_once() {
     offset("", "wind_speed", 1, 0);
-    offset("", "wind_speed_of_gust", 1, 0);
-    assertThat(adjusted(Column.decimal("wind_speed_of_gust", 0, "m/s"), 10)).containsExactly(11);
+    offset("", "wind_speed_of_gust", 3, 1);
+
+    assertThat(adjusted(Column.decimal("wind_speed_of_gust", 0, "m/s"), 10, 10))
+        .containsExactly(11, 13);
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.export.ExportException;
 import org.mesohub.export.ExportSchema;
@@ -32,6 +33,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.query.Quality;
+import org.mesohub.query.Unadjustable;
 
 /**
  * One run of an export. A month is read if its basis has changed, and its file is replaced if the
@@ -42,6 +44,8 @@ final class ExportRun {
   /** What a run did, in months, and what the user should know about its package. */
   record Outcome(
       long commit, long rows, int written, int unchanged, int removed, List<String> notes) {}
+
+  private final Unadjustable unadjustable = new Unadjustable();
 
   private final ExportSource source;
   private final ExportFolder folder;
@@ -132,7 +136,7 @@ final class ExportRun {
         staged.size(),
         months.size() - staged.size(),
         (int) ExportFolder.months(old).stream().filter(month -> !months.contains(month)).count(),
-        notes);
+        Stream.concat(notes.stream(), unadjustable.notices().stream()).toList());
   }
 
   private void checkSameStore() {
@@ -193,6 +197,7 @@ final class ExportRun {
 
   private void observe(ObservationBatch batch) {
     progress.accept(batch.rows());
+    unadjustable.add(batch, 0, batch.rows(), TimeRange.ALL);
     if (contents != null) {
       contents.add(batch);
     }

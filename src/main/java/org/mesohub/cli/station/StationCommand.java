@@ -119,12 +119,23 @@ public final class StationCommand implements Runnable {
       throw CliException.usage(
           "a move needs its time; add --from TIME, or correct a wrong position with 'mesohub station set'");
     }
-    long dayBefore = times.period().fromMicros() - Day.MICROS;
+    long given = times.period().fromMicros();
     fields.putIfAbsent(Field.ELEVATION, "");
     try (EditRun connected = options.connect(console, times.zone())) {
       KnownStation known = existing(connected, key);
-      ZoneId local = known.zoneAt(dayBefore);
-      if (times.isBareDate() && !local.normalized().equals(ZoneOffset.UTC)) {
+      ZoneId local = known.zoneAt(given - Day.MICROS);
+      if (known.positions(List.of()).isMobile()
+          && KnownStation.find(connected.client(), List.of(key), Scope.SCOPE_LOCAL)
+              .stations()
+              .stream()
+              .noneMatch(KnownStation::hasRows)) {
+        throw new CliException(
+            ExitCode.REFUSED,
+            known.key() + " is mobile, and its rows are at another cluster; record the move there");
+      }
+      // A date that the records already have in UTC corrects or continues that record.
+      boolean isRecorded = known.history().at(given).range().fromMicros() == given;
+      if (times.isBareDate() && !isRecorded && !local.normalized().equals(ZoneOffset.UTC)) {
         times.zone = local.getId();
         console.message(
             "%s is taken as the station's local day, in %s; --zone names another zone"

@@ -2,6 +2,7 @@ package org.mesohub.ingest.commit;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 
@@ -16,12 +17,21 @@ public record AdjustedValues(long equal, long others, String example) {
   static final AdjustedValues NONE = new AdjustedValues(0, 0, "");
 
   /**
-   * Formats of instruments and programs. No download has one, and a feed cannot act on a refusal.
+   * The formats in which a download may lack a mark. Others are feeds, which cannot act on a
+   * refusal.
    */
-  private static final Set<String> FEEDS =
+  private static final Set<String> DOWNLOADS =
       Set.of(
-          "columns", "influx", "tts", "rtl_433", "weewx", "toa5", "metar", "synop", "bufr",
-          "madis");
+          "table",
+          "csv",
+          "erddap-json",
+          "ndjson",
+          "nccsv",
+          "xlsx",
+          "geojson",
+          "synoptic-csv",
+          "mesowest",
+          "wis2box");
 
   AdjustedValues plus(AdjustedValues more) {
     return new AdjustedValues(
@@ -30,13 +40,15 @@ public record AdjustedValues(long equal, long others, String example) {
 
   /** Null if the equal values may be so by chance: they are a minority, or come from a feed. */
   @Nullable ApiException refusal(String format) {
-    return equal == 0 || equal < others || FEEDS.contains(format)
+    return equal == 0
+            || equal < others
+            || Stream.of(format.split("\\+")).noneMatch(DOWNLOADS::contains)
         ? null
         : new ApiException(
             ApiException.Reason.INVALID,
             finding()
                 + ", and would be adjusted twice; nothing was stored: get the rows with --raw"
-                + " (&.raw=true); if these are new readings, first delete the stored rows or withdraw the adjustment");
+                + " (&.raw=true); if these are new readings, put them together with more unchanged rows, or first delete the stored ones");
   }
 
   List<String> warnings() {

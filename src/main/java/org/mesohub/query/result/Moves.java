@@ -65,7 +65,12 @@ public final class Moves {
 
   /** {@link #NONE} unless one of some columns is a coordinate. */
   Moves covering(Collection<Column> columns) {
-    return columns.stream().anyMatch(column -> field(column) != null) ? this : NONE;
+    return concern(columns) ? this : NONE;
+  }
+
+  /** Whether one of some columns is a coordinate. */
+  public static boolean concern(Collection<Column> columns) {
+    return columns.stream().anyMatch(column -> field(column) != null);
   }
 
   /** Whether the rows of a station may change; null stands for any station. */

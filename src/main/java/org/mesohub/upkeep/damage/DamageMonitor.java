@@ -194,7 +194,7 @@ public final class DamageMonitor implements AutoCloseable {
     }
     return "%s cannot be read: chunk %s is %s%s. %s"
         .formatted(
-            new Damage(true, uses, 0).affected(),
+            new Damage(true, uses, 0).affected(false),
             id,
             uses.get(0).corrupt() ? "corrupt" : "missing",
             scope.alone.getAsBoolean() ? "" : " and no member has an intact copy",

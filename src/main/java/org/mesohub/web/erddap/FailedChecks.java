@@ -2,6 +2,7 @@ package org.mesohub.web.erddap;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Quality;
 import org.mesohub.web.table.Cells;
@@ -45,19 +46,33 @@ final class FailedChecks {
   }
 
   /** The cells with columns named as tables have them; answers have labels: {@code TMPF:range}. */
-  static Cells named(Cells.Texts marks) {
-    return marks.map(FailedChecks::named);
+  static Cells named(Cells.Texts marks, List<TableColumn> table) {
+    return marks.map(cell -> named(cell, table));
   }
 
-  static String named(String marks) {
+  static String named(String marks, List<TableColumn> table) {
     var named = new ArrayList<String>();
     for (String mark : marks.split(" ", -1)) {
       int colon = mark.indexOf(':') < 0 ? mark.length() : mark.lastIndexOf(':');
       named.add(
           VariableDictionary.byLabel(mark.substring(0, colon))
-              .map(column -> TableColumns.name(column) + mark.substring(colon))
+              .map(column -> name(column, table) + mark.substring(colon))
               .orElse(mark));
     }
     return String.join(" ", named);
+  }
+
+  /** A variable in a further unit has a name of its own. */
+  private static String name(Column stored, List<TableColumn> table) {
+    String plain = TableColumns.name(stored);
+    return table.stream()
+        .filter(
+            one ->
+                one.name().startsWith(plain + "_in_")
+                    && one.quantity() != null
+                    && stored.supersedes(one.quantity()))
+        .map(TableColumn::name)
+        .findFirst()
+        .orElse(plain);
   }
 }

@@ -62,11 +62,16 @@ final class Matching {
     summed = sums != null && columns.equals(sums.columns());
   }
 
+  /** A cell of marks, with the names of this table's columns. */
+  String named(String marks) {
+    return FailedChecks.named(marks, needed);
+  }
+
   private Rows named(Rows rows) {
     var cells = new ArrayList<>(rows.cells());
     for (int i = 0; i < cells.size(); i++) {
       if (FailedChecks.hasLabels(needed.get(i)) && cells.get(i) instanceof Cells.Texts marks) {
-        cells.set(i, FailedChecks.named(marks));
+        cells.set(i, FailedChecks.named(marks, needed));
       }
     }
     return new Rows(rows.count(), cells);

@@ -93,7 +93,7 @@ public final class TableAnswer {
   public void add(AnswerBatch batch, ByteBuilder out) {
     if (marks >= 0) {
       for (String cell : ((ColumnVector.Texts) batch.rows().columns().get(marks)).dictionary()) {
-        Stream.of(FailedChecks.named(cell).split(" ", -1))
+        Stream.of(matching.named(cell).split(" ", -1))
             .filter(names::contains)
             .forEach(adjusted::add);
       }

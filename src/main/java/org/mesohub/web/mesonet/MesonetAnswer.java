@@ -469,7 +469,10 @@ public final class MesonetAnswer {
     Series series = summary.observations(request, site, rows);
     quality.add(series);
     Sensor.Wanted wanted = request.wanted();
-    if (members == null ? !request.showEmpty() : wanted.all() && !wanted.isMet(reporting(series))) {
+    boolean unknown = IntStream.range(0, rows.sensors.size()).anyMatch(rows::hasUnadjustable);
+    if (members == null
+        ? !request.showEmpty() && !unknown
+        : wanted.all() && !wanted.isMet(reporting(series))) {
       return;
     }
     told.add(site.key());

@@ -158,6 +158,9 @@ final class StationJson {
     }
     for (int i : sensors) {
       String name = series.sensors.get(i).name();
+      if (series.hasUnadjustable(i)) {
+        out.append("," + JsonText.quote(name + "_unadjustable") + ":true");
+      }
       out.append("," + JsonText.quote(name) + ":");
       if (list) {
         values(series, i, out);
@@ -196,7 +199,11 @@ final class StationJson {
   private void summarized(@Nullable Series series, Site site, ByteBuilder out) {
     out.append(",\"SENSOR_VARIABLES\":{");
     if (series != null) {
-      List<Integer> shown = present(series);
+      List<Integer> shown =
+          IntStream.range(0, series.sensors.size())
+              .filter(i -> series.has(i) || series.hasUnadjustable(i))
+              .boxed()
+              .collect(Collectors.toCollection(ArrayList::new));
       shown.removeIf(i -> !request.product().shows(series.sensors.get(i)));
       if (!shown.isEmpty()) {
         sensors(series, shown, site, out);

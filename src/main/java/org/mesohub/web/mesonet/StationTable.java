@@ -54,6 +54,9 @@ final class StationTable {
               .map(member -> member.getKey() + "=" + member.getValue())
               .collect(Collectors.joining(" ")));
     }
+    told.stream()
+        .filter(series::hasUnadjustable)
+        .forEach(sensor -> note(out, "UNADJUSTABLE", series.sensors.get(sensor).series()));
     out.append("Station_ID,Date_Time");
     told.forEach(sensor -> out.append("," + quoted(series.sensors.get(sensor).series())));
     out.append("\n,");

@@ -199,20 +199,22 @@ class FailingStationIT {
     }
     assertThat(ops.refused("get --where battery>50%", ""))
         .contains("secret/HUT", "cannot be applied");
-    ops.ok("export " + folder.resolve("export"));
+    assertThat(ops.run("export " + folder.resolve("export"), "").err())
+        .contains("values of secret/HUT");
+    assertThat(get(ops, table + "?battery_in_V,adjusted").text()).contains("12.2,battery_in_V");
     for (String path :
         List.of(
-            "qcsegments?recent=60",
-            "statistics?recent=60",
-            "latest?output=geojson",
-            "timeseries?recent=60&output=csv")) {
+            "statistics?recent=60", "latest?output=geojson", "timeseries?recent=60&output=csv")) {
       assertThat(
               get(ops, "/v2/stations/" + path + "&stid=HUT&vars=battery,air_temp")
                   .expect(200)
                   .text())
           .as(path)
+          .containsIgnoringCase("unadjustable")
           .doesNotContain("87.0");
     }
+    assertThat(get(ops, "/v2/stations/qcsegments?recent=60&stid=HUT").expect(200).text())
+        .doesNotContain("87.0");
     String mean = table + "?station,battery,battery_in_V&orderByMean(%22station%22)";
     assertThat(get(ops, mean + "&.qc=remove").expect(200).text())
         .contains("A,NaN,13.0", "HUT,NaN,12.2");
