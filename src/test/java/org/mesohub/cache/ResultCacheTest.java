@@ -3,7 +3,6 @@ package org.mesohub.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -25,7 +24,6 @@ class ResultCacheTest {
   private static final long ANSWER_MAX = 64 << 20;
 
   private final Vertx vertx = Vertx.vertx();
-  private final Context context = vertx.getOrCreateContext();
   private final HeapParts parts = new HeapParts(ANSWER_MAX);
   private final AtomicLong clock = new AtomicLong();
   private final ResultCache cache = cache(parts, 1 << 20);
@@ -195,11 +193,13 @@ class ResultCacheTest {
 
   private void onContext(Runnable work) throws Exception {
     Promise<Void> done = Promise.promise();
-    context.runOnContext(
-        turn -> {
-          work.run();
-          done.complete();
-        });
+    vertx
+        .getOrCreateContext()
+        .runOnContext(
+            turn -> {
+              work.run();
+              done.complete();
+            });
     await(done.future());
   }
 

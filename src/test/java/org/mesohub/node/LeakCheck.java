@@ -57,6 +57,7 @@ public final class LeakCheck {
 
   /** Checks a node of another process, which must serve its metrics without a token. */
   public static void assertReleased(long pid, int port, Path data) {
+    LockSupport.parkNanos(1_000_000_000L); // a scrape is cached for this long
     assertReleased(pid, port, data, PATIENCE);
   }
 

@@ -69,4 +69,14 @@ class StationPositionsTest {
   void aShipInPortKeepsItsPlace() {
     assertThat(sites(MOVED, place(0, 44), place(1, 45), place(2, 46))).containsOnly("46.0/500");
   }
+
+  @Test
+  void theStartOfTheRecordsIsNoMove() {
+    assertThat(sites(MOVED, place(20, 48.001))).endsWith("48.001/500");
+  }
+
+  @Test
+  void aPositionThatWasCorrectedAtOnceMakesNoShip() {
+    assertThat(sites(MOVED, place(0, 44), place(1, 46))).endsWith("48/900");
+  }
 }

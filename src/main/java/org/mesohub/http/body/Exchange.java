@@ -621,7 +621,12 @@ public final class Exchange {
     if (status == 401 || status == 403 || (status == 429 && caller.equals(Caller.ANYBODY))) {
       web.access().refused(token, host(), rc.request(), refusal);
     }
-    response.headers().remove("etag").remove("content-encoding").remove("content-length");
+    response
+        .headers()
+        .remove("etag")
+        .remove("content-encoding")
+        .remove("content-length")
+        .remove("content-range");
     Consumer<Throwable> handler = onNotFound;
     if (handler != null && status == 404) {
       onNotFound = null;

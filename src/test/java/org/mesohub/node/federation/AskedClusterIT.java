@@ -169,7 +169,7 @@ class AskedClusterIT {
     var stopping =
         new Thread(
             () -> {
-              leader.stop();
+              leader.interrupt();
               over.set(true);
             });
     stopping.start();

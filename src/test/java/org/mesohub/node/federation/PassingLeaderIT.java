@@ -103,7 +103,7 @@ class PassingLeaderIT {
     for (int sequence = 1; sequence <= 5; sequence++) {
       put(leader, sequence);
     }
-    leader.stop();
+    leader.interrupt();
     running.remove(leader);
     for (int sequence = 6; sequence <= 10; sequence++) {
       put(running.get(0), sequence);
