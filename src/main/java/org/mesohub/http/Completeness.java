@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ForwardingBody;
 import org.mesohub.http.body.ResponseMetadata;
@@ -78,8 +79,12 @@ public final class Completeness {
         .filter(PeerOutcome::isIncomplete)
         .forEach(peer -> missing.put(peer.cluster(), peer));
     if (!partialAllowed && !missing.isEmpty()) {
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE, causes() + " " + remedies, new Missing(header()));
+      var failure =
+          new ApiException(
+              ApiException.Reason.UNAVAILABLE, causes() + " " + remedies, new Missing(header()));
+      // The request may go on with the list of fewer networks, which is checked on its own.
+      missing.values().removeIf(peer -> HeapPlan.STATIONS.isExceededIn(peer.text()));
+      throw failure;
     }
   }
 

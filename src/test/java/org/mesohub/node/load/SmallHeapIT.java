@@ -2,6 +2,7 @@ package org.mesohub.node.load;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,7 +21,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.NodeFixture;
 import org.mesohub.node.NodeProcess;
+import org.mesohub.node.StationCalls;
 
 /** Large input within the documented limits, at a node with a heap of 512 MiB. */
 @Tag("long")
@@ -144,6 +147,7 @@ class SmallHeapIT {
   }
 
   @Test
+  @Tag("slow")
   void too_many_ids_in_rows_leave_other_networks_readable() throws Exception {
     put(ROWS + lines(250_000, i -> "ids,R" + i + "," + now + ",1"));
 
@@ -173,19 +177,21 @@ class SmallHeapIT {
   @Tag("slow")
   void rules_are_accepted_up_to_a_limit_and_stay_readable() {
     String flag =
-        "{'network': 'small', 'station': 'ROOF', 'fromUs': %d, 'toUs': %d, 'reason': '%s', 'flag': {'variable': 'air_temperature', 'grade': 'BAD'}}";
-    HttpResponse<String> response;
-    int count = 0;
-    do {
-      List<String> edits =
-          IntStream.range(count, count + 2_000)
-              .mapToObj(i -> flag.formatted(i, i + 1, "x".repeat(300) + i))
-              .toList();
-      response = call("StationService/Edit", "{'edits': " + edits + "}");
-      count += edits.size();
-    } while (response.statusCode() == 200);
+        "network: 'small' station: 'ROOF' from_us: %d to_us: %d reason: '%d%s' flag {variable: 'air_temperature' grade: BAD}";
+    try (var grpc = new NodeFixture(node.port())) {
+      assertThatThrownBy(
+              () -> {
+                for (int first = 0; first < 300_000; first += 2_000) {
+                  new StationCalls(grpc)
+                      .edit(
+                          IntStream.range(first, first + 2_000)
+                              .mapToObj(i -> flag.formatted(i, i + 1, i, "x".repeat(150)))
+                              .toArray(String[]::new));
+                }
+              })
+          .hasMessageContaining("would exceed 32 MiB");
+    }
 
-    assertThat(response.body()).contains("would exceed 32 MiB");
     assertSmallNetworkIsServed();
   }
 
