@@ -84,7 +84,7 @@ class ArchitectureTest {
       http: heap hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache;
       grpc: heap proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http;
       senders: hash observation format api admission access config grpc;
-      forward: proto concurrent observation station quality format segment catalog query statistics routing tls store api
+      forward: heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc;
       recovery: concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;

@@ -46,16 +46,16 @@ class RouteRulesTest {
           new Rule(
               "use the node that Exchange.serve passes",
               "Exchange\\.(node|require)|NodeApi\\.reaching",
-              "Exchange ColumnCache StationCache FederatedStationCache"),
+              "Exchange ColumnCache StationCache FederatedStationCache MetadataCaches"),
           new Rule(
               "use Exchange.serve, query or listStations, which check for failed peers",
               "NodeApi\\.(query|latest|count|listStations|listDays)",
               // StatusPageData reads only Exchange.local.
-              "Exchange PreparedReads ColumnCache FederatedStationCache StatusPageData"),
+              "Exchange PreparedReads ColumnCache FederatedStationCache MetadataCaches StatusPageData"),
           new Rule(
               "use completeStations, or check for lost chunks and add the class here",
               "MetadataCaches\\.stations",
-              "MetadataCaches EdrRoutes ErddapRoutes MesonetRoutes EventRoutes PageRoutes PlotRoute ReportRoutes"),
+              "MetadataCaches EdrRoutes ErddapRoutes MesonetRoutes EventRoutes PageRoutes PlotRoute ReportRoutes TableCall"),
           new Rule(
               "use Exchange.serve or reply, which set an ETag",
               "Exchange\\.(sendAsset|replyConstant)",
