@@ -71,7 +71,7 @@ class ArchitectureTest {
       cache: heap concurrent hash observation query routing api;
       ingest: heap proto hash concurrent observation station quality format segment catalog query store cluster api
           admission retrieval;
-      objects: proto concurrent observation segment catalog query store cluster api admission
+      objects: heap proto concurrent observation segment catalog query store cluster api admission
           retrieval ingest;
       upkeep: heap proto concurrent observation segment catalog query store cluster api access retrieval
           ingest;

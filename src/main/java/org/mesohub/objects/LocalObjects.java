@@ -18,6 +18,7 @@ import org.mesohub.catalog.StoredObject;
 import org.mesohub.catalog.StoredObjects;
 import org.mesohub.concurrent.AsyncSemaphore;
 import org.mesohub.concurrent.Optimistic;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.DeleteObject;
@@ -33,9 +34,6 @@ public final class LocalObjects implements ObjectApi {
   private static final int MEDIA_TYPE_LENGTH_MAX = 128;
 
   private static final int TOKEN_LENGTH_MAX = 128;
-
-  /** Heap for each upload in progress, one block of which waits to be whole. */
-  private static final long HEAP_BYTES_PER_UPLOAD = 8 << 20;
 
   /** Heap for each block on its way to the store, where it is copied a few times. */
   private static final long HEAP_BYTES_PER_BLOCK = 32 << 20;
@@ -71,7 +69,7 @@ public final class LocalObjects implements ObjectApi {
         new ActiveUploads(
             (int)
                 Math.max(
-                    UPLOADS_MIN, Math.min(UPLOADS_MAX, heapBytesMax / HEAP_BYTES_PER_UPLOAD))));
+                    UPLOADS_MIN, Math.min(UPLOADS_MAX, HeapPlan.UPLOADS.of(heapBytesMax) >> 20))));
   }
 
   private LocalObjects(

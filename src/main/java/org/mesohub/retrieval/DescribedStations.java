@@ -123,7 +123,11 @@ public final class DescribedStations {
 
   private boolean isRemoved(StationKey key) {
     List<Edit> edits = entries(key);
-    return !edits.isEmpty() && removesAll(edits.get(edits.size() - 1), key);
+    if (!hasRemoval(edits)) {
+      return false;
+    }
+    return removesAll(edits.get(edits.size() - 1), key)
+        || (wasRenamed(key) && history(key, edits).withFormerIds(List.of()).equals(History.NONE));
   }
 
   /** The stations with a description, as they are stored: by former ids too. */

@@ -108,6 +108,7 @@ final class Editor {
     var same = new HashSet<StationKey>();
     histories.forEach(
         (station, after) -> {
+          ListDiff.requireWithinLimit(station, after.details());
           if (after.build().equals(writer.described(state).history(station))) {
             same.add(station);
           }
@@ -231,6 +232,7 @@ final class Editor {
               || !withdrawn.isEmpty()
               || (edit.change() instanceof Change.Remove
                   && writer.described(state).describes(station));
+      ListDiff.requireWithinLimit(station, history.visits());
     }
     if (changes) {
       added.add(edit);

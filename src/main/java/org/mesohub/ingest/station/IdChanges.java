@@ -134,7 +134,7 @@ final class IdChanges {
           && (was == null || !was.isPartial())
           && edit.period().toMicros() == TimeRange.TIME_END_MICROS) {
         warnings.add(
-            "%s stays with the rows that are put as %s; repeat it if it also holds for the others"
+            "%s covers only the rows that are put as %s, future ones too; repeat it if it holds for all, or withdraw it"
                 .formatted(name, before.renames().current(edit.station())));
       }
     }

@@ -120,7 +120,7 @@ public final class ListDiff {
     return !line.period().equals(TimeRange.ALL);
   }
 
-  private static void requireWithinLimit(StationKey key, long overlaps) {
+  static void requireWithinLimit(StationKey key, long overlaps) {
     if (overlaps > OVERLAPS_MAX) {
       throw InvalidQueryException.tooLarge(
           "the records of %s would overlap in more than %,d ways, which is the limit; nothing was stored: give its lines periods with the columns 'from' and 'to', or put the positions of a moving station with its observations"
