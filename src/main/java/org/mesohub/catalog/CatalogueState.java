@@ -15,6 +15,7 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.placement.Roster;
 import org.mesohub.proto.internal.v1.EditsDelta;
 import org.mesohub.segment.ChunkId;
@@ -434,5 +435,15 @@ public record CatalogueState(
           inline,
           edits);
     }
+  }
+
+  /** The rows of the days that a range touches; the range must not be empty. */
+  @Internal(shared = true)
+  public long rowsOfDays(TimeRange range) {
+    long rows = 0;
+    for (Map.Entry<Day, DayEntry> day : daysBetween(range.firstDay(), range.lastDay())) {
+      rows += day.getValue().rows();
+    }
+    return rows;
   }
 }

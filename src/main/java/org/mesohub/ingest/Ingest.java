@@ -364,7 +364,8 @@ public final class Ingest implements AutoCloseable {
 
   /** Completes when the puts that wait for their commit now have it. */
   public CompletableFuture<?> settled() {
-    return committer.exclusively(() -> "settled");
+    // Station lists commit on the thread of edits.
+    return committer.exclusively(() -> "settled").thenRunAsync(() -> {}, editors);
   }
 
   /** Prepares this node for puts, for so long at most, as another one is about to let it lead. */

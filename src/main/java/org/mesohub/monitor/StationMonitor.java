@@ -87,6 +87,8 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   private final ScheduledExecutorService thread = Threads.scheduler("mesohub-overview");
   private final ExecutorService workers =
       Threads.pool("mesohub-today", WORKERS, WORKER_IDLE_SECONDS, new LinkedBlockingQueue<>());
+  private final ExecutorService tables =
+      Threads.pool("mesohub-overview-table", 1, WORKER_IDLE_SECONDS, new LinkedBlockingQueue<>());
   private final Checker checker;
 
   // Confined to the thread.
@@ -287,9 +289,12 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     if (!untracked.containsAll(tracked.omitted())) {
       LOG.warn(
           "{}",
-          tooLarge(tracked.omitted().first(), "it has no overview and no alerts: delete stations"));
+          tooLarge(
+              tracked.omitted().first(),
+              "it has no overview, and no alerts if its stations with rows do not fit: delete stations"));
     }
     untracked = tracked.omitted();
+    tracker.ignore(tracked.unmonitored());
     heapBytes = tracked.heapBytes();
     HeapPool.PROCESS.makeRoom(0);
     return tracked.stations();
@@ -330,7 +335,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   private <T> Future<T> onWorker(int stations, Supplier<T> work) {
     return stations <= CONCURRENT_STATIONS_MAX
         ? onWorker(work::get)
-        : onContext(CompletableFuture.supplyAsync(work, thread));
+        : onContext(CompletableFuture.supplyAsync(work, tables));
   }
 
   private <T> Future<T> onWorker(Callable<T> work) {
@@ -353,6 +358,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   public synchronized void close() {
     thread.shutdownNow();
     workers.shutdownNow();
+    tables.shutdown();
     if (queued != null) {
       queued.completeExceptionally(Snapshot.shuttingDown());
     }

@@ -3,6 +3,7 @@ package org.mesohub.monitor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.observation.Day;
@@ -21,7 +23,8 @@ import org.mesohub.query.StoredStations;
 
 /**
  * Chooses the networks whose state fits the heap: all, or else all but the largest, so that one
- * network's size does not stop the overview and the alerts of the others.
+ * network's size does not stop the overview and the alerts of the others. The stations without rows
+ * count separately, so that a long station list does not stop the alerts of its network either.
  */
 final class TrackedNetworks {
   /** The state of a station without values. */
@@ -35,10 +38,16 @@ final class TrackedNetworks {
   /** Bounds the time that the search for the networks that can be listed takes. */
   private static final int LISTINGS_MAX = 48;
 
+  private record Group(String network, boolean hasRows) {
+    static Group of(StationInfo station) {
+      return new Group(station.key().network(), station.rows() > 0);
+    }
+  }
+
   private final StationMonitor.Capacity capacity;
   private final List<StationInfo> stations = new ArrayList<>();
-  private final SortedSet<String> omitted = new TreeSet<>();
-  private final Map<String, Long> bytesByNetwork = new HashMap<>();
+  private final Set<Group> omitted = new HashSet<>();
+  private final Map<Group, Long> bytesByGroup = new HashMap<>();
   private final SortedMap<Day, String> gaps = new TreeMap<>();
   private long heapBytes;
 
@@ -67,11 +76,15 @@ final class TrackedNetworks {
         if (part.size() > 1) {
           pending.addAll(halves(part));
         } else {
-          omitted.addAll(part);
+          omit(part);
         }
       }
     }
-    pending.forEach(omitted::addAll);
+    pending.forEach(this::omit);
+  }
+
+  private void omit(List<String> networks) {
+    networks.forEach(network -> omitted.add(new Group(network, true)));
   }
 
   private static List<List<String>> halves(List<String> networks) {
@@ -87,10 +100,10 @@ final class TrackedNetworks {
           listingBytes
               + STATION_BYTES
               + (one.rows() == 0 ? 0 : ROWS_BYTES + (long) VARIABLE_BYTES * one.variables().size());
-      bytesByNetwork.merge(one.key().network(), bytes, Long::sum);
+      bytesByGroup.merge(Group.of(one), bytes, Long::sum);
       heapBytes += bytes;
     }
-    var bySize = new ArrayList<>(bytesByNetwork.entrySet());
+    var bySize = new ArrayList<>(bytesByGroup.entrySet());
     bySize.sort(Map.Entry.comparingByValue());
     while (heapBytes > capacity.bytes().getAsLong()) {
       var largest = bySize.remove(bySize.size() - 1);
@@ -99,15 +112,21 @@ final class TrackedNetworks {
     }
     stations.addAll(listed.stations());
     gaps.putAll(listed.gaps());
-    stations.removeIf(one -> omitted.contains(one.key().network()));
+    stations.removeIf(one -> omitted.contains(Group.of(one)));
   }
 
   ReadableStations stations() {
     return new ReadableStations(stations, gaps);
   }
 
+  /** The networks of which stations are left out. */
   SortedSet<String> omitted() {
-    return omitted;
+    return omitted.stream().map(Group::network).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The networks of which the stations with rows are left out. */
+  Set<String> unmonitored() {
+    return omitted.stream().filter(Group::hasRows).map(Group::network).collect(Collectors.toSet());
   }
 
   /** An estimate of the state of {@link #stations}. */

@@ -46,6 +46,7 @@ final class Tracker {
   private final Map<String, Long> lostUntil = new TreeMap<>();
 
   private long retriedMicros;
+  private Set<String> ignored = Set.of();
   private long horizonMicros;
   private long version;
 
@@ -123,6 +124,11 @@ final class Tracker {
         && day.rows() >= before.rows()
         && (day.version() == before.version()
             || day.runs().stream().anyMatch(run -> run.commit() > commit));
+  }
+
+  /** Names the networks that do not fit the heap, whose new rows must not cause a listing. */
+  void ignore(Set<String> networks) {
+    ignored = networks;
   }
 
   /** Marks what has changed since a state as stale, and takes the appended rows. */
@@ -260,7 +266,7 @@ final class Tracker {
               track == null
                   || track.stale
                   || batch.timeMicros()[from] < track.listing.firstMicros();
-          if (outdated && unlisted.size() <= NAMED_MAX) {
+          if (outdated && !ignored.contains(station.network()) && unlisted.size() <= NAMED_MAX) {
             unlisted.add(station);
           }
         };

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -294,7 +294,7 @@ public final class StationDirectory {
   /** The heap that the plan has left for the state of stations; small networks always have room. */
   @Internal(shared = true)
   public long spareBytes() {
-    return spareBytes(heapBytes());
+    return Math.max(spareBytes(heapBytes()), HeapPlan.STATIONS.bytes() * 5 / 16);
   }
 
   private static long spareBytes(long usedBytes) {
@@ -337,37 +337,39 @@ public final class StationDirectory {
     var bytes = new AtomicLong();
     var networks = new HashSet<String>();
     long bytesMax = spareBytes(register.heapBytes());
-    UnaryOperator<StationInfo> counted =
+    BoundingBox box = selection.bbox();
+    Consumer<StationInfo> add =
         info -> {
+          if (box != null && !StationRegister.isInside(info, box)) {
+            return;
+          }
           long ofNetwork = networks.add(info.key().network()) ? NETWORK_BYTES : 0;
           if (bytes.addAndGet(heapBytes(info) + ofNetwork) > bytesMax) {
             throw StoredStations.tooMany();
           }
-          return info;
+          infos.put(info.key(), info);
         };
     seen.forEach(
         (key, summary) -> {
           if (meant.covers(key)) {
-            infos.put(key, counted.apply(info(key, summary, described, now, names)));
+            add.accept(info(key, summary, described, now, names));
           }
         });
     for (StationKey listed : described.keys()) {
       StationKey key = renames.current(described.listedAs(renames.current(listed), rows));
       if (meant.covers(key)
+          && !infos.containsKey(key)
+          && !seen.containsKey(key)
           && described.matches(listed.network(), rows).stream()
               .noneMatch(network -> seen.containsKey(new StationKey(network, key.station())))) {
-        infos.computeIfAbsent(
-            key, absent -> counted.apply(info(key, NOT_SEEN, described, now, names)));
+        add.accept(info(key, NOT_SEEN, described, now, names));
       }
     }
     if (selection.equals(Selection.ALL)) {
       listBytes = bytes.get();
       HeapPool.PROCESS.makeRoom(0);
     }
-    BoundingBox box = selection.bbox();
-    return infos.values().stream()
-        .filter(info -> box == null || StationRegister.isInside(info, box))
-        .toList();
+    return List.copyOf(infos.values());
   }
 
   private static Selection respelled(

@@ -302,6 +302,6 @@ public final class StationRegister implements ListedStations {
   private static InvalidQueryException tooLarge() {
     return InvalidQueryException.tooLarge(
         HeapPlan.STATIONS.exceededBy(
-            "the stored station lists", "read rows without station metadata"));
+            "the stored station lists", "read rows with 'mesohub get --raw'"));
   }
 }

@@ -137,7 +137,7 @@ final class TileSchedule implements Preparer.Step {
       if (!job.isPatch()) {
         HeapPool.PROCESS.run(
             HeapPlan.TILE_BUILD,
-            TileSettings.HEAP_BYTES_PER_ROW * at.rows(),
+            TileSettings.HEAP_BYTES_PER_ROW * at.rowsOfDays(job.period()),
             () -> {
               run(job, checkpoint);
               return job;

@@ -95,8 +95,17 @@ final class Compaction {
 
   private boolean compact(
       CompactionPlan.Task task, boolean throttled, Runnable between, @Nullable Erasure erasure) {
-    int runs = task.inputs().values().stream().mapToInt(List::size).max().orElse(1);
-    long bytes = runs * CompactionPlan.heapBytes(catalogue.rows().rows() / Math.max(1, runs));
+    long bytes = 0;
+    for (Map.Entry<Day, List<RunRef>> day : task.inputs().entrySet()) {
+      long stored =
+          day.getValue().stream().filter(run -> run.body() instanceof RunRef.Body.Stored).count();
+      long rows = catalogue.rows().rowsOfDays(day.getKey().range());
+      bytes =
+          Math.max(
+              bytes,
+              stored * CompactionPlan.heapBytes(rows / Math.max(1, stored))
+                  + (day.getValue().size() - stored) * CompactionPlan.heapBytes(0));
+    }
     return HeapPool.PROCESS.run(
         HeapPlan.COMPACTION, bytes, () -> mergeRuns(task, throttled, between, erasure));
   }
