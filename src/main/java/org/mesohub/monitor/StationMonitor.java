@@ -132,7 +132,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
   /** The networks that the last update had no heap for, and that {@link #health()} lacks. */
   public Set<String> untracked() {
-    return untracked;
+    return tracker.ignored();
   }
 
   private void prepare(BooleanSupplier idleLeader) {

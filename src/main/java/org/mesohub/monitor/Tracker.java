@@ -46,7 +46,7 @@ final class Tracker {
   private final Map<String, Long> lostUntil = new TreeMap<>();
 
   private long retriedMicros;
-  private Set<String> ignored = Set.of();
+  private volatile Set<String> ignored = Set.of();
   private long horizonMicros;
   private long version;
 
@@ -129,6 +129,10 @@ final class Tracker {
   /** Names the networks that do not fit the heap, whose new rows must not cause a listing. */
   void ignore(Set<String> networks) {
     ignored = networks;
+  }
+
+  Set<String> ignored() {
+    return ignored;
   }
 
   /** Marks what has changed since a state as stale, and takes the appended rows. */

@@ -36,7 +36,16 @@ class StationRecordsTest {
   void every_field_survives_the_wire() {
     var station =
         new StationInfo(
-            KEY, FULL, 1, 2, 3, "list", List.of("v"), List.of(), ListedPlace.NONE, History.NONE);
+            KEY,
+            FULL,
+            1,
+            2,
+            3,
+            "list",
+            List.of("v"),
+            List.of(),
+            new ListedPlace("1", "2", "3"),
+            History.of(FULL.withPositionOf(Description.of("1", "2", "3"))));
 
     assertThat(ListCodec.station(ResponseCodec.station(station))).isEqualTo(station);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnknownFieldSet;
@@ -93,6 +94,9 @@ class WireBatchTest {
 
   private static @Nullable ColumnBatch parse(byte[] message) {
     try {
+      // The generated parser accepts some malformed packed fields, which the reflective one
+      // refuses.
+      var unused = DynamicMessage.parseFrom(ColumnBatch.getDescriptor(), message);
       return ORACLE.parseFrom(message);
     } catch (InvalidProtocolBufferException e) {
       return null;
