@@ -39,7 +39,9 @@ class StationTimelineTest {
 
   @Test
   void thePositionsOfAMobileStationOverrideRecords() {
-    List<StationPlace> places = List.of(new StationPlace(0, 40.5, 1.5), new StationPlace(5, 45, 2));
+    List<StationPlace> places =
+        List.of(
+            new StationPlace(0, 40.5, 1.5), new StationPlace(3, 42, 2), new StationPlace(5, 45, 2));
     StationTimeline timeline =
         StationTimeline.of(OPENED, Description.of("45.0", "2.0", "77"), places);
 

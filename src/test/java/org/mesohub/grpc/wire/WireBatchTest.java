@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.DiscardUnknownFieldsParser;
-import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnknownFieldSet;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -64,6 +64,12 @@ class WireBatchTest {
   }
 
   @Test
+  void refuses_a_number_of_more_than_ten_bytes() {
+    assertThat(read(HexFormat.of().parseHex("220a" + "ff".repeat(9) + "01"))).isNotNull();
+    assertThat(read(HexFormat.of().parseHex("220b" + "ff".repeat(10) + "01"))).isNull();
+  }
+
+  @Test
   void a_batch_that_comes_in_two_parts_is_joined() throws Exception {
     for (int seed = 0; seed < 200; seed++) {
       var random = new Random(seed);
@@ -94,9 +100,6 @@ class WireBatchTest {
 
   private static @Nullable ColumnBatch parse(byte[] message) {
     try {
-      // The generated parser accepts some malformed packed fields, which the reflective one
-      // refuses.
-      var unused = DynamicMessage.parseFrom(ColumnBatch.getDescriptor(), message);
       return ORACLE.parseFrom(message);
     } catch (InvalidProtocolBufferException e) {
       return null;
@@ -158,7 +161,7 @@ class WireBatchTest {
   private static boolean hasNumberOfTooManyBits(byte[] message) {
     int goOn = 0;
     for (byte next : message) {
-      if (goOn >= 9 && next >= 0 && next != 1) {
+      if (goOn >= 9 && next != 1) {
         return true;
       }
       goOn = next < 0 ? goOn + 1 : 0;
