@@ -24,6 +24,7 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -317,7 +318,7 @@ public final class EditPlan {
 
   /** Compares a rule with the columns of its period, or of all times if that has none of them. */
   private Future<?> compare(Edit edit, Target target) {
-    return columns(edit.station(), RulePeriod.reach(edit))
+    return columns(edit)
         .compose(
             own -> {
               if (own.stream().anyMatch(target::covers)) {
@@ -331,6 +332,7 @@ public final class EditPlan {
             stored -> {
               check(edit, target, stored);
               warnOfUncovered(edit, target, stored);
+              warnOfCopies(edit, target, stored);
               return stored;
             });
   }
@@ -372,6 +374,32 @@ public final class EditPlan {
           "%s of %s does not include %.500s; name those too that are of the same instrument"
               .formatted(target, edit.station(), String.join(", ", names)));
     }
+  }
+
+  /** A logger's column with an everyday name is stored both as its variable and under that name. */
+  private void warnOfCopies(Edit edit, Target target, List<Column> stored) {
+    List<Column> covered = stored.stream().filter(target::covers).toList();
+    List<String> labels =
+        stored.stream()
+            .filter(column -> covered.stream().anyMatch(one -> mayBeCopies(one, column)))
+            .filter(column -> !isCovered(edit.station(), column))
+            .map(VariableDictionary::label)
+            .toList();
+    if (!labels.isEmpty() && !target.variable().equals(Target.ALL)) {
+      warnings.add(
+          "%s of %s does not include %.500s; name those too that have the same values"
+              .formatted(target, edit.station(), String.join(", ", labels)));
+    }
+  }
+
+  private static boolean mayBeCopies(Column one, Column other) {
+    return !one.unit().isEmpty()
+        && one.unit().equals(other.unit())
+        && one.intervalSeconds() == other.intervalSeconds()
+        && LoggedStatistic.of(one) == null
+        && LoggedStatistic.of(other) == null
+        && VariableDictionary.variable(one.variable()).isEmpty()
+            != VariableDictionary.variable(other.variable()).isEmpty();
   }
 
   private boolean isCovered(StationKey station, Column column) {
@@ -435,6 +463,23 @@ public final class EditPlan {
     } catch (IllegalArgumentException e) {
       throw invalid(edit.station() + ": " + e.getMessage());
     }
+  }
+
+  /** The columns of a rule's period, and the daily summaries that are stamped after it. */
+  private Future<List<Column>> columns(Edit rule) {
+    TimeRange reach = RulePeriod.reach(rule);
+    Future<List<Column>> own = columns(rule.station(), rule.period());
+    return reach.equals(rule.period())
+        ? own
+        : own.compose(
+            inside ->
+                columns(rule.station(), reach)
+                    .map(
+                        all ->
+                            all.stream()
+                                .filter(
+                                    one -> inside.contains(one) || IntervalExtremes.coversDay(one))
+                                .toList()));
   }
 
   private Future<List<Column>> columns(StationKey station, TimeRange range) {

@@ -162,9 +162,8 @@ public record Target(
       String known = logged.level();
       return known == null ? level == null && sensor == ANY : isAt(known, column.sensor());
     }
-    // A logger's own mean, such as T107_C_Avg beside T107_C_Max.
-    return variable.contains("_Avg")
-        && variable.replace("_Avg", "").equals(logged.stem())
+    // A logger's own mean, such as T107_C or T107_C_Avg beside T107_C_Max.
+    return variable.replace("_Avg", "").equals(logged.stem())
         && isAt(column.level(), column.sensor());
   }
 

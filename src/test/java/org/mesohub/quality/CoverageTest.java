@@ -113,6 +113,7 @@ class CoverageTest {
     "air_temperature_maximum, OFFSET, AirTC_Max, Cel, true",
     "air_temperature_maximum, OFFSET, AirTC_Min, Cel, false",
     "T107_C_Avg, OFFSET, T107_C_Max, Cel, true",
+    "Spd80mN, GAIN, Spd80mNMax, m/s, true",
     "soil_temperature, OFFSET, soil_temperature_minimum, Cel, true",
     "surface_air_pressure, OFFSET, BP_mbar_Min, hPa, true",
     "wind_speed, GAIN, WS_ms_U_WVT, m/s, true",
