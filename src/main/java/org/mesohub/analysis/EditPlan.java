@@ -9,9 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,29 +21,18 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.StationEdits;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.IntervalExtremes;
-import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
-import org.mesohub.observation.Variable;
-import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.EditCheck;
-import org.mesohub.quality.Overlaps;
-import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
-import org.mesohub.query.Query;
-import org.mesohub.query.RuleMode;
 import org.mesohub.query.RuleNames;
 import org.mesohub.query.Selection;
-import org.mesohub.query.VersionRead;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
-import org.mesohub.station.Ledger;
 
 /**
  * Resolves the stations and variables of a client's edits against the stored data, so that a
@@ -53,8 +40,6 @@ import org.mesohub.station.Ledger;
  */
 @Internal(shared = true)
 public final class EditPlan {
-  /** In a longer request, flags of dictionary variables are not compared with the columns. */
-  private static final int COMPARED_FLAGS_MAX = 16;
 
   private static final Pattern DECIMAL =
       Pattern.compile("[-+]?(?=\\.?[0-9])[0-9]{0,18}(\\.[0-9]{0,18})?");
@@ -148,23 +133,7 @@ public final class EditPlan {
         compared = compared.compose(before -> requireLocalRows(edit.station()));
       }
     }
-    var seen = new HashSet<Edit>();
-    for (Edit edit : rules) {
-      var rule = (Change.Rule) edit.change();
-      Target target = Target.parse(rule.variable()) == null ? null : Target.of(rule);
-      boolean brief = rules.size() > COMPARED_FLAGS_MAX && edit.change() instanceof Change.Flag;
-      Edit wanted = brief ? new Edit(edit.station(), TimeRange.ALL, edit.change(), "") : edit;
-      if (target != null
-          && !edit.period().isEmpty()
-          && !(brief && isKnown(target))
-          && seen.add(wanted)) {
-        compared =
-            compared
-                .compose(before -> compare(wanted, target))
-                .compose(own -> compareWithPeers(edit));
-      }
-    }
-    return compared;
+    return compared.compose(before -> new RuleComparison(node, rules, hasPeers, warnings).run());
   }
 
   /** A peer that lacks a release would list both stations as one. */
@@ -183,11 +152,6 @@ public final class EditPlan {
               }
               return local;
             });
-  }
-
-  private static boolean isKnown(Target target) {
-    return target.variable().equals(Target.ALL)
-        || VariableDictionary.variable(target.variable()).isPresent();
   }
 
   /** As the readers of station lists write the same input. */
@@ -282,7 +246,7 @@ public final class EditPlan {
 
   private Change.Sensor named(Change.Sensor sensor) {
     List<Target> targets = RuleNames.resolve(sensor.variable());
-    if (targets.size() == 1 && !isKnown(targets.get(0))) {
+    if (targets.size() == 1 && !RuleComparison.isKnown(targets.get(0))) {
       warnings.add(
           "the sensor's variable '%.64s' is not in the dictionary; check its spelling"
               .formatted(sensor.variable()));
@@ -314,183 +278,6 @@ public final class EditPlan {
         edit.with(
             new Change.Adjust(
                 targets.get(0).toString(), adjust.operation(), adjust.amount(), unit)));
-  }
-
-  /** Compares a rule with the columns of its period, or of all times if that has none of them. */
-  private Future<?> compare(Edit edit, Target target) {
-    return columns(edit)
-        .compose(
-            own -> {
-              if (own.stream().anyMatch(target::covers)) {
-                return Future.succeededFuture(own);
-              }
-              warnings.add(
-                  "%s has no values of %s in this period so far".formatted(edit.station(), target));
-              return columns(edit.station(), TimeRange.ALL);
-            })
-        .map(
-            stored -> {
-              check(edit, target, stored);
-              warnOfUncovered(edit, target, stored);
-              warnOfCopies(edit, target, stored);
-              return stored;
-            });
-  }
-
-  /**
-   * Names a logger's extremes that may be of the instrument, although their names do not show it.
-   */
-  private void warnOfUncovered(Edit edit, Target target, List<Column> stored) {
-    String unit = VariableDictionary.variable(target.variable()).map(Variable::unit).orElse("");
-    if (unit.isEmpty() || target.intervalSeconds() != Target.ANY) {
-      return;
-    }
-    var names = new TreeSet<String>();
-    for (Column column : stored) {
-      LoggedStatistic logged = LoggedStatistic.of(column);
-      if (logged != null
-          && logged.kind() != LoggedStatistic.Kind.DEVIATION
-          && (logged.variable().isEmpty() || logged.variable().equals(target.variable()))
-          && Units.convertible(column.unit(), unit)
-          && !isCovered(edit.station(), column)) {
-        names.add(column.variable());
-      }
-    }
-    List<String> stems =
-        stored.stream()
-            .filter(target::covers)
-            .map(LoggedStatistic::of)
-            .filter(Objects::nonNull)
-            .map(LoggedStatistic::stem)
-            .distinct()
-            .toList();
-    if (stems.size() > 1) {
-      warnings.add(
-          "%s of %s includes the statistics of %.500s; if these are several instruments, give the others' columns a rule of their own"
-              .formatted(target, edit.station(), String.join(", ", stems)));
-    }
-    if (!names.isEmpty()) {
-      warnings.add(
-          "%s of %s does not include %.500s; name those too that are of the same instrument"
-              .formatted(target, edit.station(), String.join(", ", names)));
-    }
-  }
-
-  /** A logger's column with an everyday name is stored both as its variable and under that name. */
-  private void warnOfCopies(Edit edit, Target target, List<Column> stored) {
-    List<Column> covered = stored.stream().filter(target::covers).toList();
-    List<String> labels =
-        stored.stream()
-            .filter(column -> covered.stream().anyMatch(one -> mayBeCopies(one, column)))
-            .filter(column -> !isCovered(edit.station(), column))
-            .map(VariableDictionary::label)
-            .toList();
-    if (!labels.isEmpty() && !target.variable().equals(Target.ALL)) {
-      warnings.add(
-          "%s of %s does not include %.500s; name those too that have the same values"
-              .formatted(target, edit.station(), String.join(", ", labels)));
-    }
-  }
-
-  private static boolean mayBeCopies(Column one, Column other) {
-    return !one.unit().isEmpty()
-        && one.unit().equals(other.unit())
-        && one.intervalSeconds() == other.intervalSeconds()
-        && LoggedStatistic.of(one) == null
-        && LoggedStatistic.of(other) == null
-        && VariableDictionary.variable(one.variable()).isEmpty()
-            != VariableDictionary.variable(other.variable()).isEmpty();
-  }
-
-  private boolean isCovered(StationKey station, Column column) {
-    return resolved.stream()
-        .filter(edit -> edit.station().equals(station))
-        .map(
-            edit ->
-                edit.change() instanceof Change.Rule rule ? Target.parse(rule.variable()) : null)
-        .anyMatch(target -> target != null && target.covers(column));
-  }
-
-  /** Warns of the adjustments of peers that overlap a new one. A version read reports them. */
-  private Future<?> compareWithPeers(Edit edit) {
-    if (!hasPeers || !(edit.change() instanceof Change.Adjust)) {
-      return Future.succeededFuture();
-    }
-    var selector = new StationSelector(edit.station().network(), edit.station().station());
-    var rows = new Selection(edit.period(), List.of(selector), Set.of(), null, List.of());
-    return node.query(Query.of(rows).asVersions(VersionRead.UNFILTERED))
-        .map(
-            result -> {
-              result.close();
-              VersionRead.Context context = result.header().context();
-              new Ledger(context == null ? List.of() : context.edits())
-                  .inForce().stream()
-                      .filter(
-                          known ->
-                              !known.stamp().cluster().isEmpty() && Overlaps.exist(edit, known))
-                      .forEach(known -> warnings.add(Overlaps.warning(edit, known)));
-              return true;
-            })
-        .otherwise(
-            failure ->
-                warnings.add(
-                    "the adjustments of other clusters were not compared: "
-                        + failure.getMessage()));
-  }
-
-  private static void check(Edit edit, Target target, List<Column> stored) {
-    List<Column> covered = stored.stream().filter(target::covers).toList();
-    String name = target.variable();
-    if (!isKnown(target) && stored.stream().noneMatch(column -> column.variable().equals(name))) {
-      throw invalid(edit.station() + ": " + RuleNames.unknown(name, stored));
-    }
-    if (!(edit.change() instanceof Change.Adjust adjust) || name.equals(Target.ALL)) {
-      return;
-    }
-    List<String> instruments =
-        covered.stream()
-            .filter(column -> column.variable().equals(name))
-            .map(column -> Target.ofInstrument(column).toString())
-            .distinct()
-            .toList();
-    if (instruments.size() > 1) {
-      throw invalid(
-          "%s has several sensors of %s; name one of %s"
-              .formatted(edit.station(), name, String.join(", ", instruments)));
-    }
-    try {
-      covered.forEach(column -> EditCheck.check(adjust, column));
-    } catch (IllegalArgumentException e) {
-      throw invalid(edit.station() + ": " + e.getMessage());
-    }
-  }
-
-  /** The columns of a rule's period, and the daily summaries that are stamped after it. */
-  private Future<List<Column>> columns(Edit rule) {
-    TimeRange reach = RulePeriod.reach(rule);
-    Future<List<Column>> own = columns(rule.station(), rule.period());
-    return reach.equals(rule.period())
-        ? own
-        : own.compose(
-            inside ->
-                columns(rule.station(), reach)
-                    .map(
-                        all ->
-                            all.stream()
-                                .filter(
-                                    one -> inside.contains(one) || IntervalExtremes.coversDay(one))
-                                .toList()));
-  }
-
-  private Future<List<Column>> columns(StationKey station, TimeRange range) {
-    var selector = new StationSelector(station.network(), station.station());
-    var rows = new Selection(range, List.of(selector), Set.of(), null, List.of());
-    return node.query(Query.builder(rows).rules(RuleMode.RAW).build())
-        .map(
-            result -> {
-              result.close();
-              return result.header().columns();
-            });
   }
 
   private Future<StationEdits.Outcome> commit() {

@@ -36,7 +36,12 @@ public final class EdrPlan {
   /** The stations that may have rows, in the order of the response. */
   final List<List<Location>> groups = new ArrayList<>();
 
-  private EdrPlan(EdrRequest request, List<Parameter> parameters, List<Location> candidates) {
+  /** Whether all parameters are read. A forwarded query may not name those that its rows lack. */
+  private final boolean readsAll;
+
+  private EdrPlan(
+      EdrRequest request, List<Parameter> parameters, boolean readsAll, List<Location> candidates) {
+    this.readsAll = readsAll;
     this.request = request;
     this.parameters = parameters;
     TimeRange range = request.range();
@@ -76,7 +81,12 @@ public final class EdrPlan {
         shape == null ? named(collection, id) : near(collection, shape, request.range());
     return shape == null && candidates.isEmpty()
         ? Optional.empty()
-        : Optional.of(new EdrPlan(request, parameters, candidates));
+        : Optional.of(
+            new EdrPlan(
+                request,
+                parameters,
+                parameters.size() == collection.parameters().size(),
+                candidates));
   }
 
   private static List<Location> named(EdrCollection collection, String id) {
@@ -126,7 +136,7 @@ public final class EdrPlan {
         .map(
             group ->
                 Query.builder(selection(group))
-                    .variables(variables)
+                    .variables(readsAll ? List.of() : variables)
                     .quality(request.quality)
                     .rules(request.rules)
                     .hint(ScanHint.BY_STATION)
