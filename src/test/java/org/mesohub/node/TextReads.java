@@ -30,11 +30,11 @@ import org.mesohub.proto.v1.Selection;
  *
  * @param checked the rows without failed values, which pages do not plot
  */
-record TextReads(NodeFixture node, Selection selection, List<Row> rows, List<Row> checked) {
+public record TextReads(NodeFixture node, Selection selection, List<Row> rows, List<Row> checked) {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  List<Read> all() throws Exception {
+  public List<Read> all() throws Exception {
     var reads = new ArrayList<>(List.of(contract()));
     if (selection.getWhereList().stream().allMatch(where -> where.getVariable().equals("RELH"))) {
       reads.add(table());

@@ -1,0 +1,199 @@
+package org.mesohub.node.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import org.mesohub.config.ConfigException;
+import org.mesohub.node.Federation;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.node.RecoveryRig;
+import org.mesohub.node.alerts.Hook;
+import org.mesohub.node.model.oracle.Span;
+
+/**
+ * The product: the owner of all rows, a peer that forwards to it, and a copy that pulls from it.
+ */
+final class Clusters implements AutoCloseable {
+  static final String OWNER = "owner";
+  static final String PEER = "peer";
+  static final String COPY = "copy";
+
+  private static final Pattern EDIT_ID = Pattern.compile("\\bid (\\w+), commit");
+
+  private final Path folder;
+  private final Tally tally;
+  private final Federation federation;
+  private final Hook hook = new Hook();
+  private final Map<String, HttpProbe> probes = new HashMap<>();
+  private final Map<Integer, Long> commits = new HashMap<>();
+  private final Map<Integer, String> editIds = new HashMap<>();
+  private final List<String> commands = new ArrayList<>();
+
+  /** The clock of all nodes starts at the last slot that can have a row. */
+  private final AtomicLong clockOffsetMicros =
+      new AtomicLong(Span.micros(Span.NOW - 1) - System.nanoTime() / 1_000);
+
+  private boolean peerKnowsCopy;
+  private String lastCommand = "";
+
+  Clusters(Path folder, Tally tally) throws IOException {
+    this.folder = folder;
+    this.tally = tally;
+    this.federation =
+        new Federation(
+            folder,
+            List.of(OWNER, PEER, COPY),
+            () -> clockOffsetMicros.get() + System.nanoTime() / 1_000);
+  }
+
+  Tally tally() {
+    return tally;
+  }
+
+  /** The commands that were run so far. */
+  List<String> commands() {
+    return commands;
+  }
+
+  Client client(String cluster, boolean local) {
+    return new Client(
+        cluster,
+        federation.at(cluster),
+        probes.get(cluster),
+        local,
+        folder.resolve(cluster + "-export"));
+  }
+
+  void start() throws ConfigException {
+    for (String cluster : List.of(OWNER, COPY, PEER)) {
+      restart(cluster);
+    }
+  }
+
+  /** Waits until the copy and all digests are current. */
+  void settle() throws InterruptedException {
+    federation.settle();
+  }
+
+  void advanceClock(Duration duration) {
+    clockOffsetMicros.addAndGet(duration.toNanos() / 1_000);
+  }
+
+  void restart(String cluster) throws ConfigException {
+    var peers = new ArrayList<String>();
+    if (cluster.equals(COPY)) {
+      peers.add(federation.peer(OWNER, "pull: {networks: [], every: 1s}"));
+    } else if (cluster.equals(PEER)) {
+      peers.add(federation.peer(OWNER));
+      if (peerKnowsCopy) {
+        peers.add(federation.peer(COPY));
+      }
+    }
+    String yaml =
+        """
+        compaction: {enabled: false}
+        federation: {acceptDeletionsFrom: [%s]}
+        alerts: [{name: frost, when: "%s", webhook: "%s"}]
+        """
+            .formatted(OWNER, FrostAlert.CONDITION, hook.url());
+    NodeFixture node = federation.start(cluster, yaml, peers.toArray(String[]::new));
+    probes.put(cluster, new HttpProbe(node.port()));
+  }
+
+  /** Switches the peer between asking the owner alone, and merging the owner with the copy. */
+  void relink() throws ConfigException {
+    peerKnowsCopy = !peerKnowsCopy;
+    restart(PEER);
+  }
+
+  void compact(String cluster) {
+    federation.at(cluster).compact();
+  }
+
+  /** Replaces the owner by a new node that is restored from its backup. */
+  void restore() throws ConfigException {
+    run("backup " + folder.resolve("backup")).succeeded();
+    federation.stop(OWNER);
+    RecoveryRig.remove(folder.resolve(OWNER));
+    restart(OWNER);
+    run("restore " + folder.resolve("backup")).succeeded();
+  }
+
+  void put(Step step, String csv) throws IOException {
+    commit(step, "put --strict " + file(step, csv));
+  }
+
+  Path file(Step step, String csv) throws IOException {
+    return Files.writeString(folder.resolve(step.number() + ".csv"), csv);
+  }
+
+  /** Returns the id of the edit that the command makes at another cluster, if it makes one. */
+  List<String> repeatLastCommand(String cluster) {
+    return editIds(run(cluster, lastCommand).succeeded().text());
+  }
+
+  /** Reverts the commit of an earlier step, if that made one. */
+  void revert(Step step, int earlier) {
+    if (commits.containsKey(earlier)) {
+      commit(step, "revert --yes --commit " + commits.get(earlier));
+    }
+  }
+
+  void withdraw(Step step, int earlier) {
+    assertThat(editIds).as("the steps that printed the id of an edit").containsKey(earlier);
+    commit(step, "station withdraw " + editIds.get(earlier));
+  }
+
+  /** Runs a command at the owner, notes how to undo it, and returns its output. */
+  String commit(Step step, String command) {
+    long before = lastCommit();
+    String output = run(command).succeeded().text();
+    if (lastCommit() > before) {
+      commits.put(step.number(), lastCommit());
+    }
+    editIds(output).forEach(id -> editIds.put(step.number(), id));
+    return output;
+  }
+
+  /** Runs a command that the owner must refuse, and returns the message. */
+  String refused(String command) {
+    RecoveryRig.Ran ran = run(command);
+    assertThat(ran.code()).as("exit code of '%s': %s", command, ran.text()).isEqualTo(4);
+    return ran.err();
+  }
+
+  private long lastCommit() {
+    return federation.at(OWNER).status().getCommit();
+  }
+
+  private static List<String> editIds(String output) {
+    return EDIT_ID.matcher(output).results().map(id -> id.group(1)).toList();
+  }
+
+  private RecoveryRig.Ran run(String command) {
+    return run(OWNER, command);
+  }
+
+  RecoveryRig.Ran run(String cluster, String command) {
+    lastCommand = command;
+    commands.add(cluster + "$ mesohub " + command.replace(folder + "/", ""));
+    return RecoveryRig.run(federation.at(cluster), command.split(" ", -1));
+  }
+
+  @Override
+  public void close() {
+    try (hook) {
+      federation.close();
+    }
+  }
+}

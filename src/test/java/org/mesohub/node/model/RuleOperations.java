@@ -1,0 +1,117 @@
+package org.mesohub.node.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.node.model.oracle.Variable.DIRECTION;
+import static org.mesohub.node.model.oracle.Variable.GAUGE;
+import static org.mesohub.node.model.oracle.Variable.HUMIDITY;
+import static org.mesohub.node.model.oracle.Variable.SPEED;
+import static org.mesohub.node.model.oracle.Variable.TEMPERATURE;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.node.model.oracle.Oracle;
+import org.mesohub.node.model.oracle.Row;
+import org.mesohub.node.model.oracle.Rule;
+import org.mesohub.node.model.oracle.Span;
+import org.mesohub.node.model.oracle.Station;
+import org.mesohub.node.model.oracle.Variable;
+
+/** Flags and adjustments. */
+final class RuleOperations {
+  private RuleOperations() {}
+
+  static Operation.@Nullable Action flag(Step step, Oracle oracle) {
+    boolean all = step.text("of").equals("all");
+    Rule.Kind grade = Rule.Kind.valueOf(step.text("as").toUpperCase(Locale.ROOT));
+    var rule = new Rule(grade, all ? Variable.MEASURED : List.of(variable(step)), step.span(), 0);
+    return add(
+        step,
+        oracle,
+        rule,
+        "flag -v " + (all ? "all" : variable(step).id) + " --as " + step.text("as"));
+  }
+
+  /**
+   * The amounts are exact in binary, put no value but a calm out of range, and never turn one drawn
+   * value into another, which a put would refuse as a download.
+   */
+  static Operation.@Nullable Action adjust(Step step, Oracle oracle) {
+    double offset = (step.number() % 2 == 0 ? 0.25 : -0.25) * (1 + step.number() % 3) + 1 / 64.0;
+    return switch (variable(step)) {
+      case GAUGE -> adjust(step, oracle, Rule.Kind.GAIN, 1 + offset / 2, "");
+      case DIRECTION -> adjust(step, oracle, Rule.Kind.ROTATE, step.number() + 0.125, "");
+      case SPEED -> adjust(step, oracle, Rule.Kind.OFFSET, offset, "m/s");
+      case HUMIDITY -> adjust(step, oracle, Rule.Kind.OFFSET, offset, "%");
+      case TEMPERATURE -> adjust(step, oracle, Rule.Kind.OFFSET, 4 * offset, "Cel");
+      default -> throw new IllegalArgumentException("no adjustment is defined for " + step);
+    };
+  }
+
+  /**
+   * Repeats a new adjustment at another cluster, where it must count once, and withdraws it there.
+   */
+  static Operation.@Nullable Action adjustTwice(Step step, Oracle oracle) {
+    Operation.Action atOwner = adjust(step, oracle);
+    if (atOwner == null) {
+      return null;
+    }
+    return clusters -> {
+      atOwner.run(clusters);
+      clusters.settle();
+      String cluster = step.text("at");
+      List<String> twins = clusters.repeatLastCommand(cluster);
+      new Inquiry(oracle, Filter.ALL, clusters.client(cluster, false))
+          .verify("grpc-rows", GrpcQuestions::rows, clusters.tally());
+      twins.forEach(id -> clusters.run(cluster, "adjust --withdraw " + id).succeeded());
+    };
+  }
+
+  /** Puts a download of adjusted temperatures, which must be refused. */
+  static Operation.@Nullable Action putBack(Step step, Oracle oracle) {
+    var filter = new Filter(step.id(), step.span(), false);
+    List<Row> rows = filter.rows(oracle);
+    if (rows.isEmpty()
+        || rows.stream()
+            .anyMatch(
+                row -> Objects.equals(row.raw().get(TEMPERATURE), row.values().get(TEMPERATURE)))) {
+      return null;
+    }
+    return clusters -> {
+      String url =
+          "/erddap/tabledap/observations.csv?network,station,time,air_temperature"
+              + filter.constraints();
+      Path file = clusters.file(step, clusters.client(Clusters.OWNER, false).get(url));
+      assertThat(clusters.refused("put " + file)).contains("adjusted");
+    };
+  }
+
+  private static Operation.@Nullable Action adjust(
+      Step step, Oracle oracle, Rule.Kind kind, double amount, String unit) {
+    var rule = new Rule(kind, List.of(variable(step)), step.span(), amount);
+    String option = kind.name().toLowerCase(Locale.ROOT);
+    return add(
+        step,
+        oracle,
+        rule,
+        "adjust -v %s --%s=%s%s".formatted(variable(step).id, option, amount, unit));
+  }
+
+  private static Operation.@Nullable Action add(
+      Step step, Oracle oracle, Rule rule, String command) {
+    Station station = oracle.station(step.id());
+    return station.has(rule)
+        ? null
+        : Edits.command(
+            step,
+            oracle,
+            command + " --reason test -s " + step.id() + step.period(),
+            register -> register.add(rule, station.keys(Span.ALWAYS)));
+  }
+
+  private static Variable variable(Step step) {
+    return Variable.valueOf(step.text("of").toUpperCase(Locale.ROOT));
+  }
+}

@@ -1,0 +1,54 @@
+package org.mesohub.node.model.oracle;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The state of the model: writes and edits, each under the number of its step. */
+public final class Oracle {
+  private final Writes writes = new Writes();
+  private final Map<Integer, Edit> edits = new TreeMap<>();
+
+  /**
+   * An edit in force.
+   *
+   * @param ids those of the stations that it concerned when it was made
+   */
+  public record Edit(String operation, List<String> ids, Consumer<Register> effect) {}
+
+  public Writes writes() {
+    return writes;
+  }
+
+  /** The edits in force, in order. Removing one withdraws it. */
+  public Map<Integer, Edit> edits() {
+    return edits;
+  }
+
+  /** The station that an id selects, which need not {@linkplain Station#exists exist}. */
+  public Station station(String id) {
+    return new Station(register(), id, writes.stored());
+  }
+
+  /** The stations that have rows or records. */
+  public List<Station> stations() {
+    Register register = register();
+    Map<Writes.Cell, Writes.Version> stored = writes.stored();
+    return Stream.concat(
+            register.ids().stream(), stored.keySet().stream().map(cell -> cell.key().id()))
+        .map(id -> register.entry(id).id)
+        .distinct()
+        .sorted()
+        .map(id -> new Station(register, id, stored))
+        .filter(Station::exists)
+        .toList();
+  }
+
+  private Register register() {
+    var register = new Register();
+    edits.values().forEach(edit -> edit.effect.accept(register));
+    return register;
+  }
+}

@@ -1,0 +1,188 @@
+package org.mesohub.node.model.oracle;
+
+import static org.mesohub.node.model.oracle.Variable.DIRECTION;
+import static org.mesohub.node.model.oracle.Variable.SPEED;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A station with its records and rows, at one point of a sequence. */
+public final class Station {
+  private final Register register;
+  private final Register.Entry entry;
+  private final List<Row> rows = new ArrayList<>();
+
+  /** The coordinates that were put, by slot. */
+  private final TreeMap<Integer, Place> reported = new TreeMap<>();
+
+  Station(Register register, String id, Map<Writes.Cell, Writes.Version> stored) {
+    this.register = register;
+    this.entry = register.entry(id);
+    var newest = new TreeMap<Integer, Map<Variable, Writes.Version>>();
+    stored.forEach(
+        (cell, version) -> {
+          if (entry.keys.contains(cell.key())) {
+            newest
+                .computeIfAbsent(cell.key().slot(), absent -> new TreeMap<>())
+                .merge(cell.variable(), version, (a, b) -> a.step() > b.step() ? a : b);
+          }
+        });
+    newest.forEach((slot, versions) -> reported.put(slot, Place.of(values(versions))));
+    reported.values().removeIf(Objects::isNull);
+    newest.forEach((slot, versions) -> rows.add(row(slot, versions)));
+  }
+
+  /** The current id. */
+  public String id() {
+    return entry.id;
+  }
+
+  /** The current id and the former ones that are not released. */
+  public List<String> ids() {
+    return register.ids(entry);
+  }
+
+  /** The keys of the rows that belong to this station, or would if they were put. */
+  public Set<Key> keys(Span span) {
+    return entry.keys.stream().filter(key -> span.contains(key.slot())).collect(Collectors.toSet());
+  }
+
+  /** In time order. */
+  public List<Row> rows() {
+    return rows;
+  }
+
+  public Span span() {
+    return Span.around(rows.stream().mapToInt(Row::slot));
+  }
+
+  public Description record(int slot) {
+    return entry.records.get(slot);
+  }
+
+  public boolean hasRecords() {
+    return !entry.records.stream().allMatch(Description.NONE::equals);
+  }
+
+  public boolean exists() {
+    return !rows.isEmpty() || hasRecords();
+  }
+
+  public boolean has(Rule rule) {
+    return entry.keys.stream().anyMatch(key -> register.rules(key).contains(rule));
+  }
+
+  /** The first key of the instruments that report under a key. */
+  public Key instrument(Key key) {
+    return register.instrument(key);
+  }
+
+  /** The slots at which the recorded place changes. */
+  public IntStream moves() {
+    return IntStream.rangeClosed(1, Span.NOW)
+        .filter(slot -> !Objects.equals(record(slot).place(), record(slot - 1).place()));
+  }
+
+  /** The place of the station as a whole: that of its rows at the time, else that of its record. */
+  public @Nullable Place site(int slot) {
+    Map.Entry<Integer, Place> last = reported.floorEntry(slot);
+    if (last == null) {
+      return record(slot).place() != null || reported.isEmpty()
+          ? record(slot).place()
+          : reported.firstEntry().getValue();
+    }
+    return afterMoves(slot, last.getValue());
+  }
+
+  /** The place of a row for EDR and derived variables, which fall back on the other rows. */
+  public @Nullable Place placeOrSite(Row row) {
+    return row.place() == null ? site(row.slot()) : row.place();
+  }
+
+  /** The present description. A field that is unknown now has its last known value. */
+  public Description listed() {
+    Description listed = record(Span.NOW).withPlace(site(Span.NOW));
+    for (int slot = Span.NOW; slot >= 0; slot--) {
+      listed = listed.orElse(record(slot));
+    }
+    return listed;
+  }
+
+  /** The last row that has a value of a variable which is not flagged as bad. */
+  public @Nullable Row lastGood(Variable variable) {
+    return rows.stream()
+        .filter(row -> row.good().containsKey(variable))
+        .reduce(null, (earlier, later) -> later);
+  }
+
+  boolean isBad(Key key, Variable variable) {
+    return rules(key, variable).stream()
+        .filter(Rule::isFlag)
+        .reduce((earlier, later) -> later)
+        .filter(flag -> flag.kind() == Rule.Kind.BAD)
+        .isPresent();
+  }
+
+  double adjusted(Key key, Variable variable, double value) {
+    double result = value;
+    for (Rule rule : rules(key, variable)) {
+      result = rule.apply(result);
+    }
+    return result;
+  }
+
+  private List<Rule> rules(Key key, Variable variable) {
+    return register.rules(key).stream()
+        .filter(rule -> rule.variables().contains(variable))
+        .toList();
+  }
+
+  private Row row(int slot, Map<Variable, Writes.Version> versions) {
+    Map<Variable, Double> raw = values(versions);
+    var values = new TreeMap<>(raw);
+    var bad = EnumSet.noneOf(Variable.class);
+    var sources = new TreeMap<Variable, Key>();
+    versions.forEach(
+        (variable, version) -> {
+          sources.put(variable, version.key());
+          boolean ofCalm = Row.isCalm(raw) && (variable == SPEED || variable == DIRECTION);
+          if (!ofCalm) {
+            values.put(variable, adjusted(version.key(), variable, version.value()));
+          }
+          if (isBad(version.key(), variable)
+              || (ofCalm && isBad(versions.get(SPEED).key(), SPEED))) {
+            bad.add(variable);
+          }
+        });
+    Place place = record(slot).place();
+    if (reported.containsKey(slot)) {
+      place = afterMoves(slot, reported.get(slot));
+      values.putAll(place.cells());
+    }
+    return new Row(id(), slot, raw, values, bad, place, sources);
+  }
+
+  /** A recorded move prevails over coordinates that the files keep repeating. */
+  private Place afterMoves(int slot, Place own) {
+    int move = moves().filter(start -> start <= slot).max().orElse(0);
+    List<Place> places = reported.values().stream().distinct().toList();
+    boolean repeated =
+        reported.headMap(move).containsValue(own)
+            || (places.size() <= 2 && places.get(0).equals(own));
+    return move > 0 && repeated && record(slot).place() != null ? record(slot).place() : own;
+  }
+
+  private static Map<Variable, Double> values(Map<Variable, Writes.Version> versions) {
+    var values = new TreeMap<Variable, Double>();
+    versions.forEach((variable, version) -> values.put(variable, version.value()));
+    return values;
+  }
+}

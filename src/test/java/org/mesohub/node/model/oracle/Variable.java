@@ -1,0 +1,30 @@
+package org.mesohub.node.model.oracle;
+
+import java.util.EnumSet;
+import java.util.List;
+
+/** The columns of the model, in the units in which every interface returns them. */
+public enum Variable {
+  TEMPERATURE("air_temperature", "air_temperature[Cel]"),
+  HUMIDITY("relative_humidity", "RELH"),
+  PRESSURE("surface_air_pressure", "surface_air_pressure[Pa]"),
+  SPEED("wind_speed", "wind_speed[m/s]"),
+  DIRECTION("wind_from_direction", "DRCT"),
+  GAUGE("precipitation_gauge_total", "precipitation_gauge_total[mm]"),
+  LATITUDE("latitude", "SLAT"),
+  LONGITUDE("longitude", "SLON"),
+  ELEVATION("surface_altitude", "SELV");
+
+  public static final List<Variable> MEASURED = List.copyOf(EnumSet.range(TEMPERATURE, GAUGE));
+
+  /** The name in requests. */
+  public final String id;
+
+  /** The heading in files and in the results of {@code get}. */
+  public final String label;
+
+  Variable(String id, String label) {
+    this.id = id;
+    this.label = label;
+  }
+}
