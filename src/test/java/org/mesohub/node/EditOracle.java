@@ -3,20 +3,27 @@ package org.mesohub.node;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
 import org.mesohub.proto.v1.StationEdit;
+import org.mesohub.proto.v1.StationJoin;
 import org.mesohub.proto.v1.ValueFlag;
 
 /**
  * What the edits of a federation do to its rows: offsets and flags of RELH, renames and positions.
  */
 public final class EditOracle {
-  private record Made(String cluster, StationEdit edit) {}
+  /**
+   * @param ids those that its station had when it was made
+   */
+  private record Made(String cluster, StationEdit edit, Set<String> ids) {}
 
   private final List<Made> inForce = new ArrayList<>();
   private final Map<String, String> owners;
@@ -30,7 +37,7 @@ public final class EditOracle {
 
   /** Adds an edit as its cluster has stored it. */
   public void add(String cluster, StationEdit edit) {
-    inForce.add(new Made(cluster, edit));
+    inForce.add(new Made(cluster, edit, ids(edit.getStation(), inForce.size())));
   }
 
   public List<String> idsOf(String cluster) {
@@ -46,8 +53,12 @@ public final class EditOracle {
 
   /** The current id of a station; ids are unique across networks. */
   public String current(String station) {
+    return current(station, inForce.size());
+  }
+
+  private String current(String station, int edits) {
     var current = new HashMap<String, String>();
-    for (Made made : inForce) {
+    for (Made made : inForce.subList(0, edits)) {
       if (made.edit.hasRename()) {
         List<String> ids = List.of(made.edit.getStation(), made.edit.getRename());
         ids.forEach(id -> current.putIfAbsent(id, id));
@@ -58,17 +69,52 @@ public final class EditOracle {
     return current.getOrDefault(station, station);
   }
 
+  /** The ids of a station after the first edits. */
+  private Set<String> ids(String station, int edits) {
+    return Stream.concat(
+            Stream.of(station),
+            inForce.stream()
+                .flatMap(made -> Stream.of(made.edit.getStation(), made.edit.getRename())))
+        .filter(id -> current(id, edits).equals(current(station, edits)))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * An edit follows its station to an unused id, and to a joined one where only its own had rows.
+   */
+  private boolean wasMadeFor(Made made, Key stored) {
+    var ids = new HashSet<>(made.ids);
+    for (int i = inForce.indexOf(made) + 1; i < inForce.size(); i++) {
+      StationEdit later = inForce.get(i).edit;
+      String source = current(later.getStation(), i);
+      if (later.hasRename()
+          && !current(later.getRename(), i).equals(source)
+          && (!later.hasJoin() || onlySourceHadRows(later.getJoin(), stored.time()))) {
+        if (ids.contains(source)) {
+          ids.addAll(ids(later.getRename(), i));
+        } else if (later.hasJoin()) {
+          ids.removeAll(ids(later.getRename(), i));
+        }
+      }
+    }
+    return ids.contains(stored.station());
+  }
+
+  private static boolean onlySourceHadRows(StationJoin join, long time) {
+    return join.getSourceFromUs() <= time
+        && time < join.getSourceToUs()
+        && (time < join.getTargetFromUs() || join.getTargetToUs() <= time);
+  }
+
   private Stream<StationEdit> covering(String at, Key key) {
     return inForce.stream()
         .filter(
             made ->
                 made.cluster.equals(at)
                     || made.cluster.equals(owners.getOrDefault(key.network(), made.cluster)))
+        .filter(made -> wasMadeFor(made, key))
         .map(Made::edit)
-        .filter(
-            edit ->
-                edit.getNetwork().equals(key.network())
-                    && current(edit.getStation()).equals(key.station()))
+        .filter(edit -> edit.getNetwork().equals(key.network()))
         .filter(edit -> edit.getFromUs() <= key.time() && key.time() < edit.getToUs());
   }
 
@@ -77,14 +123,18 @@ public final class EditOracle {
     return covering(at, key).anyMatch(StationEdit::hasDescribe);
   }
 
-  /** A row under its current id as a cluster returns it. */
-  Row reviewed(String at, Row row, boolean removesFailed) {
+  /**
+   * A row under its current id as a cluster returns it.
+   *
+   * @param stored the key under which its humidity was put
+   */
+  Row reviewed(String at, Row row, Key stored, boolean removesFailed) {
     var cells = new TreeMap<>(row.cells());
     if (!cells.containsKey("RELH")) {
       return row;
     }
     boolean bad = false;
-    for (StationEdit edit : covering(at, row.key()).toList()) {
+    for (StationEdit edit : covering(at, stored).toList()) {
       if (edit.hasAdjust()) {
         cells.put(
             "RELH",

@@ -66,6 +66,7 @@ public final class UnionOracle {
             .map(UnionOracle::networkDay)
             .collect(Collectors.toSet());
     Map<Key, Map<String, String>> rows = new TreeMap<>(OracleWorld.ORDER);
+    Map<Key, Key> humiditySources = new TreeMap<>(OracleWorld.ORDER);
     puts.stream()
         .filter(put -> isOwners(put) || !heldAsOwner.contains(networkDay(put)))
         .sorted(
@@ -73,15 +74,23 @@ public final class UnionOracle {
                 .thenComparing(Put::commit)
                 .thenComparing(put -> current(put).equals(put.row.key())))
         .forEach(
-            put ->
-                rows.computeIfAbsent(current(put), key -> new TreeMap<>()).putAll(put.row.cells()));
+            put -> {
+              rows.computeIfAbsent(current(put), key -> new TreeMap<>()).putAll(put.row.cells());
+              if (put.row.cells().containsKey("RELH")) {
+                humiditySources.put(current(put), put.row.key());
+              }
+            });
     return rows.entrySet().stream()
         .map(row -> new Row(row.getKey(), row.getValue()))
         .map(
             row ->
                 query.getRaw()
                     ? row
-                    : edits.reviewed(at, row, query.getQuality() == Quality.QUALITY_REMOVE))
+                    : edits.reviewed(
+                        at,
+                        row,
+                        humiditySources.get(row.key()),
+                        query.getQuality() == Quality.QUALITY_REMOVE))
         .filter(
             row ->
                 covers(selection, row.key())

@@ -252,7 +252,9 @@ class FederationSimulationIT {
                 START + (from + 1 + random.nextInt(halves - from)) * 12 * HOUR);
     int kind = random.nextInt(network.equals(OWNED) ? 3 : 6);
     if (kind > 2 && !station.endsWith("2")) {
-      return "rename: '%s%s%d'".formatted(pick(List.of("R", "S")), network, random.nextInt(2));
+      String id = pick(List.of("R", "S")) + network + random.nextInt(2);
+      return "rename: '%s' %s"
+          .formatted(id, oracle.edits().current(id).equals(id) ? "" : "join {}");
     }
     if (kind > 2 && described.add(station)) {
       return period + "describe {latitude: '10' longitude: '10'}";

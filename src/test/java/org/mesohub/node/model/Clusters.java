@@ -149,9 +149,10 @@ final class Clusters implements AutoCloseable {
     }
   }
 
-  void withdraw(Step step, int earlier) {
+  /** The command that withdraws the edit of an earlier step. */
+  String withdrawal(int earlier) {
     assertThat(editIds).as("the steps that printed the id of an edit").containsKey(earlier);
-    commit(step, "station withdraw " + editIds.get(earlier));
+    return "station withdraw " + editIds.get(earlier);
   }
 
   /** Runs a command at the owner, notes how to undo it, and returns its output. */

@@ -1,6 +1,7 @@
 package org.mesohub.node.model;
 
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.node.model.oracle.Oracle;
@@ -21,18 +22,21 @@ final class Edits {
   }
 
   static void record(Step step, Oracle oracle, Consumer<Register> effect) {
-    List<String> ids = oracle.station(step.id()).ids();
-    oracle.edits().put(step.number(), new Oracle.Edit(step.operation(), ids, effect));
+    oracle.edit(step.number(), step.operation(), step.id(), effect);
   }
 
   static Operation.@Nullable Action withdraw(Step step, Oracle oracle) {
     int number = step.integer("step");
-    Oracle.Edit edit = oracle.edits().remove(number);
+    Oracle.Edit edit = oracle.edits().get(number);
     if (edit == null) {
       return null;
     }
+    if (!oracle.withdraw(number)) {
+      return clusters ->
+          assertThat(clusters.refused(clusters.withdrawal(number))).contains("depends on it");
+    }
     return step.text("by").equals("commit") || edit.operation().startsWith("list")
         ? clusters -> clusters.revert(step, number)
-        : clusters -> clusters.withdraw(step, number);
+        : clusters -> clusters.commit(step, clusters.withdrawal(number));
   }
 }

@@ -17,7 +17,7 @@ final class RecordOperations {
     List<Description> before = records(step, oracle);
     Edits.record(step, oracle, register -> register.list(step.id(), name(step), place(step)));
     if (records(step, oracle).equals(before)) {
-      oracle.edits().remove(step.number()); // a list that changes nothing is not stored
+      oracle.withdraw(step.number()); // a list that changes nothing is not stored
     }
     return putList(step, "name", name(step));
   }

@@ -59,8 +59,9 @@ final class SummaryQuestions {
       expectExtremes(inquiry, station, MAY, 7);
       String url = "/report.html?month=2024-05&station=" + station.ids().get(0);
       inquiry.client().get(url);
-      Matcher day = REPORT_DAY.matcher(inquiry.client().get(url + "&zone=UTC").replace('−', '-'));
-      while (day.find()) {
+      String page = inquiry.client().get(url + "&zone=UTC").replace('−', '-');
+      Matcher day = REPORT_DAY.matcher(page);
+      while (page.contains(">Temperature (") && day.find()) {
         String name = station.id() + " 2024-05-" + day.group(1);
         inquiry.actual().put(name + " TX", day.group(2).replace("M", ""));
         inquiry.actual().put(name + " TN", day.group(3).replace("M", ""));

@@ -1,5 +1,6 @@
 package org.mesohub.node.model.oracle;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,12 +10,12 @@ import java.util.stream.Stream;
 /** The state of the model: writes and edits, each under the number of its step. */
 public final class Oracle {
   private final Writes writes = new Writes();
-  private final Map<Integer, Edit> edits = new TreeMap<>();
+  private final TreeMap<Integer, Edit> edits = new TreeMap<>();
 
   /**
    * An edit in force.
    *
-   * @param ids those of the stations that it concerned when it was made
+   * @param ids those of its station directly after it was made
    */
   public record Edit(String operation, List<String> ids, Consumer<Register> effect) {}
 
@@ -22,9 +23,15 @@ public final class Oracle {
     return writes;
   }
 
-  /** The edits in force, in order. Removing one withdraws it. */
+  /** The edits in force, in order. */
   public Map<Integer, Edit> edits() {
-    return edits;
+    return Collections.unmodifiableMap(edits);
+  }
+
+  public void edit(int step, String operation, String id, Consumer<Register> effect) {
+    Register register = register();
+    effect.accept(register);
+    edits.put(step, new Edit(operation, register.ids(register.entry(id)), effect));
   }
 
   /** The station that an id selects, which need not {@linkplain Station#exists exist}. */
@@ -44,6 +51,19 @@ public final class Oracle {
         .map(id -> new Station(register, id, stored))
         .filter(Station::exists)
         .toList();
+  }
+
+  /** Withdraws an edit. Returns false, and changes nothing, if later edits depend on it. */
+  public boolean withdraw(int step) {
+    Edit edit = edits.remove(step);
+    boolean orphans =
+        edit.operation.equals("release")
+            && edits.tailMap(step).values().stream()
+                .anyMatch(later -> !Collections.disjoint(later.ids, edit.ids));
+    if (orphans || !register().consistent) {
+      edits.put(step, edit);
+    }
+    return !edits.containsKey(step);
   }
 
   private Register register() {

@@ -31,6 +31,9 @@ public final class Register {
   /** Keys have equal values here if their rows come from the same instruments. */
   private final Map<Key, Key> instruments = new HashMap<>();
 
+  /** False if an edit relies on an earlier one that is withdrawn. */
+  boolean consistent = true;
+
   Entry entry(String id) {
     return byId.computeIfAbsent(id, absent -> new Entry(id, Span.ALWAYS));
   }
@@ -75,7 +78,8 @@ public final class Register {
   public void rename(String id, String newId) {
     Entry station = entry(id);
     if (entry(newId) != station) {
-      Span.ALWAYS.slots().forEach(slot -> inherit(new Key(station.id, slot), new Key(newId, slot)));
+      consistent &= entry(newId).id.equals(newId);
+      entry(newId).keys.forEach(key -> inherit(new Key(station.id, key.slot()), key));
     }
     unite(station, newId);
   }
@@ -86,7 +90,11 @@ public final class Register {
     Entry target = entry(targetId);
     for (int slot = 0; slot <= Span.NOW; slot++) {
       if (rows.contains(slot) && !targetRows.contains(slot)) {
-        inherit(new Key(station.id, slot), new Key(targetId, slot));
+        for (Key key : target.keys) {
+          if (key.slot() == slot) {
+            inherit(new Key(station.id, slot), key);
+          }
+        }
       }
       Description own = station.records.get(slot);
       Description other = target.records.get(slot);
@@ -113,6 +121,7 @@ public final class Register {
 
   /** Makes the rows of a former id a new station from a slot on. */
   public void release(String id, int from) {
+    consistent &= !entry(id).id.equals(id);
     var released = new Entry(id, new Span(from, Span.ALWAYS.to()));
     byId.values().forEach(station -> station.keys.removeAll(released.keys));
     rules.keySet().removeAll(released.keys);
@@ -121,10 +130,8 @@ public final class Register {
   }
 
   private void inherit(Key from, Key to) {
-    if (entry(to.id()).keys.contains(to)) {
-      rules.put(to, new ArrayList<>(rules(from)));
-      instruments.put(to, instrument(from));
-    }
+    rules.put(to, new ArrayList<>(rules(from)));
+    instruments.put(to, instrument(from));
   }
 
   private void unite(Entry station, String id) {
