@@ -89,7 +89,7 @@ public final class EditOracle {
       String source = current(later.getStation(), i);
       if (later.hasRename()
           && !current(later.getRename(), i).equals(source)
-          && (!later.hasJoin() || onlySourceHadRows(later.getJoin(), stored.time()))) {
+          && (!later.hasJoin() || correctsSource(later.getJoin(), stored.time()))) {
         if (ids.contains(source)) {
           ids.addAll(ids(later.getRename(), i));
         } else if (later.hasJoin()) {
@@ -100,10 +100,15 @@ public final class EditOracle {
     return ids.contains(stored.station());
   }
 
-  private static boolean onlySourceHadRows(StationJoin join, long time) {
+  private static boolean correctsSource(StationJoin join, long time) {
+    long lead = join.getTargetToUs() - join.getSourceToUs();
+    boolean targetSucceeds =
+        Math.abs(lead) < OracleWorld.DAY
+            ? join.getTargetFromUs() >= join.getSourceFromUs()
+            : lead > 0;
     return join.getSourceFromUs() <= time
         && time < join.getSourceToUs()
-        && (time < join.getTargetFromUs() || join.getTargetToUs() <= time);
+        && (time < join.getTargetFromUs() || (!targetSucceeds && join.getTargetToUs() <= time));
   }
 
   private Stream<StationEdit> covering(String at, Key key) {

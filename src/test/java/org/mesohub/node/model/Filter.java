@@ -67,6 +67,13 @@ record Filter(@Nullable String id, Span span, boolean north) {
     return Span.time(span.to()).minusSeconds(60);
   }
 
+  @Override
+  public String toString() {
+    return "%s, slots %d to %d%s"
+        .formatted(
+            id == null ? "all stations" : id, span.from(), span.to(), north ? ", box " + BOX : "");
+  }
+
   Selection selection() {
     var selection =
         Selection.newBuilder().setFromUs(Span.micros(span.from())).setToUs(Span.micros(span.to()));

@@ -3,6 +3,7 @@ package org.mesohub.node.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.jspecify.annotations.Nullable;
+import org.mesohub.node.model.oracle.Join;
 import org.mesohub.node.model.oracle.Key;
 import org.mesohub.node.model.oracle.Oracle;
 import org.mesohub.node.model.oracle.Span;
@@ -34,7 +35,7 @@ final class IdOperations {
     Edits.record(
         step,
         oracle,
-        register -> register.join(station.id(), station.span(), targetId, target.span()));
+        register -> register.join(station.id(), targetId, new Join(station.span(), target.span())));
     if (target.id().equals(targetId)) {
       return clusters -> clusters.commit(step, command(step));
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +48,7 @@ class ModelIT {
   }
 
   @Tag("slow")
+  @Timeout(1_800)
   @ParameterizedTest
   @MethodSource("seeds")
   void many(long seed) {
@@ -61,7 +63,8 @@ class ModelIT {
             .toList();
     List<Step> steps = Draw.sequence(seed, ROUNDS, operations);
     String questions = System.getProperty("model.questions");
-    new Trial(folder)
-        .verify("seed " + seed, questions == null ? steps : Questions.only(questions, steps));
+    var trial = new Trial(folder);
+    trial.verify("seed " + seed, questions == null ? steps : Questions.only(questions, steps));
+    System.out.println("seed " + seed + " passed: " + trial.tally());
   }
 }

@@ -24,18 +24,11 @@ final class RecordOperations {
 
   static Operation.Action listPeriod(Step step, Oracle oracle) {
     Span span = step.span();
-    Edits.record(
-        step,
-        oracle,
-        register ->
-            register.describe(
-                List.of(step.id()),
-                span.to() == Span.NOW ? new Span(span.from(), Span.ALWAYS.to()) : span,
-                known -> known.withPlace(place(step))));
+    boolean open = span.to() == Span.NOW;
+    Span period = open ? new Span(span.from(), Span.ALWAYS.to()) : span;
+    Edits.record(step, oracle, register -> register.list(step.id(), period, place(step)));
     return putList(
-        step,
-        "from,to",
-        Span.time(span.from()) + "," + (span.to() == Span.NOW ? "" : Span.time(span.to())));
+        step, "from,to", Span.time(span.from()) + "," + (open ? "" : Span.time(span.to())));
   }
 
   static Operation.@Nullable Action set(Step step, Oracle oracle) {
@@ -84,9 +77,10 @@ final class RecordOperations {
 
   private static Operation.@Nullable Action describe(
       Step step, Oracle oracle, String options, Span span, UnaryOperator<Description> change) {
-    List<String> ids = oracle.station(step.id()).ids();
+    Station station = oracle.station(step.id());
     String command = "station " + step.operation() + " " + step.id() + options;
-    return Edits.command(step, oracle, command, register -> register.describe(ids, span, change));
+    return Edits.command(
+        step, oracle, command, register -> register.describe(station, span, change));
   }
 
   private static Operation.Action putList(Step step, String headings, String cells) {

@@ -66,7 +66,7 @@ final class RowOperations {
     if (!oracle.writes().inForce().contains(reverted)) {
       return null;
     }
-    oracle.writes().revert(step.number(), reverted);
+    oracle.revert(step.number(), reverted);
     return clusters -> clusters.revert(step, reverted);
   }
 

@@ -41,10 +41,10 @@ final class RuleOperations {
   static Operation.@Nullable Action adjust(Step step, Oracle oracle) {
     double offset = (step.number() % 2 == 0 ? 0.25 : -0.25) * (1 + step.number() % 3) + 1 / 64.0;
     return switch (variable(step)) {
-      case GAUGE -> adjust(step, oracle, Rule.Kind.GAIN, 1 + offset / 2, "");
+      case GAUGE -> adjust(step, oracle, Rule.Kind.GAIN, offset > 0 ? 1.25 : 0.5, "");
       case DIRECTION -> adjust(step, oracle, Rule.Kind.ROTATE, step.number() + 0.125, "");
       case SPEED -> adjust(step, oracle, Rule.Kind.OFFSET, offset, "m/s");
-      case HUMIDITY -> adjust(step, oracle, Rule.Kind.OFFSET, offset, "%");
+      case HUMIDITY -> adjust(step, oracle, Rule.Kind.OFFSET, Math.signum(offset) * 0.75, "%");
       case TEMPERATURE -> adjust(step, oracle, Rule.Kind.OFFSET, 4 * offset, "Cel");
       default -> throw new IllegalArgumentException("no adjustment is defined for " + step);
     };

@@ -53,6 +53,10 @@ public final class Oracle {
         .toList();
   }
 
+  public void revert(int step, int reverted) {
+    writes.revert(step, reverted, register()::stationOf);
+  }
+
   /** Withdraws an edit. Returns false, and changes nothing, if later edits depend on it. */
   public boolean withdraw(int step) {
     Edit edit = edits.remove(step);

@@ -1,7 +1,6 @@
 package org.mesohub.node.model.oracle;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,11 +15,13 @@ public final class Register {
   static final class Entry {
     String id;
     final Set<Key> keys = new HashSet<>();
-    final List<Description> records =
-        new ArrayList<>(Collections.nCopies(Span.ALWAYS.to(), Description.NONE));
+
+    /** The first key of each station that was joined into it. */
+    final Set<Key> origins = new HashSet<>();
 
     Entry(String id, Span span) {
       this.id = id;
+      origins.add(new Key(id, span.from()));
       span.slots().forEach(slot -> keys.add(new Key(id, slot)));
     }
   }
@@ -30,6 +31,9 @@ public final class Register {
 
   /** Keys have equal values here if their rows come from the same instruments. */
   private final Map<Key, Key> instruments = new HashMap<>();
+
+  private final Map<Key, Records> recordsByOrigin = new HashMap<>();
+  private final Map<String, Records> recordsById = new HashMap<>();
 
   /** False if an edit relies on an earlier one that is withdrawn. */
   boolean consistent = true;
@@ -47,6 +51,14 @@ public final class Register {
     return Set.copyOf(byId.keySet());
   }
 
+  String stationOf(Key key) {
+    return byId.values().stream()
+        .filter(station -> station.keys.contains(key))
+        .map(station -> station.id)
+        .findFirst()
+        .orElse(key.id());
+  }
+
   List<Rule> rules(Key key) {
     return rules.computeIfAbsent(key, absent -> new ArrayList<>());
   }
@@ -61,17 +73,45 @@ public final class Register {
         .forEach(key -> rules(key).add(rule));
   }
 
-  public void describe(List<String> ids, Span span, UnaryOperator<Description> change) {
-    ids.forEach(id -> entry(id).records.subList(span.from(), span.to()).replaceAll(change));
+  Records records(String id) {
+    return recordsById.getOrDefault(id, records(new Key(id, 0)));
+  }
+
+  private Records records(Key origin) {
+    return recordsByOrigin.computeIfAbsent(origin, absent -> new Records());
+  }
+
+  /** Applies a command. If a join was withdrawn since, it applies to both stations. */
+  public void describe(Station station, Span span, UnaryOperator<Description> change) {
+    for (Key origin : station.origins()) {
+      records(origin)
+          .whole()
+          .add(slots -> slots.subList(span.from(), span.to()).replaceAll(change));
+    }
+  }
+
+  /** Applies a dated line of a list. */
+  public void list(String id, Span span, Place place) {
+    listed(id)
+        .add(
+            slots ->
+                slots.subList(span.from(), span.to()).replaceAll(known -> known.withPlace(place)));
   }
 
   /** Applies an undated line of a list, which only fills in a field that varies over time. */
   public void list(String id, String name, Place place) {
-    List<Description> records = entry(id).records;
-    boolean moved = records.stream().map(Description::place).distinct().count() > 1;
-    boolean renamed = records.stream().map(Description::name).distinct().count() > 1;
-    records.replaceAll(known -> moved && known.place() != null ? known : known.withPlace(place));
-    records.replaceAll(known -> renamed && known.name() != null ? known : known.withName(name));
+    listed(id).add(slots -> fill(slots, name, place));
+  }
+
+  private Records listed(String id) {
+    return records(id).listed(records(entry(id).id));
+  }
+
+  private static void fill(List<Description> slots, String name, Place place) {
+    boolean moved = slots.stream().map(Description::place).distinct().count() > 1;
+    boolean renamed = slots.stream().map(Description::name).distinct().count() > 1;
+    slots.replaceAll(known -> moved && known.place() != null ? known : known.withPlace(place));
+    slots.replaceAll(known -> renamed && known.name() != null ? known : known.withName(name));
   }
 
   /** Gives a station an unused id, or one of its former ids. */
@@ -79,44 +119,23 @@ public final class Register {
     Entry station = entry(id);
     if (entry(newId) != station) {
       consistent &= entry(newId).id.equals(newId);
+      recordsById.put(newId, records(station.id));
       entry(newId).keys.forEach(key -> inherit(new Key(station.id, key.slot()), key));
     }
     unite(station, newId);
   }
 
-  /** Joins two stations, whose rows had these spans when the command was given. */
-  public void join(String id, Span rows, String targetId, Span targetRows) {
+  public void join(String id, String targetId, Join join) {
     Entry station = entry(id);
     Entry target = entry(targetId);
-    for (int slot = 0; slot <= Span.NOW; slot++) {
-      if (rows.contains(slot) && !targetRows.contains(slot)) {
-        for (Key key : target.keys) {
-          if (key.slot() == slot) {
-            inherit(new Key(station.id, slot), key);
-          }
-        }
-      }
-      Description own = station.records.get(slot);
-      Description other = target.records.get(slot);
-      station.records.set(
-          slot, targetApplies(slot, rows, targetRows) ? other.orElse(own) : own.orElse(other));
+    if (station != target) {
+      target.keys.stream()
+          .filter(key -> join.correctsSource(key.slot()))
+          .forEach(key -> inherit(new Key(station.id, key.slot()), key));
+      Records.join(records(id).whole(), records(targetId).whole(), join);
+      station.origins.addAll(target.origins);
     }
     unite(station, targetId);
-  }
-
-  private static boolean targetApplies(int slot, Span rows, Span targetRows) {
-    if (rows.isEmpty() || targetRows.isEmpty()) {
-      return slot >= rows.to();
-    }
-    return targetRows.to() >= rows.to()
-        ? !predecessorApplies(slot, rows, targetRows)
-        : predecessorApplies(slot, targetRows, rows);
-  }
-
-  private static boolean predecessorApplies(int slot, Span predecessor, Span successor) {
-    return successor.from() < predecessor.from() && predecessor.to() < successor.to()
-        ? predecessor.contains(slot)
-        : slot < successor.from();
   }
 
   /** Makes the rows of a former id a new station from a slot on. */
@@ -127,6 +146,7 @@ public final class Register {
     rules.keySet().removeAll(released.keys);
     released.keys.forEach(key -> instruments.put(key, new Key(id, from)));
     byId.put(id, released);
+    recordsById.put(id, records(new Key(id, from)));
   }
 
   private void inherit(Key from, Key to) {

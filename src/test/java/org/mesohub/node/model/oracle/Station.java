@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Station {
   private final Register register;
   private final Register.Entry entry;
+  private final List<Description> records;
   private final List<Row> rows = new ArrayList<>();
 
   /** The coordinates that were put, by slot. */
@@ -26,13 +27,14 @@ public final class Station {
   Station(Register register, String id, Map<Writes.Cell, Writes.Version> stored) {
     this.register = register;
     this.entry = register.entry(id);
+    this.records = register.records(id).whole().bySlot();
     var newest = new TreeMap<Integer, Map<Variable, Writes.Version>>();
     stored.forEach(
         (cell, version) -> {
           if (entry.keys.contains(cell.key())) {
             newest
                 .computeIfAbsent(cell.key().slot(), absent -> new TreeMap<>())
-                .merge(cell.variable(), version, (a, b) -> a.step() > b.step() ? a : b);
+                .merge(cell.variable(), version, (a, b) -> a.rank() > b.rank() ? a : b);
           }
         });
     newest.forEach((slot, versions) -> reported.put(slot, Place.of(values(versions))));
@@ -65,11 +67,11 @@ public final class Station {
   }
 
   public Description record(int slot) {
-    return entry.records.get(slot);
+    return records.get(slot);
   }
 
   public boolean hasRecords() {
-    return !entry.records.stream().allMatch(Description.NONE::equals);
+    return !records.stream().allMatch(Description.NONE::equals);
   }
 
   public boolean exists() {
@@ -94,12 +96,13 @@ public final class Station {
   /** The place of the station as a whole: that of its rows at the time, else that of its record. */
   public @Nullable Place site(int slot) {
     Map.Entry<Integer, Place> last = reported.floorEntry(slot);
-    if (last == null) {
-      return record(slot).place() != null || reported.isEmpty()
-          ? record(slot).place()
-          : reported.firstEntry().getValue();
+    if (last != null) {
+      return afterMoves(slot, last.getValue());
     }
-    return afterMoves(slot, last.getValue());
+    // The first coordinates also stand for earlier times, unless the station moved before them.
+    return reported.isEmpty() || isMobile() || moves().anyMatch(move -> move <= reported.firstKey())
+        ? record(slot).place()
+        : reported.firstEntry().getValue();
   }
 
   /** The place of a row for EDR and derived variables, which fall back on the other rows. */
@@ -121,6 +124,10 @@ public final class Station {
     return rows.stream()
         .filter(row -> row.good().containsKey(variable))
         .reduce(null, (earlier, later) -> later);
+  }
+
+  Set<Key> origins() {
+    return entry.origins;
   }
 
   boolean isBad(Key key, Variable variable) {
@@ -173,11 +180,31 @@ public final class Station {
   /** A recorded move prevails over coordinates that the files keep repeating. */
   private Place afterMoves(int slot, Place own) {
     int move = moves().filter(start -> start <= slot).max().orElse(0);
-    List<Place> places = reported.values().stream().distinct().toList();
-    boolean repeated =
-        reported.headMap(move).containsValue(own)
-            || (places.size() <= 2 && places.get(0).equals(own));
-    return move > 0 && repeated && record(slot).place() != null ? record(slot).place() : own;
+    boolean assumed =
+        record(0).place() == null
+            && arrivals().size() <= 2
+            && reported.firstEntry().getValue().equals(own);
+    boolean repeated = assumed || reported.headMap(move).containsValue(own);
+    return move > 0 && repeated && !isMobile() && record(slot).place() != null
+        ? record(slot).place()
+        : own;
+  }
+
+  /** The slots at which the rows show a new place. */
+  private List<Integer> arrivals() {
+    return reported.keySet().stream()
+        .filter(
+            slot ->
+                reported.lowerKey(slot) == null
+                    || !reported.lowerEntry(slot).getValue().equals(reported.get(slot)))
+        .toList();
+  }
+
+  /** Whether the rows show more than two places, and on average a new one daily. */
+  private boolean isMobile() {
+    List<Integer> arrivals = arrivals();
+    int moves = arrivals.size() - 1;
+    return moves > 1 && arrivals.get(moves) - arrivals.get(0) <= moves * Span.SLOTS_PER_DAY;
   }
 
   private static Map<Variable, Double> values(Map<Variable, Writes.Version> versions) {

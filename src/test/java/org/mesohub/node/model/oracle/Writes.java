@@ -7,14 +7,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The puts, deletions and reverts of rows. The stored cells are a replay of those in force. */
 public final class Writes {
   record Cell(Key key, Variable variable) {}
 
-  /** The value of a cell, and the step that put it. */
-  record Version(Key key, double value, int step) {}
+  /**
+   * The value of a cell.
+   *
+   * @param step the put that stored it
+   * @param rank that step, or the revert that restored it; of two ids the higher rank is read
+   */
+  record Version(Key key, double value, int step, int rank) {}
 
   private sealed interface Write {}
 
@@ -28,6 +36,7 @@ public final class Writes {
   private record Revert(int step) implements Write {}
 
   private final TreeMap<Integer, Write> byStep = new TreeMap<>();
+  private final Map<Cell, Integer> restoredAt = new HashMap<>();
 
   /** Returns false, and records nothing, if no cell would change. */
   public boolean put(int step, Map<Key, Map<Variable, Double>> rows) {
@@ -60,8 +69,45 @@ public final class Writes {
     }
   }
 
-  public void revert(int step, int reverted) {
+  /**
+   * Afterwards each station reads as if the reverted step had never happened. The values that the
+   * revert restores count as put by it, which shows only if a later join adds rivals to them.
+   *
+   * @param stationOf the current id of a key's station
+   */
+  void revert(int step, int reverted, Function<Key, String> stationOf) {
+    Map<Cell, Version> before = stored();
     byStep.put(step, new Revert(reverted));
+    Map<Cell, Version> after = stored();
+    UnaryOperator<Key> rowOf = key -> new Key(stationOf.apply(key), key.slot());
+    Map<Key, List<Cell>> rows =
+        after.keySet().stream().collect(Collectors.groupingBy(cell -> rowOf.apply(cell.key)));
+    for (Key key : keys(reverted).map(rowOf).distinct().toList()) {
+      List<Cell> row = rows.getOrDefault(key, List.of());
+      boolean hasSeveralIds = row.stream().map(Cell::key).distinct().count() > 1;
+      for (Cell cell : row) {
+        Version version = after.get(cell);
+        if (row.stream()
+            .anyMatch(
+                rival -> rival.variable == cell.variable && after.get(rival).step > version.step)) {
+          restoredAt.remove(cell);
+        } else if (hasSeveralIds
+            || version.rank > version.step
+            || !version.equals(before.get(cell))) {
+          restoredAt.put(cell, step);
+        }
+      }
+    }
+  }
+
+  private Stream<Key> keys(int step) {
+    Write write = byStep.get(step);
+    if (write instanceof Put put) {
+      return put.cells.keySet().stream().map(Cell::key);
+    }
+    return write instanceof Deletion deletion
+        ? deletion.keys.stream()
+        : keys(((Revert) write).step);
   }
 
   /** The steps that are not reverted, in order. */
@@ -89,7 +135,10 @@ public final class Writes {
         put.cells.forEach(
             (cell, value) -> {
               if (!put.repeated.contains(cell) || !has(stored, cell, value)) {
-                stored.put(cell, new Version(cell.key, value, step));
+                stored.put(
+                    cell,
+                    new Version(
+                        cell.key, value, step, Math.max(step, restoredAt.getOrDefault(cell, 0))));
               }
             });
       } else if (byStep.get(step) instanceof Deletion deletion) {
