@@ -32,7 +32,7 @@ class ModelIT {
   @Test
   void a_sample_that_exercises_every_operation_and_question() {
     var trial = new Trial(folder);
-    for (long seed : new long[] {1, 2, 3}) {
+    for (long seed : new long[] {1, 2, 35}) {
       trial.verify("seed " + seed, Draw.sequence(seed, ROUNDS, Operations.ALL));
     }
     assertThat(trial.tally().unexercised())

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.node.model.oracle.Oracle;
 import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Rule;
-import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.Station;
 import org.mesohub.node.model.oracle.Variable;
 
@@ -108,7 +107,7 @@ final class RuleOperations {
             step,
             oracle,
             command + " --reason test -s " + step.id() + step.period(),
-            register -> register.add(rule, station.keys(Span.ALWAYS)));
+            register -> register.add(rule, station));
   }
 
   private static Variable variable(Step step) {

@@ -1,6 +1,7 @@
 package org.mesohub.node.model.oracle;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,8 +27,11 @@ public final class Register {
     }
   }
 
+  /** A rule, the origins of the station for which it was made, and the keys that it covers. */
+  private record Scoped(Rule rule, Set<Key> origins, Set<Key> keys) {}
+
   private final Map<String, Entry> byId = new TreeMap<>();
-  private final Map<Key, List<Rule>> rules = new HashMap<>();
+  private final List<Scoped> rules = new ArrayList<>();
 
   /** Keys have equal values here if their rows come from the same instruments. */
   private final Map<Key, Key> instruments = new HashMap<>();
@@ -60,17 +64,15 @@ public final class Register {
   }
 
   List<Rule> rules(Key key) {
-    return rules.computeIfAbsent(key, absent -> new ArrayList<>());
+    return rules.stream().filter(one -> one.keys.contains(key)).map(Scoped::rule).toList();
   }
 
   Key instrument(Key key) {
     return instruments.getOrDefault(key, new Key(key.id(), 0));
   }
 
-  public void add(Rule rule, Set<Key> keys) {
-    keys.stream()
-        .filter(key -> rule.span().contains(key.slot()))
-        .forEach(key -> rules(key).add(rule));
+  public void add(Rule rule, Station station) {
+    rules.add(new Scoped(rule, station.origins(), new HashSet<>(station.keys(rule.span()))));
   }
 
   Records records(String id) {
@@ -120,7 +122,9 @@ public final class Register {
     if (entry(newId) != station) {
       consistent &= entry(newId).id.equals(newId);
       recordsById.put(newId, records(station.id));
-      entry(newId).keys.forEach(key -> inherit(new Key(station.id, key.slot()), key));
+      entry(newId)
+          .keys
+          .forEach(key -> inherit(new Key(station.id, key.slot()), key, entry(newId).origins));
     }
     unite(station, newId);
   }
@@ -131,7 +135,7 @@ public final class Register {
     if (station != target) {
       target.keys.stream()
           .filter(key -> join.correctsSource(key.slot()))
-          .forEach(key -> inherit(new Key(station.id, key.slot()), key));
+          .forEach(key -> inherit(new Key(station.id, key.slot()), key, Set.of()));
       Records.join(records(id).whole(), records(targetId).whole(), join);
       station.origins.addAll(target.origins);
     }
@@ -143,14 +147,21 @@ public final class Register {
     consistent &= !entry(id).id.equals(id);
     var released = new Entry(id, new Span(from, Span.ALWAYS.to()));
     byId.values().forEach(station -> station.keys.removeAll(released.keys));
-    rules.keySet().removeAll(released.keys);
+    rules.forEach(one -> one.keys.removeAll(released.keys));
     released.keys.forEach(key -> instruments.put(key, new Key(id, from)));
     byId.put(id, released);
     recordsById.put(id, records(new Key(id, from)));
   }
 
-  private void inherit(Key from, Key to) {
-    rules.put(to, new ArrayList<>(rules(from)));
+  /** Gives a key the rules of another. It keeps only those that were made for some origins. */
+  private void inherit(Key from, Key to, Set<Key> origins) {
+    for (Scoped one : rules) {
+      if (one.keys.contains(from)) {
+        one.keys.add(to);
+      } else if (Collections.disjoint(one.origins, origins)) {
+        one.keys.remove(to);
+      }
+    }
     instruments.put(to, instrument(from));
   }
 
