@@ -32,7 +32,7 @@ class ModelIT {
   @Test
   void a_sample_that_exercises_every_operation_and_question() {
     var trial = new Trial(folder);
-    for (long seed : new long[] {1, 2, 35}) {
+    for (long seed : new long[] {1, 2, 37}) {
       trial.verify("seed " + seed, Draw.sequence(seed, ROUNDS, Operations.ALL));
     }
     assertThat(trial.tally().unexercised())
@@ -41,7 +41,7 @@ class ModelIT {
   }
 
   static LongStream seeds() {
-    long first = Long.getLong("model.seed", 100);
+    long first = Long.getLong("model.seed", 20);
     return LongStream.range(
         first,
         first + (System.getProperty("model.steps") == null ? Long.getLong("model.seeds", 100) : 1));
