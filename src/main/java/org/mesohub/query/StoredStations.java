@@ -1,6 +1,5 @@
 package org.mesohub.query;
 
-import org.mesohub.station.Renames;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -37,6 +36,7 @@ import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Renames;
 import org.mesohub.station.StoredId;
 
 /**
@@ -159,17 +159,16 @@ public final class StoredStations {
     return InvalidQueryException.tooLarge(
         HeapPlan.STATIONS.exceededBy(
             "listing the stations of this request", "name smaller networks"));
-}
+  }
 
   /** One summary for all ids of each selected station, by its current id. */
   @Internal(shared = true)
-public Map<StationKey, StationSummary> byCurrentId(
+  public Map<StationKey, StationSummary> byCurrentId(
       CatalogueState state,
       Selection selection,
       Renames renames,
       BiConsumer<RuntimeException, Set<Day>> unreadable) {
-    Map<StationKey, StationSummary> byId =
-        of(state, selection.withAllIds(renames), unreadable);
+    Map<StationKey, StationSummary> byId = of(state, selection.withAllIds(renames), unreadable);
     if (renames.isEmpty()) {
       return byId;
     }
@@ -178,18 +177,23 @@ public Map<StationKey, StationSummary> byCurrentId(
     for (StationKey current : selection.renamed(renames)) {
       for (StoredId id : renames.storedIds(current)) {
         StationSummary part =
-            id.period().equals(TimeRange.ALL)
-                ? byId.get(id.id())
-                : of(state, id, unreadable);
+            id.period().equals(TimeRange.ALL) ? byId.get(id.id()) : of(state, id, unreadable);
         if (part != null) {
-          merged.merge(current, part, (later, earlier) -> earlier.plus(later));
+          merged.merge(current, part, StoredStations::joined);
         }
       }
     }
     return merged;
   }
 
-/**
+  /** Of two ids that end at the same time, the one that begins later has the position. */
+  private static StationSummary joined(StationSummary current, StationSummary former) {
+    return former.firstMicros() > current.firstMicros()
+        ? current.plus(former)
+        : former.plus(current);
+  }
+
+  /**
    * The rows under an id in one of its periods; null for none. Reads only chunks that span its
    * bounds.
    */
