@@ -158,7 +158,9 @@ public final class Coverage {
     for (Span span : spans) {
       var rows = new BitSet();
       rows.set(span.from, span.to);
-      if (span.rule.target.yieldsTo(variable)) {
+      boolean isBad =
+          span.rule.edit.change() instanceof Change.Flag flag && flag.grade() == Grade.BAD;
+      if (!isBad && span.rule.target.yieldsTo(variable)) {
         rows.andNot(span.rule.adjusts() ? adjusted : flagged);
       }
       for (int from = rows.nextSetBit(0), to; from >= 0; from = rows.nextSetBit(to)) {

@@ -34,9 +34,10 @@ public record Join(TimeRange source, TimeRange target) {
     return Math.abs(target.toMicros() - source.toMicros()) < Day.MICROS;
   }
 
-  /** Whether the predecessor's id may still be the one that reports. */
-  boolean predecessorMayContinue() {
-    return !targetSucceeds() || (!source.intersect(target).isEmpty() && endTogether());
+  /** From when the predecessor's id may be the only one that reports; the end of time for never. */
+  long predecessorMayResumeAt() {
+    boolean may = !targetSucceeds() || (!source.intersect(target).isEmpty() && endTogether());
+    return may ? (targetSucceeds() ? target : source).toMicros() : TimeRange.TIME_END_MICROS;
   }
 
   /** When the records of the predecessor apply; those of the successor apply at all other times. */
@@ -71,10 +72,11 @@ public record Join(TimeRange source, TimeRange target) {
                 : Math.max(own.toMicros(), other.fromMicros()));
   }
 
-  /** Whether a row under the target's id can only be a correction or a copy of the source's. */
+  /** Whether a row under the target's id is taken as a correction or a copy of the source's. */
   boolean isOnlySourceAt(long timeMicros) {
     return source.contains(timeMicros)
         && !target.contains(timeMicros)
-        && (!targetSucceeds() || target.isEmpty() || timeMicros < target.fromMicros());
+        && !target.isEmpty()
+        && (!targetSucceeds() || timeMicros < target.fromMicros());
   }
 }

@@ -63,26 +63,22 @@ public final class JoinedHistory {
     History predecessor = join.targetSucceeds() ? source : target;
     History successor = join.targetSucceeds() ? target : source;
     TimeRange earlier = join.predecessorPeriod();
-    var bounds = new TreeSet<>(List.of(earlier.fromMicros(), earlier.toMicros()));
+    // A retired id must not give its status and its site to the later rows of a reporting one.
+    long resumed =
+        isRetired(successor.at(Long.MAX_VALUE)) && !isRetired(predecessor.at(Long.MAX_VALUE))
+            ? join.predecessorMayResumeAt()
+            : TimeRange.TIME_END_MICROS;
+    var bounds = new TreeSet<>(List.of(resumed, earlier.fromMicros(), earlier.toMicros()));
     Stream.concat(source.periods().stream(), target.periods().stream())
         .forEach(period -> bounds.add(period.range().toMicros()));
     var periods = new ArrayList<Period>();
     long from = TimeRange.TIME_MIN_MICROS;
     for (long to : bounds.tailSet(from, false)) {
       Period facts =
-          earlier.contains(from)
+          earlier.contains(from) || from >= resumed
               ? filled(predecessor.at(from), successor.at(from))
               : filled(successor.at(from), predecessor.at(from));
-      // A retired id must not take a reporting one out of the overview and the alerts.
-      if (join.predecessorMayContinue()
-          && isRetired(facts)
-          && isRetired(successor.at(Long.MAX_VALUE))
-          && !isRetired(predecessor.at(from))) {
-        facts =
-            facts.with(
-                new Change.Describe(
-                    Description.NONE, Set.of(Field.STATUS), Map.of(), Map.of(), false));
-      }
+
       if (!periods.isEmpty() && periods.get(periods.size() - 1).hasFactsOf(facts)) {
         from = periods.remove(periods.size() - 1).range().fromMicros();
       }

@@ -207,6 +207,19 @@ public final class Renames {
     return family(id).at(id, timeMicros).measuring(timeMicros).number;
   }
 
+  /**
+   * The id of a joined station whose rows a row is taken to correct; null if it counts as its own
+   * id's.
+   */
+  public @Nullable StationKey corrected(StationKey id, long timeMicros) {
+    if (!isJoined(id)) {
+      return null;
+    }
+    Lineage own = family(id).at(id, timeMicros);
+    Lineage measuring = own.measuring(timeMicros);
+    return measuring == own ? null : measuring.rows.id();
+  }
+
   /** The first id of the station that measured the values of a {@link #provenance}. */
   public StoredId measuredBy(StationKey id, int provenance) {
     return family(id).nodes.get(provenance).part().rows;

@@ -107,6 +107,7 @@ public final class EditOracle {
             ? join.getTargetFromUs() >= join.getSourceFromUs()
             : lead > 0;
     return join.getSourceFromUs() <= time
+        && join.getTargetFromUs() < join.getTargetToUs()
         && time < join.getSourceToUs()
         && (time < join.getTargetFromUs() || (!targetSucceeds && join.getTargetToUs() <= time));
   }

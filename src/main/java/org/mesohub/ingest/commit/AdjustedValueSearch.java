@@ -86,7 +86,7 @@ final class AdjustedValueSearch {
     }
 
     Renames renames = store.at().edits().ledger().renames();
-    PutTally.noteReleasedIds(renames, rows, putOf, tallies);
+    PutTally.noteOtherStations(renames, rows, putOf, tallies);
     // A download has the current id, so it is new beside the rows of a former one.
     if (diff.counts().stream().anyMatch(put -> put.corrected() > 0)
         || (!renames.isEmpty() && rows.stations().stream().anyMatch(renames.renamed()::contains))) {

@@ -10,7 +10,7 @@ import org.mesohub.station.Renames;
 /**
  * The row counts of one put, by outcome.
  *
- * @param released the warning about rows from before the release of their id; empty for none
+ * @param idWarning about rows that count for another station; empty for none
  */
 public record PutTally(
     long stored,
@@ -18,7 +18,7 @@ public record PutTally(
     long corrected,
     long future,
     AdjustedValues adjusted,
-    String released) {
+    String idWarning) {
   static final PutTally NONE = new PutTally(0, 0, 0, 0);
 
   public PutTally(long stored, long unchanged, long corrected, long future) {
@@ -26,7 +26,7 @@ public record PutTally(
   }
 
   PutTally plus(AdjustedValues more) {
-    return new PutTally(stored, unchanged, corrected, future, adjusted.plus(more), released);
+    return new PutTally(stored, unchanged, corrected, future, adjusted.plus(more), idWarning);
   }
 
   PutTally plus(PutDiff.Counts counts, long moreFuture) {
@@ -36,7 +36,7 @@ public record PutTally(
         corrected + counts.corrected(),
         future + moreFuture,
         adjusted,
-        released);
+        idWarning);
   }
 
   /** With some rows counted anew. */
@@ -47,33 +47,42 @@ public record PutTally(
         corrected - before.corrected() + after.corrected(),
         future,
         adjusted,
-        released);
+        idWarning);
   }
 
-  /** Notes the puts with rows that go to another station than their id names. */
-  static void noteReleasedIds(
+  /** Notes the puts with rows that count for another station than their id suggests. */
+  static void noteOtherStations(
       Renames renames, ObservationBatch rows, int[] putOf, PutTally[] tallies) {
-    for (int row = 0; !renames.released().isEmpty() && row < rows.rows(); row++) {
-      StationKey id = rows.stationAt(row);
-      StationKey station = renames.current(id, rows.timeMicros()[row]);
+    for (int row = 0; !renames.isEmpty() && row < rows.rows(); row++) {
       PutTally own = tallies[putOf[row]];
-      if (own.released.isEmpty() && !station.equals(renames.current(id))) {
+      String warning =
+          own.idWarning.isEmpty()
+              ? idWarning(renames, rows.stationAt(row), rows.timeMicros()[row])
+              : "";
+      if (!warning.isEmpty()) {
         tallies[putOf[row]] =
             new PutTally(
-                own.stored,
-                own.unchanged,
-                own.corrected,
-                own.future,
-                own.adjusted,
-                "rows of %s from before the release of that id belong to %s; if they are the new station's, revert this put and use the id that it had then"
-                    .formatted(id, station));
+                own.stored, own.unchanged, own.corrected, own.future, own.adjusted, warning);
       }
     }
   }
 
+  private static String idWarning(Renames renames, StationKey id, long timeMicros) {
+    StationKey station = renames.current(id, timeMicros);
+    if (!station.equals(renames.current(id))) {
+      return "rows of %s from before the release of that id belong to %s; if they are the new station's, revert this put and use the id that it had then"
+          .formatted(id, station);
+    }
+    StationKey corrected = renames.corrected(id, timeMicros);
+    return corrected == null
+        ? ""
+        : "rows of %s at times that only %s had when they were joined count as corrections, under its flags and adjustments; if they are the other sensor's, withdraw the rename and repeat it"
+            .formatted(id, corrected);
+  }
+
   List<String> warnings() {
     return Stream.concat(
-            adjusted.warnings().stream(), Stream.of(released).filter(text -> !text.isEmpty()))
+            adjusted.warnings().stream(), Stream.of(idWarning).filter(text -> !text.isEmpty()))
         .toList();
   }
 

@@ -343,4 +343,41 @@ class DatedIdsIT {
         .contains("belong to " + network + "/B");
     assertThat(owner.put(row.formatted(1).getBytes(UTF_8)).toString()).doesNotContain("belong to");
   }
+
+  @Test
+  void anAnnouncedReplacementKeepsItsOverlappingRows() throws Exception {
+    put("OLD", 0, 25, 25);
+    edit("OLD", OFFSET);
+    edit("OLD", "rename: 'NEW' join {}");
+    put("NEW", 1, 20, 20);
+
+    assertReads("NEW", "NEW=24 NEW=20 NEW=20");
+  }
+
+  @Test
+  void theSiteOfARetiredIdEndsWithItsRows() {
+    put("OLD", 0, 1);
+    put("OLD", 72, 1);
+    put("NEW", 24, 1);
+    edit("OLD", "describe: {elevation_m: '400', status: 'INACTIVE'}");
+    edit("NEW", "describe: {elevation_m: '900'}");
+    edit("OLD", "rename: 'NEW'");
+
+    assertThat(calls.periods(network + "/NEW"))
+        .extracting(one -> one.getFields().getElevationM() + one.getFields().getStatus())
+        .endsWith("400INACTIVE", "900");
+  }
+
+  @Test
+  void anOffsetMayEndWhereTheUnitChanges() {
+    put("battery[V]", "A", 0, 12);
+    put("battery[%]", "A", 12, 87);
+
+    assertThat(
+            edit(
+                "A",
+                "to_us: %d reason: 'x' adjust {variable: 'battery' offset: '0.5' unit: 'V'}"
+                    .formatted(micros(12))))
+        .isNotEmpty();
+  }
 }

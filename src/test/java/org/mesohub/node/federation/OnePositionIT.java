@@ -45,6 +45,7 @@ class OnePositionIT {
       n,ROWS,2024-02-10T12:00:00Z,22.0,7.0,900,10.0,910.0
       n,SHIP,2024-01-20T12:00:00Z,10.0,7.0,0,10.0,910.0
       n,SHIP,2024-01-20T18:00:00Z,11.0,7.0,0,10.0,910.0
+      n,SHIP,2024-01-20T21:00:00Z,12.0,7.0,0,10.0,910.0
       n,REMOTE,2024-01-20T12:00:00Z,5.0,7.0,0,10.0,910.0
       """;
   private static final String TABLE = "/erddap/tabledap/network_n.csv0?";
@@ -213,7 +214,7 @@ class OnePositionIT {
   @ParameterizedTest
   @MethodSource("names")
   void shipsAndRawRowsKeepTheirCoordinates(String at) {
-    assertThat(text(at, TABLE + "latitude&station=%22SHIP%22")).isEqualTo("10.0\n11.0\n");
+    assertThat(text(at, TABLE + "latitude&station=%22SHIP%22")).isEqualTo("10.0\n11.0\n12.0\n");
     assertThat(text(at, FIXED + "&.raw=true&latitude%3C47"))
         .isEqualTo("46.0,7.0,500.0\n".repeat(2));
     assertThat(clusters.at(at).count(near("FIXED", 46).setRaw(true))).isEqualTo(2);

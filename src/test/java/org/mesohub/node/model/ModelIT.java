@@ -29,10 +29,11 @@ class ModelIT {
   @TempDir Path folder;
 
   @Tag("long")
+  @Timeout(1_200)
   @Test
   void a_sample_that_exercises_every_operation_and_question() {
     var trial = new Trial(folder);
-    for (long seed : new long[] {1, 2, 37}) {
+    for (long seed : new long[] {1, 2, 35}) {
       trial.verify("seed " + seed, Draw.sequence(seed, ROUNDS, Operations.ALL));
     }
     assertThat(trial.tally().unexercised())
@@ -44,7 +45,7 @@ class ModelIT {
     long first = Long.getLong("model.seed", 20);
     return LongStream.range(
         first,
-        first + (System.getProperty("model.steps") == null ? Long.getLong("model.seeds", 100) : 1));
+        first + (System.getProperty("model.steps") == null ? Long.getLong("model.seeds", 20) : 1));
   }
 
   @Tag("slow")

@@ -58,8 +58,11 @@ final class SummaryQuestions {
     for (Station station : inquiry.stations()) {
       expectExtremes(inquiry, station, MAY, 7);
       String url = "/report.html?month=2024-05&station=" + station.ids().get(0);
-      inquiry.client().get(url);
+      String local = inquiry.client().get(url);
       String page = inquiry.client().get(url + "&zone=UTC").replace('−', '-');
+      if (local.isEmpty() && !page.isEmpty()) {
+        inquiry.actual().put(station.id() + " local report", "not found");
+      }
       Matcher day = REPORT_DAY.matcher(page);
       while (page.contains(">Temperature (") && day.find()) {
         String name = station.id() + " 2024-05-" + day.group(1);

@@ -43,7 +43,10 @@ final class Trial {
     run(steps)
         .ifPresent(
             first -> {
-              Failure shortest = shorten(first);
+              // A timeout may end the shortening.
+              System.out.println(name + " failed: " + first.cause.getMessage());
+              Failure shortest =
+                  first.cause instanceof InterruptedException ? first : shorten(first);
               throw new AssertionError(
                   "%s: %s%nShortened from %d steps; replay with -Dmodel.steps='%n%s'%nIts commands:%n%s"
                       .formatted(

@@ -27,10 +27,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
-import org.mesohub.node.model.oracle.Formulas;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Selection;
+import org.mesohub.proto.v1.StationFields;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsResponse;
 import org.mesohub.proto.v1.StatsRow;
@@ -238,12 +238,17 @@ class OneMeaningIT {
           answer.put(day, "count", all.length);
           answer.put(day, "sum", Arrays.stream(all).filter(x -> x != TRACE).sum());
           answer.put(
-              day,
-              "mean",
-              question.kind == Kind.DIRECTION ? Formulas.meanDirection(all) : summary.getAverage());
+              day, "mean", question.kind == Kind.DIRECTION ? direction(all) : summary.getAverage());
           answer.put(day, "coverage", reports.size() / 24.0);
         });
     return answer;
+  }
+
+  private static double direction(double[] all) {
+    double east = Arrays.stream(all).map(Math::toRadians).map(Math::sin).sum();
+    double north = Arrays.stream(all).map(Math::toRadians).map(Math::cos).sum();
+    double degrees = Math.toDegrees(Math.atan2(east, north));
+    return Math.hypot(east, north) < 1e-9 ? Double.NaN : degrees + (degrees < 1e-9 ? 360 : 0);
   }
 
   private static void assertAnswer(Question question, Answer actual, String statistics) {
@@ -477,6 +482,48 @@ class OneMeaningIT {
         .forEach(
             row -> values.put(times.getLong(row), column.getJsonArray("values").getDouble(row)));
     assertAnswer(question, oracle(question, values), question.kind.statistics);
+  }
+
+  @Test
+  void aRenamedStationThatMovedIsOneStationInTwoPlaces() {
+    String rows = "network,station,time,air_temperature[Cel]\nmoves,%s,2021-06-0%dT12:00Z,%2$d\n";
+    node.put(rows.formatted("OLD", 1).getBytes(UTF_8));
+    var curator = new Curator(node, "OLD");
+    var position = StationFields.newBuilder().setLongitude("10");
+    curator.commit(curator.always().setDescribe(position.setLatitude("50")));
+    curator.commit(curator.during(hour(24), hour(240)).setDescribe(position.setLatitude("60")));
+    curator.commit(curator.always().setRename("NEW"));
+    node.put(rows.formatted("NEW", 2).getBytes(UTF_8));
+    node.put(rows.formatted("OLD", 3).getBytes(UTF_8));
+
+    for (String id : List.of("OLD", "NEW")) {
+      assertThat(command("get -v temp -s " + id).lines().skip(1))
+          .hasSize(3)
+          .allMatch(line -> line.contains("NEW"));
+      assertThat(command("stats -v temp --stat mean --every all -s " + id))
+          .contains("moves,NEW,", "Cel,2.0,");
+      assertThat(get("/stats.csv?var=temp&stat=mean&every=all&station=" + id))
+          .contains("moves,NEW,", "Cel,2.0,");
+      assertThat(
+              get("/erddap/tabledap/observations.csv0?station,latitude,air_temperature&station=%22"
+                      + id
+                      + "%22")
+                  .lines())
+          .containsExactly("NEW,50.0,1.0", "NEW,60.0,2.0", "NEW,60.0,3.0");
+      JsonObject first = synoptic(id, "timeseries?start=202106010000&end=202106012300");
+      assertThat(first.getString("STID")).isEqualTo("NEW");
+      assertThat(Double.valueOf(first.getString("LATITUDE"))).isEqualTo(50);
+      assertThat(synoptic(id, "timeseries?start=202106010000&end=202106040000").encode())
+          .contains("[1.0,2.0,3.0]");
+      assertThat(get("/pages/series?to=2021-06-04&hours=72&station=moves/" + id))
+          .contains("\"values\":[1,2,3]");
+    }
+    assertThat(command("get --count --bbox 9,59,11,61")).isEqualTo("2\n");
+    assertThat(total(get("/stats.csv?var=temp&stat=count&bbox=9,59,11,61"))).isEqualTo(2);
+    assertThat(get("/erddap/tabledap/observations.csv0?air_temperature&latitude%3E59"))
+        .hasLineCount(2);
+    String box = "/v2/stations/timeseries?bbox=9,59,11,61&start=202106010000&end=202106040000";
+    assertThat(get(box)).contains("[2.0,3.0]");
   }
 
   @Test

@@ -9,7 +9,8 @@ public record Join(Span source, Span target) {
   boolean correctsSource(int slot) {
     return source.contains(slot)
         && !target.contains(slot)
-        && (!targetSucceeds() || target.isEmpty() || slot < target.from());
+        && !target.isEmpty()
+        && (!targetSucceeds() || slot < target.from());
   }
 
   /** The records of the joined station, by slot. */
@@ -22,11 +23,13 @@ public record Join(Span source, Span target) {
     for (int slot = 0; slot <= Span.NOW; slot++) {
       Description earlier = predecessor.get(slot);
       Description later = successor.get(slot);
-      later =
-          later.withRetired(
-              later.retired()
-                  && (earlier.retired() || !eitherMayReport || !successor.get(Span.NOW).retired()));
-      joined.add(predecessorApplies(slot) ? earlier.orElse(later) : later.orElse(earlier));
+      boolean resumes =
+          eitherMayReport
+              && successor.get(Span.NOW).retired()
+              && !predecessor.get(Span.NOW).retired()
+              && slot >= (targetSucceeds() ? target : source).to();
+      joined.add(
+          resumes || predecessorApplies(slot) ? earlier.orElse(later) : later.orElse(earlier));
     }
     return joined;
   }
