@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Reach;
-import org.mesohub.api.StationEdits;
 import org.mesohub.hash.PartialFingerprint;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.ObservationBatch;
@@ -56,26 +54,9 @@ record DayContent(long version, String fingerprint) {
             owners ->
                 local
                     .edits()
-                    .digest(day.range(), commit, hasher.networks::contains)
+                    .digest(day.range(), commit, true, hasher.networks::contains)
                     .map(owners::concat))
-        .compose(rules -> records(local, day.range(), commit, hasher.networks).map(rules::concat))
         .map(hasher::finish);
-  }
-
-  /** The batches of the station records, since a move replaces the coordinates in rows. */
-  private static Future<String> records(
-      NodeApi node, TimeRange day, long commit, Set<String> networks) {
-    var times = new Selection(day, List.of(), Set.of(), null, List.of());
-    return node.edits()
-        .list(
-            new StationEdits.Filter(
-                times, Set.of("describe", "remove"), false, commit, networks::contains))
-        .map(
-            all ->
-                all.stream()
-                    .map(one -> one.edit().stamp().batch())
-                    .distinct()
-                    .collect(Collectors.joining()));
   }
 
   private static void drain(

@@ -37,8 +37,9 @@ record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits
   }
 
   @Override
-  public Future<String> digest(TimeRange range, long asOfCommit, Predicate<String> networks) {
-    return edits.digest(range, asOfCommit, networks.and(view.scope()::permits));
+  public Future<String> digest(
+      TimeRange range, long asOfCommit, boolean withRecords, Predicate<String> networks) {
+    return edits.digest(range, asOfCommit, withRecords, networks.and(view.scope()::permits));
   }
 
   private <T> Future<T> forbidden() {

@@ -2,6 +2,7 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -13,6 +14,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
+import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
 
@@ -38,7 +40,8 @@ public interface StationEdits {
         }
 
         @Override
-        public Future<String> digest(TimeRange range, long asOfCommit, Predicate<String> networks) {
+        public Future<String> digest(
+            TimeRange range, long asOfCommit, boolean withRecords, Predicate<String> networks) {
           return Future.succeededFuture("");
         }
 
@@ -59,22 +62,32 @@ public interface StationEdits {
    * empty without any. Unlike the other methods it is open to every reader.
    *
    * @param asOfCommit 0 for the latest
+   * @param withRecords whether station records count too, since a move replaces coordinates in rows
    */
-  default Future<String> digest(TimeRange range, long asOfCommit, Predicate<String> networks) {
+  default Future<String> digest(
+      TimeRange range, long asOfCommit, boolean withRecords, Predicate<String> networks) {
     // A daily summary is stamped up to a day after the period of its rule.
     var reached =
         new TimeRange(
             Math.max(range.fromMicros(), TimeRange.TIME_MIN_MICROS) - Day.MICROS, range.toMicros());
     var rows = new Selection(reached, List.of(), Set.of(), null, List.of());
-    return list(new Filter(
-            rows, Set.of("flag", "adjust", "rename", "release"), false, asOfCommit, networks))
+    var kinds = new HashSet<>(Set.of("flag", "adjust", "rename", "release"));
+    if (withRecords) {
+      kinds.addAll(Set.of("describe", "remove"));
+    }
+    return list(new Filter(rows, kinds, false, asOfCommit, networks))
         .map(
             all ->
                 all.isEmpty()
                     ? ""
                     : UUID.nameUUIDFromBytes(
                             all.stream()
-                                .map(one -> one.edit().revision() + one.edit().period())
+                                .map(
+                                    one ->
+                                        one.edit().change() instanceof Change.Entry
+                                            ? one.edit().stamp().batch()
+                                            : one.edit().revision() + one.edit().period())
+                                .distinct()
                                 .toList()
                                 .toString()
                                 .getBytes(StandardCharsets.UTF_8))

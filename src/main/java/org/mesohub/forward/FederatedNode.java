@@ -403,8 +403,9 @@ final class FederatedNode implements NodeApi {
       }
 
       @Override
-      public Future<String> digest(TimeRange range, long asOfCommit, Predicate<String> networks) {
-        return own.digest(range, asOfCommit, networks);
+      public Future<String> digest(
+          TimeRange range, long asOfCommit, boolean withRecords, Predicate<String> networks) {
+        return own.digest(range, asOfCommit, withRecords, networks);
       }
     };
   }

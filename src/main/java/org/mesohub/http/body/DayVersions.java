@@ -68,7 +68,7 @@ public final class DayVersions {
     return cached != null
         ? Future.succeededFuture(cached)
         : node.edits()
-            .digest(key.range(), 0, key.view::shows)
+            .digest(key.range(), 0, false, key.view::shows)
             .onSuccess(digest -> digests.put(key, digest));
   }
 

@@ -202,6 +202,7 @@ class FailingStationIT {
     assertThat(ops.run("export " + folder.resolve("export"), "").err())
         .contains("values of secret/HUT");
     assertThat(get(ops, table + "?battery_in_V,adjusted").text()).contains("12.2,battery_in_V");
+    ops.ok("station set secret/HUT --lat 46 --lon 7");
     for (String path :
         List.of(
             "statistics?recent=60", "latest?output=geojson", "timeseries?recent=60&output=csv")) {

@@ -161,7 +161,8 @@ class NetworkScopeIT {
               "get --network=open,alias" + DAYS,
               "latest --station=secret/A",
               "stations --network=secret")) {
-        assertThat(client.refused(command, "")).contains("access to network 'secret'");
+        assertThat(client.refused(command, ""))
+            .contains("access to network '" + (command.contains("alias") ? "alias'" : "secret'"));
       }
       client.get("/events?&network=%22secret%22").expect(403);
       client.post(CALL + "Rejects", "{}").expect(403);
