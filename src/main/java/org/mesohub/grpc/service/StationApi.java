@@ -51,7 +51,7 @@ public final class StationApi {
 
   private static final List<String> KINDS =
       StationEdit.getDescriptor().getRealOneofs().get(0).getFields().stream()
-          .map(field -> field.getName())
+          .map(field -> field.getName().replace("_from_us", ""))
           .toList();
 
   private final NodeApi node;
