@@ -20,7 +20,7 @@ import org.mesohub.proto.v1.StationPeriod;
 class StoredFormatsIT {
   /** The commits that introduced a format. */
   static final List<String> RELEASES =
-      List.of("f50ea64", "2f0278b", "62b4932", "b5db9b12", "b0d75a20", "b1491c7d");
+      List.of("f50ea64", "2f0278b", "62b4932", "b5db9b12", "b0d75a20", "b1491c7d", "6c6cf85e");
 
   @TempDir Path folder;
 

@@ -134,6 +134,8 @@ public final class Register {
     Entry target = entry(targetId);
     if (station != target) {
       target.keys.stream()
+          // The ids of a station that the target was joined with earlier keep their own rows.
+          .filter(key -> entry(key.id()) != target || records(key.id()) == records(targetId))
           .filter(key -> join.correctsSource(key.slot()))
           .forEach(key -> inherit(new Key(station.id, key.slot()), key, Set.of()));
       Records.join(records(id).whole(), records(targetId).whole(), join);
