@@ -1,12 +1,12 @@
 package org.mesohub.query;
 
-import java.util.IdentityHashMap;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class Oracle {
   private final Map<Long, TreeMap<RowKey, History>> histories = new HashMap<>();
   private final Map<Long, OracleEdits> edits = new HashMap<>();
   private final Map<Version, StationKey> storedIds = new IdentityHashMap<>();
-private List<Version> versions;
+  private List<Version> versions;
 
   /** The existing versions of one key, folded on first use. */
   private final class History {
@@ -115,10 +115,19 @@ private List<Version> versions;
   }
 
   private OracleEdits.Reviewed review(OracleRow row, Query query, long asOf) {
-return edits(asOf).review(row, query, column -> ranked(byKey(asOf).get(row.key()).versions).stream().filter(v -> v.cells().containsKey(column)).map(storedIds::get).reduce((earlier, later) -> later).orElseThrow());
-}
+    return edits(asOf)
+        .review(
+            row,
+            query,
+            column ->
+                ranked(byKey(asOf).get(row.key()).versions).stream()
+                    .filter(v -> v.cells().containsKey(column))
+                    .map(storedIds::get)
+                    .reduce((earlier, later) -> later)
+                    .orElseThrow());
+  }
 
-/** In commit order; within a commit, the current id comes last. */
+  /** In commit order; within a commit, the current id comes last. */
   private List<Version> underCurrentIds(List<Version> stored, long asOf) {
     Function<Version, List<StationKey>> ids = v -> edits(asOf).idsAt(v.key());
     return stored.stream()
@@ -126,7 +135,11 @@ return edits(asOf).review(row, query, column -> ranked(byKey(asOf).get(row.key()
             Comparator.<Version>comparingLong(v -> v.origin().commit())
                 .thenComparingInt(v -> -ids.apply(v).indexOf(v.key().station())))
         .map(
-            v -> { var renamed = new Version(edits(asOf).current(v.key()), v.cells(), v.origin()); storedIds.put(renamed, v.key().station()); return renamed; })
+            v -> {
+              var renamed = new Version(edits(asOf).current(v.key()), v.cells(), v.origin());
+              storedIds.put(renamed, v.key().station());
+              return renamed;
+            })
         .toList();
   }
 
@@ -345,9 +358,7 @@ return edits(asOf).review(row, query, column -> ranked(byKey(asOf).get(row.key()
         targets.put(column, target(column, query.units()));
       }
     }
-    return rows.stream()
-        .map(row -> marked(review(row, query, asOf), targets, query))
-        .toList();
+    return rows.stream().map(row -> marked(review(row, query, asOf), targets, query)).toList();
   }
 
   private static OracleRow marked(

@@ -1,6 +1,5 @@
 package org.mesohub.query;
 
-import org.mesohub.station.Join;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,6 +41,7 @@ import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
+import org.mesohub.station.Join;
 import org.mesohub.station.Stamp;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePVector;
@@ -168,8 +168,12 @@ public final class World implements ChunkSource {
             commits[i],
             station,
             TimeRange.ALL,
-            new Change.Rename(id.equals(station.station()) ? "L" : id, random.nextBoolean() ? new Join(period(), period()) : null));
-if (random.nextInt(3) == 0) { edit(commits[i], station, TimeRange.ALL, new Change.Release(time())); }
+            new Change.Rename(
+                id.equals(station.station()) ? "L" : id,
+                random.nextBoolean() ? new Join(period(), period()) : null));
+        if (random.nextInt(3) == 0) {
+          edit(commits[i], station, TimeRange.ALL, new Change.Release(time()));
+        }
       } else {
         edit(commits[i], station, period(), rule());
       }
@@ -178,12 +182,12 @@ if (random.nextInt(3) == 0) { edit(commits[i], station, TimeRange.ALL, new Chang
   }
 
   private TimeRange period() {
-long a = random.nextInt(3) == 0 ? TimeRange.ALL.fromMicros() : time();
-long b = random.nextInt(3) == 0 ? TimeRange.ALL.toMicros() - 1 : time();
-return new TimeRange(Math.min(a, b), Math.max(a, b) + 1);
-}
+    long a = random.nextInt(3) == 0 ? TimeRange.ALL.fromMicros() : time();
+    long b = random.nextInt(3) == 0 ? TimeRange.ALL.toMicros() - 1 : time();
+    return new TimeRange(Math.min(a, b), Math.max(a, b) + 1);
+  }
 
-private Change rule() {
+  private Change rule() {
     String temperature = pick(List.of("air_temperature", "air_temperature", "air_temperature@2"));
     return switch (random.nextInt(7)) {
       case 0, 1 ->
