@@ -250,6 +250,14 @@ public final class ScopedNode implements NodeApi {
   }
 
   @Override
+  @Internal(shared = true)
+  public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
+    return listed(selection)
+        .compose(shown -> node.stationsAsOf(shown, commit))
+        .map(all -> view().stations(all));
+  }
+
+  @Override
   public Future<ReadableStations> readableStations(Selection selection) {
     return listed(selection)
         .compose(node::readableStations)

@@ -107,11 +107,10 @@ public final class DerivedReads {
         });
   }
 
-  /** By all ids, as a read as of an earlier commit may return a former one. */
   static Elevations elevations(List<SelectedStations.Entry> stations) {
     var elevations = new Elevations(Map.of());
     for (SelectedStations.Entry station : stations) {
-      SelectedStations.ids(station.info()).forEach(id -> elevations.add(id, station.timeline()));
+      elevations.add(station.info().key(), station.timeline());
     }
     return elevations;
   }

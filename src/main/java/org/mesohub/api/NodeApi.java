@@ -123,6 +123,12 @@ public interface NodeApi {
   /** Lists this cluster's stations that have rows or a description, in key order. */
   Future<List<StationInfo>> stations(Selection selection);
 
+  /** Lists stations like {@link #stations}, by the rows and records of a commit. */
+  @Internal(shared = true)
+  default Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
+    return stations(selection);
+  }
+
   /** Lists stations like {@link #stations}, but reports lost chunks as gaps instead of failing. */
   default Future<ReadableStations> readableStations(Selection selection) {
     return stations(selection).map(all -> new ReadableStations(all, Collections.emptySortedMap()));

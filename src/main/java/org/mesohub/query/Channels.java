@@ -227,11 +227,15 @@ public final class Channels {
     return shown;
   }
 
-  private static boolean feeds(Column source, Column target) {
+  /** Whether a stored column supplies the values of a target. */
+  @Internal(shared = true)
+  public static boolean feeds(Column source, Column target) {
     return isOf(source, target) && Units.convertible(source.unit(), target.unit());
   }
 
-  private static boolean isOf(Column source, Column target) {
+  /** Whether two columns have the same quantity, in any units. */
+  @Internal(shared = true)
+  public static boolean isOf(Column source, Column target) {
     return source.variable().equals(target.variable())
         && source.level().equals(target.level())
         && source.sensor() == target.sensor()

@@ -74,9 +74,9 @@ public record ChunkStations(
   }
 
   /** Stations some of whose rows may not count. */
-  Set<StationKey> touched(BitSet listed, List<Tombstone> deletions) {
+  Set<StationKey> touched(boolean all, List<Tombstone> deletions) {
     return stations.stream()
-        .filter(one -> !listed.equals(days) || deletions.stream().anyMatch(t -> touches(t, one)))
+        .filter(one -> all || deletions.stream().anyMatch(t -> touches(t, one)))
         .map(StationSummary::key)
         .collect(Collectors.toCollection(HashSet::new));
   }
@@ -107,7 +107,12 @@ public record ChunkStations(
    * @param deletions that may hide rows
    */
   ChunkStations left(
-      Chunk chunk, RunRef run, BitSet listed, List<Tombstone> deletions, Set<StationKey> some) {
+      Chunk chunk,
+      ListedChunks.Entry entry,
+      BitSet listed,
+      List<Tombstone> deletions,
+      Set<StationKey> some) {
+    RunRef run = entry.run();
     List<StationKey> keys = chunk.stations();
     List<Origin> origins = chunk.origins(run.commit(), run.commitTimeMicros()).list();
     var wanted = new BitSet();
@@ -128,6 +133,7 @@ public record ChunkStations(
         boolean counts =
             wanted.get(station[row])
                 && listed.get(Day.epochDayOf(time[row]) - firstDay)
+                && origins.get(origin[row]).commit() <= entry.commit()
                 && !isDeleted(
                     deletions, keys.get(station[row]), time[row], origins.get(origin[row]));
         if (counts) {

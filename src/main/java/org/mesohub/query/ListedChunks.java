@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +63,7 @@ final class ListedChunks {
    * @param deletions those that overlap these days
    * @param name a hash of all that determines which of its rows count
    * @param rank its first day, or the highest rank of an earlier chunk with one of its days
+   * @param commit versions of later commits do not count
    */
   record Entry(
       RunRef run,
@@ -72,7 +72,16 @@ final class ListedChunks {
       Days days,
       List<Tombstone> deletions,
       ChunkId name,
-      int rank) {
+      int rank,
+      long commit) {
+    /** This chunk without the versions and deletions of later commits. */
+    Entry asOf(long last) {
+      List<Tombstone> earlier = deletions.stream().filter(one -> one.commit() <= last).toList();
+      return run.commit() <= last && earlier.size() == deletions.size()
+          ? this
+          : new Entry(run, id, rows, days, earlier, variant("@" + last), rank, last);
+    }
+
     /** This chunk as if the rows of some stations outside a period were deleted. */
     Entry within(List<StationSelector> stations, TimeRange period) {
       var hiding = new ArrayList<>(deletions);
@@ -82,15 +91,16 @@ final class ListedChunks {
               new TimeRange(period.toMicros(), TimeRange.TIME_END_MICROS))) {
         hiding.add(new Tombstone(Long.MAX_VALUE, outside, Set.of(), stations));
       }
-      byte[] identity =
-          (HexFormat.of().formatHex(name.hash()) + stations + period)
-              .getBytes(StandardCharsets.UTF_8);
-      return new Entry(run, id, rows, days, hiding, ChunkId.of(identity), rank);
+      return new Entry(run, id, rows, days, hiding, variant("" + stations + period), rank, commit);
+    }
+
+    private ChunkId variant(String suffix) {
+      return ChunkId.of((name.hex() + suffix).getBytes(StandardCharsets.UTF_8));
     }
   }
 
   /** What a manifest says of a chunk; days since 1970. */
-  private record Extent(ChunkId id, int rows, int firstDay, int lastDay) {}
+  record Extent(ChunkId id, int rows, int firstDay, int lastDay) {}
 
   private static final class Run {
     final RunRef ref;
@@ -165,9 +175,8 @@ final class ListedChunks {
     Map<ChunkId, List<Extent>> before = known;
     var missing = new ArrayList<Run>();
     for (Run run : runs) {
-      if (run.ref.body() instanceof RunRef.Body.Inline inline) {
-        int rows = 1 + inline.chunk().length / ROW_BYTES;
-        run.extents = List.of(new Extent(inline.id(), rows, run.days.first, run.days.last()));
+      if (run.ref.body() instanceof RunRef.Body.Inline) {
+        run.extents = extents(run.ref);
       } else if ((run.extents = before.get(manifest(run))) == null && run.wanted) {
         missing.add(run);
       }
@@ -179,7 +188,7 @@ final class ListedChunks {
       }
       Run run = missing.get(i);
       try {
-        run.extents = read(manifest(run));
+        run.extents = extents(run.ref);
       } catch (RuntimeException e) {
         unreadable.accept(e, run.days.toSet());
       }
@@ -197,8 +206,18 @@ final class ListedChunks {
     return ((RunRef.Body.Stored) run.ref.body()).manifest();
   }
 
-  private List<Extent> read(ChunkId manifest) {
-    return chunks.manifest(manifest).runs().stream()
+  /** An inline chunk is not opened, and may have any day. */
+  List<Extent> extents(RunRef run) {
+    if (run.body() instanceof RunRef.Body.Inline inline) {
+      int rows = 1 + inline.chunk().length / ROW_BYTES;
+      return List.of(
+          new Extent(
+              inline.id(),
+              rows,
+              TimeRange.ALL.firstDay().epochDay(),
+              TimeRange.ALL.lastDay().epochDay()));
+    }
+    return chunks.manifest(((RunRef.Body.Stored) run.body()).manifest()).runs().stream()
         .flatMap(List::stream)
         .map(
             chunk ->
@@ -269,7 +288,15 @@ final class ListedChunks {
         }
       }
       ChunkId name = ChunkId.ofHash(digest.digest());
-      return new Entry(run, extent.id, extent.rows, days, List.copyOf(deletions), name, rank(days));
+      return new Entry(
+          run,
+          extent.id,
+          extent.rows,
+          days,
+          List.copyOf(deletions),
+          name,
+          rank(days),
+          Long.MAX_VALUE);
     }
 
     private int rank(Days days) {

@@ -7,6 +7,7 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Edit;
+import org.mesohub.station.History;
 
 /**
  * Where station lists say that stations are: it counts for rows without a position of their own.
@@ -47,5 +48,11 @@ public interface ListedStations {
   @Internal(shared = true)
   default boolean mayHaveMoves(CatalogueState at) {
     return false;
+  }
+
+  /** The records of a station, by its current id; may block on storage. */
+  @Internal(shared = true)
+  default History history(CatalogueState at, StationKey station) {
+    return History.NONE;
   }
 }

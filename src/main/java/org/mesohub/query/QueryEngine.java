@@ -81,6 +81,7 @@ import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
 import org.mesohub.segment.VersionRank;
 import org.mesohub.station.Edit;
+import org.mesohub.station.History;
 import org.mesohub.station.Renames;
 
 /**
@@ -508,6 +509,12 @@ public final class QueryEngine {
             stations);
   }
 
+  /** As {@link ListedStations#history}. */
+  @Internal(shared = true)
+  public History history(CatalogueState at, StationKey station) {
+    return listed.history(at, station);
+  }
+
   private Review review(CatalogueState at, Query query, QueryPlan plan) {
     List<Edit> moves = Moves.concern(plan.columns()) ? moves(at, query) : List.of();
     Review review = Review.of(at, query);
@@ -519,8 +526,10 @@ public final class QueryEngine {
 
   /** Whether {@link #fingerprint} takes no more than some microseconds, as any event loop may. */
   public boolean isQuicklyNamed(CatalogueState at, Query query) {
-    return ResultFingerprint.isQuick(at, query)
-        && !(listed.mayHaveMoves(at) && QueryEdits.heedsMoves(query));
+    // An earlier commit may have moves that were withdrawn since.
+    boolean mayHaveMoves =
+        query.asOfCommit() == 0 ? listed.mayHaveMoves(at) : !at.edits().isEmpty();
+    return ResultFingerprint.isQuick(at, query) && !(mayHaveMoves && QueryEdits.heedsMoves(query));
   }
 
   /**

@@ -65,6 +65,8 @@ final class StationSegment {
         one.longitude(),
         one.elevation(),
         one.variables(),
-        List.of(places));
+        List.of(places),
+        one.positionAgeMicros(),
+        one.elevationAgeMicros());
   }
 }

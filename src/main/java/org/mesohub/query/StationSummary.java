@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.mesohub.Internal;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
@@ -23,6 +24,8 @@ import org.mesohub.segment.Chunk;
  * @param elevation metres, likewise
  * @param variables dictionary ids of what it has values of, ascending
  * @param places where it was, in order of time
+ * @param positionAgeMicros how long before the last row the latitude or longitude was observed
+ * @param elevationAgeMicros the same for the elevation
  */
 public record StationSummary(
     StationKey key,
@@ -33,8 +36,39 @@ public record StationSummary(
     String longitude,
     String elevation,
     List<String> variables,
-    List<StationPlace> places) {
+    List<StationPlace> places,
+    @Internal long positionAgeMicros,
+    @Internal long elevationAgeMicros) {
   private static final List<String> POSITION = List.of("latitude", "longitude", "surface_altitude");
+  private static final long NEVER = Long.MIN_VALUE;
+
+  @Internal
+  public StationSummary {}
+
+  /** With the coordinates of the last row. */
+  public StationSummary(
+      StationKey key,
+      long firstMicros,
+      long lastMicros,
+      long rows,
+      String latitude,
+      String longitude,
+      String elevation,
+      List<String> variables,
+      List<StationPlace> places) {
+    this(
+        key,
+        firstMicros,
+        lastMicros,
+        rows,
+        latitude,
+        longitude,
+        elevation,
+        variables,
+        places,
+        0,
+        0);
+  }
 
   /** The stations of a chunk, ascending. */
   public static List<StationSummary> of(Chunk chunk) {
@@ -79,7 +113,7 @@ public record StationSummary(
         int i = POSITION.indexOf(chunk.columns().get(c).variable());
         if (i >= 0 && !block.isAbsent(c)) {
           ColumnVector cells = block.column(c);
-          position[i].take(cells, station, runs, before);
+          position[i].take(cells, station, time, runs, before);
           coordinates.add(cells);
         }
       }
@@ -101,7 +135,9 @@ public record StationSummary(
                 position[1].text[s],
                 position[2].text[s],
                 facts.variables(s),
-                facts.places(s)));
+                facts.places(s),
+                age(Math.max(position[0].micros[s], position[1].micros[s]), last[s]),
+                age(position[2].micros[s], last[s])));
       }
     }
     return summaries;
@@ -124,18 +160,35 @@ public record StationSummary(
    * @param other of rows put later, which correct those of the same time
    */
   public StationSummary plus(StationSummary other) {
-    StationSummary newer = lastMicros > other.lastMicros ? this : other;
-    StationSummary older = newer == this ? other : this;
+    long placed = observed(latitude.isEmpty() ? longitude : latitude, positionAgeMicros);
+    long otherPlaced =
+        other.observed(
+            other.latitude.isEmpty() ? other.longitude : other.latitude, other.positionAgeMicros);
+    StationSummary newer = placed > otherPlaced ? this : other;
+    StationSummary older = placed > otherPlaced ? other : this;
+    long elevated = observed(elevation, elevationAgeMicros);
+    long otherElevated = other.observed(other.elevation, other.elevationAgeMicros);
+    long last = Math.max(lastMicros, other.lastMicros);
     return new StationSummary(
         key,
         Math.min(firstMicros, other.firstMicros),
-        newer.lastMicros,
+        last,
         rows + other.rows,
         newer.latitude.isEmpty() ? older.latitude : newer.latitude,
         newer.longitude.isEmpty() ? older.longitude : newer.longitude,
-        newer.elevation.isEmpty() ? older.elevation : newer.elevation,
+        elevated > otherElevated ? elevation : other.elevation,
         union(variables, other.variables),
-        StationPlace.merged(places, other.places));
+        StationPlace.merged(places, other.places),
+        age(Math.max(placed, otherPlaced), last),
+        age(Math.max(elevated, otherElevated), last));
+  }
+
+  private long observed(String coordinate, long ageMicros) {
+    return coordinate.isEmpty() ? NEVER : lastMicros - ageMicros;
+  }
+
+  private static long age(long observedMicros, long lastMicros) {
+    return observedMicros == NEVER ? 0 : lastMicros - observedMicros;
   }
 
   private static List<String> union(List<String> a, List<String> b) {
@@ -161,6 +214,7 @@ public record StationSummary(
   /** The latest value of one coordinate by station. */
   static final class Position {
     final String[] text;
+    final long[] micros;
 
     /** Number of the row that tells it, -1 for none: later rows and versions come later. */
     private final int[] from;
@@ -171,6 +225,8 @@ public record StationSummary(
       unit = VariableDictionary.variable(variable).orElseThrow().unit();
       text = new String[stations];
       Arrays.fill(text, "");
+      micros = new long[stations];
+      Arrays.fill(micros, NEVER);
       from = new int[stations];
       Arrays.fill(from, -1);
     }
@@ -178,7 +234,7 @@ public record StationSummary(
     /**
      * @param before rows of the blocks before
      */
-    void take(ColumnVector cells, int[] station, int[] runs, int before) {
+    void take(ColumnVector cells, int[] station, long[] time, int[] runs, int before) {
       String stored = cells.column().unit();
       if (cells instanceof ColumnVector.Texts || !Units.convertible(stored, unit)) {
         return;
@@ -192,6 +248,7 @@ public record StationSummary(
         int s = station[row];
         if (before + row > from[s] && cells.isPresent(row)) {
           from[s] = before + row;
+          micros[s] = time[row];
           text[s] = textOf(cells, row, conversion);
         }
       }

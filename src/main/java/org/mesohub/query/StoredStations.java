@@ -161,14 +161,20 @@ public final class StoredStations {
             "listing the stations of this request", "name smaller networks"));
   }
 
-  /** One summary for all ids of each selected station, by its current id. */
+  /** One summary for all ids of each selected station, by its current id, as of a commit. */
   @Internal(shared = true)
   public Map<StationKey, StationSummary> byCurrentId(
       CatalogueState state,
+      long commit,
       Selection selection,
       Renames renames,
       BiConsumer<RuntimeException, Set<Day>> unreadable) {
-    Map<StationKey, StationSummary> byId = of(state, selection.withAllIds(renames), unreadable);
+    Selection ids = selection.withAllIds(renames);
+    KeyScope scope = KeyScope.of(ids);
+    Map<StationKey, StationSummary> byId =
+        commit >= state.commit()
+            ? of(state, ids, unreadable)
+            : select(state, asOf(listing.of(state, scope, unreadable), commit), scope, unreadable);
     if (renames.isEmpty()) {
       return byId;
     }
@@ -177,13 +183,44 @@ public final class StoredStations {
     for (StationKey current : selection.renamed(renames)) {
       for (StoredId id : renames.storedIds(current)) {
         StationSummary part =
-            id.period().equals(TimeRange.ALL) ? byId.get(id.id()) : of(state, id, unreadable);
+            id.period().equals(TimeRange.ALL)
+                ? byId.get(id.id())
+                : of(state, commit, id, unreadable);
         if (part != null) {
           merged.merge(current, part, StoredStations::joined);
         }
       }
     }
     return merged;
+  }
+
+  private static List<Entry> asOf(List<Entry> entries, long commit) {
+    return entries.stream().map(entry -> entry.asOf(commit)).toList();
+  }
+
+  /** The summaries of each chunk of some runs, with deleted rows; null if they have many rows. */
+  @Internal(shared = true)
+  public @Nullable List<StationSummary> ifSmall(Collection<RunRef> runs) {
+    var found = new ArrayList<StationSummary>();
+    long rows = 0;
+    for (RunRef run : runs) {
+      for (ListedChunks.Extent extent : listing.extents(run)) {
+        rows += extent.rows();
+        if (rows > UNSUMMED_ROWS_MAX || found.size() > LISTED_MAX) {
+          return null;
+        }
+        found.addAll(
+            kept.computeIfAbsent(extent.id(), any -> ChunkStations.of(open(run, extent.id())))
+                .stations());
+      }
+    }
+    return found;
+  }
+
+  private Chunk open(RunRef run, ChunkId id) {
+    return run.body() instanceof RunRef.Body.Inline inline
+        ? Chunk.open(inline.chunk())
+        : chunks.chunk(id);
   }
 
   /** Of two ids that end at the same time, the one that begins later has the position. */
@@ -198,11 +235,15 @@ public final class StoredStations {
    * bounds.
    */
   private @Nullable StationSummary of(
-      CatalogueState state, StoredId stored, BiConsumer<RuntimeException, Set<Day>> unreadable) {
+      CatalogueState state,
+      long commit,
+      StoredId stored,
+      BiConsumer<RuntimeException, Set<Day>> unreadable) {
     var named = List.of(new StationSelector(stored.id().network(), stored.id().station()));
     KeyScope scope = KeyScope.of(Selection.ALL.withStations(named));
     var parts = new ArrayList<StationSummary>();
-    for (Unit unit : SegmentPlan.units(listing.of(state, scope, unreadable), segments)) {
+    for (Unit unit :
+        SegmentPlan.units(asOf(listing.of(state, scope, unreadable), commit), segments)) {
       StationSegment segment = unit.segment();
       if (segment != null
           && addUnlessCut(stored, add -> segment.forEach(stored.id()::equals, add), parts)) {
@@ -526,24 +567,22 @@ public final class StoredStations {
 
   private void read(Entry entry, Map<Object, ChunkStations> cache, Consumer<StationSummary> add) {
     RunRef run = entry.run();
-    Supplier<Chunk> chunk =
-        () ->
-            run.body() instanceof RunRef.Body.Inline inline
-                ? Chunk.open(inline.chunk())
-                : chunks.chunk(entry.id());
+    Supplier<Chunk> chunk = () -> open(run, entry.id());
     ChunkStations all =
         cache.computeIfAbsent(
             entry.id(), any -> saved.chunk(entry, entry.id(), () -> ChunkStations.of(chunk.get())));
     BitSet listed = all.daysIn(entry.days());
     List<Tombstone> deletions = all.deletions(entry.deletions(), run);
-    if (deletions.isEmpty() && listed.equals(all.days())) {
+    boolean isCut = !listed.equals(all.days()) || run.commit() > entry.commit();
+    if (deletions.isEmpty() && !isCut) {
       all.stations().forEach(add);
-    } else if (!listed.isEmpty()) {
-      Set<StationKey> touched = all.touched(listed, deletions);
+    } else if (!listed.isEmpty() && Math.min(all.oldestCommit(), run.commit()) <= entry.commit()) {
+      Set<StationKey> touched = all.touched(isCut, deletions);
       all.stations().stream().filter(one -> !touched.contains(one.key())).forEach(add);
       touched.removeAll(all.deleted(deletions, run));
       if (!touched.isEmpty()) {
-        Supplier<ChunkStations> left = () -> all.left(chunk.get(), run, listed, deletions, touched);
+        Supplier<ChunkStations> left =
+            () -> all.left(chunk.get(), entry, listed, deletions, touched);
         cache
             .computeIfAbsent(entry.name(), any -> saved.chunk(entry, entry.name(), left))
             .stations()

@@ -23,7 +23,7 @@ final class SummaryCodec {
    * Files outlive a release. Increase this when their layout changes, or when {@link
    * StationSummary} would make other summaries of the same chunks.
    */
-  private static final int FORMAT = 2;
+  private static final int FORMAT = 3;
 
   private static final int NEW = -1;
 
@@ -87,6 +87,8 @@ final class SummaryCodec {
         out.writeDouble(place.longitude());
         text(place.elevation());
       }
+      out.writeLong(one.positionAgeMicros());
+      out.writeLong(one.elevationAgeMicros());
     }
 
     private void text(String text) throws IOException {
@@ -137,7 +139,9 @@ final class SummaryCodec {
           text(),
           text(),
           variables(),
-          places());
+          places(),
+          in.getLong(),
+          in.getLong());
     }
 
     private List<String> variables() {

@@ -2,20 +2,29 @@ package org.mesohub.retrieval;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.RunRef;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
+import org.mesohub.query.StationPlace;
 import org.mesohub.query.StationPositions;
 import org.mesohub.query.StationSummary;
 import org.mesohub.query.StoredStations;
+import org.mesohub.segment.Tombstone;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
@@ -25,15 +34,42 @@ import org.mesohub.store.StoreException;
 /** The stations with recorded moves, and when these prevail over their rows. Thread-safe. */
 final class MoveIndex {
 
-  /** The moves of the stations that were requested since the rows last changed. */
+  /** The moves of a station, and the rows from which they follow. */
+  private record Station(@Nullable StationSummary rows, List<Edit> moves) {
+    /** Whether more rows add no place, and not the first coordinates. */
+    boolean holdsWith(StationSummary more) {
+      return rows != null
+          && (hasCoordinates(rows) || !hasCoordinates(more))
+          && StationPlace.merged(rows.places(), more.places()).equals(rows.places());
+    }
+
+    /** Whether the rows before a time have all its places. */
+    boolean isSettledAt(long timeMicros) {
+      return rows == null
+          || (rows.firstMicros() < timeMicros
+              && rows.places().stream().allMatch(place -> place.sinceMicros() < timeMicros));
+    }
+  }
+
+  /**
+   * The requested stations of a state.
+   *
+   * @param commit Long.MAX_VALUE for the latest
+   * @param keys the current ids of all moved stations, in each spelling that rows have
+   * @param hasGaps whether a lost chunk was skipped
+   */
   private record Resolved(
-      StationDirectory.Origin origin,
-      NetworkSpellings networks,
-      Map<StationKey, List<Edit>> moves) {}
+      Map<Day, DayEntry> days,
+      List<Tombstone> tombstones,
+      long commit,
+      List<StationKey> keys,
+      Map<StationKey, Station> stations,
+      AtomicBoolean hasGaps) {}
 
   private final DescribedStations described;
   private final List<StationKey> moved;
   private volatile @Nullable Resolved last;
+  private volatile @Nullable Resolved lastAsOf;
 
   MoveIndex(DescribedStations described) {
     this.described = described;
@@ -46,30 +82,25 @@ final class MoveIndex {
   }
 
   /** As {@link org.mesohub.query.ListedStations#moves}. */
-  List<Edit> moves(CatalogueState at, Selection selection, StoredStations stored) {
+  List<Edit> moves(CatalogueState at, long commit, Selection selection, StoredStations stored) {
     if (moved.isEmpty()) {
       return List.of();
     }
-    Resolved known = resolved(at);
+    Resolved known;
+    if (commit < at.commit()) {
+      lastAsOf = known = resolved(lastAsOf, at, commit, stored);
+    } else {
+      last = known = resolved(last, at, Long.MAX_VALUE, stored);
+    }
     Selection named = selection.withAllIds(described.ledger().renames());
-    List<StationKey> selected =
-        moved.stream()
-            .flatMap(
-                key ->
-                    Stream.concat(
-                            Stream.of(key.network()),
-                            described.matches(key.network(), known.networks).stream())
-                        .map(network -> new StationKey(network, key.station())))
-            .map(key -> described.ledger().renames().current(key))
-            .filter(named::covers)
-            .distinct()
-            .toList();
+    List<StationKey> selected = known.keys.stream().filter(named::covers).toList();
     List<StationKey> missing =
-        selected.stream().filter(key -> !known.moves.containsKey(key)).toList();
+        selected.stream().filter(key -> !known.stations.containsKey(key)).toList();
     if (!missing.isEmpty()) {
       Map<StationKey, StationSummary> rows =
           stored.byCurrentId(
               at,
+              commit,
               Selection.ALL.withStations(
                   missing.stream()
                       .map(id -> new StationSelector(id.network(), id.station()))
@@ -79,24 +110,95 @@ final class MoveIndex {
                 if (!StoreException.isDamage(failure)) {
                   throw failure;
                 }
+                known.hasGaps.set(true);
               });
       for (StationKey key : missing) {
-        known.moves.put(key, resolve(key, rows.get(key)));
+        known.stations.put(key, new Station(rows.get(key), resolve(key, rows.get(key))));
       }
     }
     return selected.stream()
-        .flatMap(key -> known.moves.getOrDefault(key, List.of()).stream())
+        .flatMap(key -> Objects.requireNonNull(known.stations.get(key)).moves.stream())
         .filter(move -> move.overlaps(selection.range()))
         .toList();
   }
 
-  private Resolved resolved(CatalogueState at) {
-    var origin = StationDirectory.Origin.of(at);
-    Resolved known = last;
-    if (known == null || !known.origin.equals(origin)) {
-      last = known = new Resolved(origin, NetworkSpellings.ofRows(at), new ConcurrentHashMap<>());
+  @SuppressWarnings("ReferenceEquality") // a new state shares what did not change
+  private Resolved resolved(
+      @Nullable Resolved known, CatalogueState at, long commit, StoredStations stored) {
+    var stations = new ConcurrentHashMap<StationKey, Station>();
+    if (known != null && known.commit == commit && known.tombstones.equals(at.tombstones())) {
+      if (known.days == at.days()) {
+        return known;
+      }
+      stations.putAll(known.stations);
+      if (known.hasGaps.get() || !dropChanged(stations, known.days, at.days(), stored)) {
+        stations.clear();
+      }
     }
-    return known;
+    NetworkSpellings networks = NetworkSpellings.ofRows(at);
+    List<StationKey> keys =
+        moved.stream()
+            .flatMap(
+                key ->
+                    Stream.concat(
+                            Stream.of(key.network()),
+                            described.matches(key.network(), networks).stream())
+                        .map(network -> new StationKey(network, key.station())))
+            .map(key -> described.ledger().renames().current(key))
+            .distinct()
+            .toList();
+    return new Resolved(at.days(), at.tombstones(), commit, keys, stations, new AtomicBoolean());
+  }
+
+  /**
+   * Drops the stations whose places may differ in other days. Reads only the new runs, so that a
+   * feed does not make requests sum whole records; false if those are large or unreadable.
+   */
+  private boolean dropChanged(
+      Map<StationKey, Station> stations,
+      Map<Day, DayEntry> before,
+      Map<Day, DayEntry> after,
+      StoredStations stored) {
+    runsOnlyIn(before, after).values().stream()
+        .min(Day::compareTo)
+        .ifPresent(day -> stations.values().removeIf(one -> !one.isSettledAt(day.startMicros())));
+    List<StationSummary> added;
+    try {
+      added = stations.isEmpty() ? List.of() : stored.ifSmall(runsOnlyIn(after, before).keySet());
+    } catch (RuntimeException unreadable) {
+      return false; // a request that needs the chunk reports it
+    }
+    if (added == null) {
+      return false;
+    }
+    for (StationSummary more : added) {
+      StationKey id = described.ledger().renames().current(more.key(), more.firstMicros());
+      if (!id.equals(described.ledger().renames().current(more.key(), more.lastMicros()))) {
+        return false; // the rows span a release of their id
+      }
+      stations.computeIfPresent(id, (key, one) -> one.holdsWith(more) ? one : null);
+    }
+    return true;
+  }
+
+  /** The runs that a day lists in one state and not in another, each with the first such day. */
+  private static Map<RunRef, Day> runsOnlyIn(Map<Day, DayEntry> some, Map<Day, DayEntry> others) {
+    var runs = new HashMap<RunRef, Day>();
+    some.forEach(
+        (day, entry) -> {
+          DayEntry other = others.get(day);
+          if (!entry.equals(other)) {
+            Set<RunRef> shared = other == null ? Set.of() : Set.copyOf(other.runs());
+            entry.runs().stream()
+                .filter(run -> !shared.contains(run))
+                .forEach(run -> runs.putIfAbsent(run, day));
+          }
+        });
+    return runs;
+  }
+
+  private static boolean hasCoordinates(StationSummary rows) {
+    return !rows.latitude().isEmpty() || !rows.elevation().isEmpty();
   }
 
   /** Without rows, only a command at this cluster counts: it was meant for the rows of a peer. */
@@ -112,9 +214,7 @@ final class MoveIndex {
                         && !edit.period().equals(TimeRange.ALL))
             .map(Edit::stamp)
             .reduce(Stamp.NONE, (earlier, later) -> later);
-    if (rows == null
-        ? origin.isOfList() || !origin.cluster().isEmpty()
-        : rows.latitude().isEmpty() && rows.elevation().isEmpty()) {
+    if (rows == null ? origin.isOfList() || !origin.cluster().isEmpty() : !hasCoordinates(rows)) {
       return List.of();
     }
     var moves = new ArrayList<Edit>();

@@ -35,6 +35,7 @@ import org.mesohub.query.BoundingBox;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.ChunkStations;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.QueryEngine;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPositions;
 import org.mesohub.query.StationSummary;
@@ -202,7 +203,7 @@ public final class StationDirectory {
    */
   public List<StationInfo> list(CatalogueState state, Selection selection) {
     if (!selection.stations().isEmpty()) {
-      return read(state, selection);
+      return read(state, state.commit(), selection);
     }
     if (!selection.equals(Selection.ALL)) {
       Origin origin = Origin.of(state);
@@ -217,6 +218,14 @@ public final class StationDirectory {
     return known != null && state.rows() >= StationPreparation.ROWS_MIN && known.hasRowsOf(state)
         ? known.stations
         : refresh(state);
+  }
+
+  /** As {@link #list}, by the rows and records of a commit. */
+  @Internal(shared = true)
+  public List<StationInfo> listAsOf(CatalogueState state, Selection selection, long commit) {
+    return QueryEngine.commit(state, commit) == state.commit()
+        ? list(state, selection)
+        : read(state, commit, selection);
   }
 
   /** All stations, with the numbers of row versions of this very state; blocks. */
@@ -234,6 +243,7 @@ public final class StationDirectory {
     List<StationInfo> stations =
         read(
             state,
+            state.commit(),
             selection,
             (failure, days) -> {
               rethrowUnlessDamage(failure);
@@ -265,7 +275,7 @@ public final class StationDirectory {
       throw StoredStations.tooMany();
     }
     try {
-      return read(state, selection);
+      return read(state, state.commit(), selection);
     } catch (InvalidQueryException e) {
       refused.put(selection, Extent.of(state));
       if (selection.equals(Selection.ALL)) {
@@ -301,9 +311,10 @@ public final class StationDirectory {
     return Math.max(HeapPlan.STATIONS.bytes() - usedBytes, HeapPlan.STATIONS.bytes() / 32);
   }
 
-  private List<StationInfo> read(CatalogueState state, Selection selection) {
+  private List<StationInfo> read(CatalogueState state, long commit, Selection selection) {
     return read(
         state,
+        commit,
         selection,
         (failure, days) -> {
           throw failure;
@@ -312,16 +323,19 @@ public final class StationDirectory {
 
   private List<StationInfo> read(
       CatalogueState state,
+      long commit,
       Selection selection,
       BiConsumer<RuntimeException, Set<Day>> unreadable) {
-    DescribedStations described = register.described(state);
+    DescribedStations latest = register.described(state);
+    DescribedStations described = commit < state.edits().commit() ? latest.asOf(commit) : latest;
     long now = StationRegister.now(state);
     NetworkSpellings rows = NetworkSpellings.ofRows(state);
     // Rows in any spelling decide whether a described station has rows.
-    Renames renames = state.edits().ledger().renames();
+    Renames renames = state.edits().ledgerAsOf(commit).renames();
     Selection spelled =
         respelled(selection, name -> Stream.concat(Stream.of(name), rows.of(name).stream()));
-    Map<StationKey, StationSummary> seen = stored.byCurrentId(state, spelled, renames, unreadable);
+    Map<StationKey, StationSummary> seen =
+        stored.byCurrentId(state, commit, spelled, renames, unreadable);
     // A name without rows of its own stands for its other spellings.
     Selection meant =
         respelled(
@@ -365,7 +379,7 @@ public final class StationDirectory {
         add.accept(info(key, NOT_SEEN, described, now, names));
       }
     }
-    if (selection.equals(Selection.ALL)) {
+    if (selection.equals(Selection.ALL) && commit == state.commit()) {
       listBytes = bytes.get();
       HeapPool.PROCESS.makeRoom(0);
     }

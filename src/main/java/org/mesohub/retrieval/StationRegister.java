@@ -33,6 +33,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.EditInterner;
+import org.mesohub.station.History;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Located;
 import org.mesohub.store.ChunkStore;
@@ -205,7 +206,13 @@ public final class StationRegister implements ListedStations {
   @Internal(shared = true)
   public List<Edit> moves(
       CatalogueState at, long commit, Selection selection, StoredStations rows) {
-    return index(at, commit).moves.moves(at, selection, rows);
+    return index(at, commit).moves.moves(at, commit, selection, rows);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public History history(CatalogueState at, StationKey station) {
+    return described(at).history(station);
   }
 
   @Override

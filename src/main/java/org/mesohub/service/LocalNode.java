@@ -372,6 +372,14 @@ public final class LocalNode implements NodeApi {
   }
 
   @Override
+  @Internal(shared = true)
+  public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
+    Selection meant = parts.networks.canonical(selection);
+    return translated(
+        parts.retrieval.pinned(state -> parts.stations.listAsOf(state, meant, commit)));
+  }
+
+  @Override
   public Future<ReadableStations> readableStations(Selection selection) {
     Selection meant = parts.networks.canonical(selection);
     return translated(parts.retrieval.pinned(state -> parts.stations.readable(state, meant)));

@@ -157,9 +157,7 @@ final class Partition {
     String listed = known == null ? "" : known.zone();
     double longitude = known == null ? Double.NaN : known.longitude();
     return calendars.computeIfAbsent(
-        new Calendar(
-            choice.of(station, listed, longitude),
-            choice.fallsBack(listed, longitude) || (known != null && known.zoneChanged())),
+        new Calendar(choice.of(station, listed, longitude), choice.fallsBack(listed, longitude)),
         key -> request.timing().in(key.zone, key.isFallback));
   }
 

@@ -91,6 +91,32 @@ class StationSummaryCollectorTest {
     assertThat(after.places()).containsExactly(right);
   }
 
+  @Test
+  void laterRowsWithoutCoordinatesDoNotRenewOlderOnes() {
+    StationSummary longer =
+        of(
+            List.of(
+                row(1, "latitude", "deg", 46),
+                row(4, "surface_altitude", "m", 500),
+                row(9, "air_temperature", "Cel", 0)));
+    StationSummary shorter =
+        of(List.of(row(2, "surface_altitude", "m", 900), row(5, "latitude", "deg", 48)));
+    StationSummary late = of(List.of(row(6, "surface_altitude", "m", 700)));
+
+    for (StationSummary both : List.of(longer.plus(shorter), shorter.plus(longer))) {
+      assertThat(both.latitude()).isEqualTo("48");
+      assertThat(both.elevation()).isEqualTo("500");
+      assertThat(both.plus(late).elevation()).isEqualTo("700");
+    }
+  }
+
+  private static Version row(long timeMicros, String variable, String unit, int value) {
+    return new Version(
+        new RowKey(new StationKey("1", "A"), timeMicros),
+        Map.of(Column.decimal(variable, 0, unit), new Decimal(value, 0)),
+        Origin.local("", ""));
+  }
+
   private static StationSummary of(List<Version> versions) {
     return StationSummary.of(Chunk.open(Version.encode(versions).bytes())).get(0);
   }

@@ -15,20 +15,27 @@ import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkSummary;
 import org.mesohub.segment.Manifest;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Change;
+import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
 
 /** The station list of a catalogue with more chunks than segments, while it changes. */
 class StoredStationsTest {
@@ -225,6 +232,49 @@ class StoredStationsTest {
     world.put(new RowKey(STATION, 3 * Day.MICROS + 1));
     assertThat(stored.of(world.state(), Selection.ALL).get(STATION).rows()).isEqualTo(1_061);
     assertThat(source.read).hasSizeLessThan(100);
+  }
+
+  @Test
+  void movesReadOnlyTheNewChunksOfAFeed() {
+    var world = new World(0, 0, 0, World.MINUTE);
+    for (int day = 0; day < 10; day++) {
+      putAt(world, day, 46);
+    }
+    world.edit(
+        1,
+        STATION,
+        new TimeRange(5 * Day.MICROS, TimeRange.TIME_END_MICROS),
+        new Change.Describe(Description.of("48", "9", ""), Set.of(), Map.of(), Map.of(), false));
+    var source = new Watched(world);
+    var summaries = new ConcurrentHashMap<Object, ChunkStations>();
+    var stored = new StoredStations(source, summaries);
+    var register = new StationRegister(null);
+    Supplier<List<Edit>> moves =
+        () -> register.moves(world.state(), world.commit, Selection.ALL, stored);
+    List<Edit> before = moves.get();
+    summaries.clear();
+    source.read.clear();
+
+    putAt(world, 10, 46);
+    assertThat(moves.get()).isEqualTo(before);
+    assertThat(source.read).as("a manifest and a chunk").hasSize(2);
+
+    putAt(world, 11, 30);
+    assertThat(moves.get())
+        .extracting(Edit::period)
+        .containsExactly(new TimeRange(5 * Day.MICROS, 11 * Day.MICROS));
+    world.days.pollLastEntry();
+    assertThat(moves.get()).isEqualTo(before);
+  }
+
+  private static void putAt(World world, int day, int latitude) {
+    world.put(
+        new RowKey(STATION, day * Day.MICROS),
+        Map.of(
+            Column.decimal("latitude", 0, "deg"),
+            new Decimal(latitude, 0),
+            Column.decimal("longitude", 0, "deg"),
+            new Decimal(7, 0)));
   }
 
   @Test

@@ -145,8 +145,12 @@ public final class World implements ChunkSource {
 
   /** One more commit, of one row. */
   void put(RowKey key) {
+    put(key, cells(6));
+  }
+
+  void put(RowKey key, Map<Column, Object> cells) {
     commit++;
-    add(List.of(new Version(key, cells(6), Origin.local("", ""))), false, 1, null);
+    add(List.of(new Version(key, cells, Origin.local("", ""))), false, 1, null);
   }
 
   /** One more edit, as part of a commit that is not before those of the others. */

@@ -33,8 +33,11 @@ import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Query;
 import org.mesohub.query.RowMerge;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.ScanHint;
+import org.mesohub.query.Selection;
 import org.mesohub.query.SumGrid;
+import org.mesohub.query.VariableNames;
 import org.mesohub.query.VersionMerge;
 import org.mesohub.query.VersionRead;
 import org.mesohub.query.grid.GridMerge;
@@ -96,20 +99,27 @@ public final class FanOut {
   private final WorkerExecutor workers;
   private final Function<String, PeerTracker> peers;
   private final Function<String, PeerClient> clients;
+  private final Function<Request, Future<AnswerStream>> router;
 
-  /** The functions look a peer up by its cluster id. */
+  /**
+   * Peers and clients are looked up by cluster id.
+   *
+   * @param router plans and begins another read
+   */
   FanOut(
       Vertx vertx,
       FederationSettings settings,
       WorkerExecutor workers,
       Function<String, PeerTracker> peers,
-      Function<String, PeerClient> clients) {
+      Function<String, PeerClient> clients,
+      Function<Request, Future<AnswerStream>> router) {
     this.vertx = vertx;
     this.settings = settings;
     this.authority = new EditAuthority(settings);
     this.workers = workers;
     this.peers = peers;
     this.clients = clients;
+    this.router = router;
   }
 
   /**
@@ -332,14 +342,33 @@ public final class FanOut {
     if (relays) {
       return Future.succeededFuture(result);
     }
-    Future<?> valid =
+    List<String> unknown =
         first && subqueries.stream().allMatch(PeerSubquery::hasRows)
-            ? checkVariables(request, merge.columns())
-            : Future.succeededFuture();
-    return request.order() == Order.KEYS
-        ? valid.map(result)
-        : valid.compose(
-            known -> LatestSearch.of(result, merge, query, reader(request, plan), workers));
+            ? unknown(query.quality().stored(query.variables()), merge.columns())
+            : List.of();
+    return requireLocally(request, unknown)
+        .transform(
+            checked -> {
+              if (checked.succeeded()) {
+                return request.order() == Order.KEYS
+                    ? Future.succeededFuture(result)
+                    : LatestSearch.of(result, merge, query, reader(request, plan), workers);
+              }
+              // A common name, such as temp, gets here only to test whether the selection has such
+              // a column.
+              if (unknown.stream().anyMatch(name -> !VariableNames.common(name).isEmpty())) {
+                return Future.failedFuture(checked.cause());
+              }
+              result.close(); // frees the query slots for the search
+              return requireAnywhere(request, unknown)
+                  .compose(
+                      known ->
+                          restart(
+                              request,
+                              plan,
+                              plan.versions(query, request.order()),
+                              Pass.FOLLOW_UP));
+            });
   }
 
   private List<VersionMerge.Input> inputs(
@@ -400,13 +429,28 @@ public final class FanOut {
         Set.of());
   }
 
-  /** Fails like a local query for a variable that no cluster returned and this one lacks. */
-  private static Future<?> checkVariables(Request request, List<Column> columns) {
-    List<String> unknown =
-        request.query().quality().stored(request.query().variables()).stream()
-            .filter(name -> VariableDictionary.named(name).isEmpty())
-            .filter(name -> columns.stream().noneMatch(column -> column.variable().equals(name)))
-            .toList();
+  /** The variables that are neither in the dictionary nor among some columns. */
+  private static List<String> unknown(List<String> variables, List<Column> columns) {
+    return variables.stream()
+        .filter(name -> VariableDictionary.named(name).isEmpty())
+        .filter(name -> columns.stream().noneMatch(column -> column.variable().equals(name)))
+        .toList();
+  }
+
+  /** Fails like a local query for a variable that no cluster has in any row that it shares. */
+  private Future<?> requireAnywhere(Request request, List<String> variables) {
+    Query all = Query.builder(Selection.ALL).variables(variables).rules(RuleMode.RAW).build();
+    return router
+        .apply(request.followUp(all.asVersions(VersionRead.UNFILTERED), Order.KEYS))
+        .compose(
+            found -> {
+              found.close();
+              return requireLocally(request, unknown(variables, found.header().columns()));
+            });
+  }
+
+  /** Fails for a variable that this cluster lacks. */
+  private static Future<?> requireLocally(Request request, List<String> unknown) {
     return unknown.isEmpty()
         ? Future.succeededFuture()
         : request

@@ -54,7 +54,14 @@ public final class Forwarder {
     this.planner = planner;
     this.peers = peers;
     this.clients.putAll(clients);
-    this.fanOut = new FanOut(vertx, settings, workers, this::peer, this::client);
+    this.fanOut =
+        new FanOut(
+            vertx,
+            settings,
+            workers,
+            this::peer,
+            this::client,
+            request -> execute(request, commit -> null));
     this.splitter = new ReadSplitter(vertx, planner, this::peer, this::client);
   }
 

@@ -27,6 +27,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.NetworkDescription;
@@ -312,15 +313,19 @@ final class TableCall {
         (named ? request.tableQuery(writer, format) : request.queryOfAllVariables()).within(times);
     // "All columns" includes those that only the read itself reveals.
     Function<List<Column>, TableRequest> requests =
-        read ->
-            named
-                ? request
-                : TableRequest.parse(
-                        dataset,
-                        dataset.columns(TableColumns.union(schema.stored, read)),
-                        query,
-                        nowMicros)
-                    .at(request.places());
+        read -> {
+          // The header of partial sums lacks the stored columns.
+          boolean isSummed = rows.hint().unfiltered() instanceof ScanHint.Sums;
+          request.requireUnits(isSummed ? schema.stored : read, schema.stored, named);
+          return named
+              ? request
+              : TableRequest.parse(
+                      dataset,
+                      dataset.columns(TableColumns.union(schema.stored, read)),
+                      query,
+                      nowMicros)
+                  .at(request.places());
+        };
 
     Function<TableRequest, TableWriter> writers =
         full -> format.writer(dataset, full.written(), guard);

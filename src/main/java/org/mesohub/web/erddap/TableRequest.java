@@ -7,12 +7,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.Channels;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
@@ -177,6 +180,49 @@ public record TableRequest(
     List<String> parts = DapText.parts(query);
     return Stream.concat(Stream.of(parts.get(0).split(",", -1)), parts.stream().skip(1))
         .anyMatch(part -> part.strip().split("[=!<>]", 2)[0].equals(Quality.ADJUSTED.variable()));
+  }
+
+  /**
+   * Refuses the bare name of a user's own variable if rows have it in a unit that the query does
+   * not name. Which unit has the bare name depends on the dataset's other rows, so a query that
+   * worked would otherwise lose values unnoticed.
+   *
+   * @param stored the columns that the selected rows may have
+   * @param all those of the dataset
+   * @param named whether the query {@link #namesColumns}
+   */
+  @Internal(shared = true)
+  public void requireUnits(List<Column> stored, List<Column> all, boolean named) {
+    List<TableColumn> asked =
+        Stream.concat(
+                named ? columns.stream() : Stream.empty(),
+                constraints.stream().map(Constraint::column))
+            .toList();
+    List<Column> shown =
+        asked.stream().map(TableColumn::quantity).filter(Objects::nonNull).toList();
+    for (TableColumn column : asked) {
+      Column own = column.quantity();
+      if (own == null
+          || column.type() == TableColumn.Type.TEXT
+          || VariableDictionary.variable(own.variable()).isPresent()
+          || !column.name().equals(TableColumns.name(own))) {
+        continue;
+      }
+      if (stored.stream()
+          .anyMatch(
+              one ->
+                  Channels.isOf(one, own)
+                      && shown.stream().noneMatch(other -> Channels.feeds(one, other)))) {
+        throw new InvalidQueryException(
+            "%s is stored in units that cannot be converted to each other; list all its columns: %s"
+                .formatted(
+                    column.name(),
+                    dataset.columns(TableColumns.union(all, stored)).stream()
+                        .filter(one -> one.quantity() != null && Channels.isOf(one.quantity(), own))
+                        .map(one -> one.name() + " (" + one.units() + ")")
+                        .collect(Collectors.joining(", "))));
+      }
+    }
   }
 
   /** Whether station lists may change the rows. */

@@ -183,6 +183,15 @@ class FailingStationIT {
                   .expect(200)
                   .text())
           .endsWith(",V\nA,NaN,13.0\n");
+      for (String bare :
+          List.of(
+              "?station,battery",
+              "?&battery%3C14&.raw=true",
+              "?station,battery&orderByMean(%22station%22)&.raw=true",
+              "?station,battery&orderByMax(%22station,battery%22)&.raw=true")) {
+        assertThat(get(client, table + bare).expect(400).text())
+            .contains("battery (percent), battery_in_V (V)");
+      }
       for (String path :
           List.of(
               "latest?stid=HUT,A",

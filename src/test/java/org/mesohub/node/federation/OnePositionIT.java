@@ -21,6 +21,7 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.EditRequest;
+import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
@@ -74,6 +75,8 @@ class OnePositionIT {
       }
     }
     owner.put(hours.toString().getBytes(UTF_8));
+    owner.put(
+        "network,station,time,BattMin[V]\nn,LOGGER,2020-01-01T00:00:00Z,12\n".getBytes(UTF_8));
     commitBefore = owner.put(ROWS.getBytes(UTF_8)).getCommit();
     owner.compact();
     // These responses are cached before the moves.
@@ -252,6 +255,49 @@ class OnePositionIT {
   void anEarlierCommitHasNoMove() {
     assertThat(clusters.at("owner").count(near("FIXED", 46).setAsOfCommit(commitBefore)))
         .isEqualTo(2);
+  }
+
+  @Test
+  void anEarlierCommitHasThePlacesOfItsRows() throws Exception {
+    NodeFixture owner = clusters.at("owner");
+    put("CART,2024-01-20T12:00:00Z,-10.0,7.0,500");
+    move("owner", "CART", "2024-01-15", "-20.0", "9.0");
+    long fixed = put("CART,2024-01-20T13:00:00Z,-10.0,7.0,500").getCommit();
+    put("CART,2024-01-20T14:00:00Z,-11.0,7.0,500");
+    put("CART,2024-01-20T15:00:00Z,-12.0,7.0,500");
+    owner.compact();
+
+    assertThat(owner.count(near("CART", -20))).isZero();
+    assertThat(owner.count(near("CART", -20).setAsOfCommit(fixed))).isEqualTo(2);
+    assertThat(
+            text(
+                "owner",
+                "/stats.csv?station=CART&var=air_temperature&stat=mean&every=1d&from=2024-01-20&to=2024-01-21&zone=solar&as-of="
+                    + fixed))
+        .contains("+01:00");
+  }
+
+  private PutResponse put(String placed) {
+    String header = ROWS.lines().findFirst().orElseThrow();
+    return clusters
+        .at("owner")
+        .put("%s\nn,%s,10.0,910.0\n".formatted(header, placed).getBytes(UTF_8));
+  }
+
+  @ParameterizedTest
+  @MethodSource("names")
+  void anOwnColumnOfAnotherStationIsKnown(String at) {
+    String stats = "/stats.csv?station=n/FIXED&stat=mean&every=all&from=2024&to=2025&var=temp,";
+
+    assertThat(
+            clusters
+                .at(at)
+                .rows(query("FIXED").addVariables("temp").addVariables("BattMin").build()))
+        .hasSize(3);
+    assertThat(text(at, stats + "BattMin")).contains("FIXED");
+    assertThat(
+            new HttpProbe(clusters.at(at).port()).get(stats + "BattMin,BattMax").expect(400).text())
+        .contains("unknown variable 'BattMax'");
   }
 
   @Test
