@@ -53,7 +53,7 @@ final class RenamePlan {
     if (other == null || (isFormer && asked.join() == null)) {
       renamed.put(id, own);
       return new Change.Rename(
-          asked.id(), holder == null && asked.join() != null ? new Join(own, Join.NO_ROWS) : null);
+          asked.id(), asked.join() != null ? new Join(own, Join.NO_ROWS) : null);
     }
     renamed.put(id, own.span(other));
     warnings.accept(
@@ -62,7 +62,7 @@ final class RenamePlan {
     TimeRange both = own.intersect(other);
     if (!both.isEmpty()) {
       warnings.accept(
-          "both have rows from %s to %s: of two values for one time the later put counts, and no rain is computed between readings of two counters"
+          "both have rows from %s to %s: of two values for one time the later put counts; flag the worse sensor before the join to prefer the other"
               .formatted(time(both.fromMicros()), time(both.toMicros() - 1)));
     }
     return new Change.Rename(asked.id(), new Join(own, other));

@@ -144,7 +144,9 @@ public interface StationEdits {
    * A listed edit.
    *
    * @param withdrawnBy the id of its withdrawal; empty while it is in force
+   * @param warning of a rename that joined stations without recording it, if only renames are
+   *     listed; otherwise empty
    */
   @Internal(shared = true)
-  record Entry(Edit edit, String withdrawnBy) {}
+  record Entry(Edit edit, String withdrawnBy, String warning) {}
 }

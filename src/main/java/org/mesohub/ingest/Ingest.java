@@ -401,7 +401,8 @@ public final class Ingest implements AutoCloseable {
 
   @Internal(shared = true)
   public StationEdits edits(Retrieval reads) {
-    return new EditService(vertx, editWriter, reads, editors, settings.networks);
+    return new EditService(
+        vertx, editWriter, reverter.engine(), reverter::rerank, reads, editors, settings.networks);
   }
 
   /** The edits that were committed after a commit, for other clusters. Blocks. */

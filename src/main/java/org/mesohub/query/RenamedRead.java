@@ -13,6 +13,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Rules;
 import org.mesohub.query.plan.DayWindows;
 import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.plan.QueryPlan;
@@ -23,6 +24,7 @@ import org.mesohub.query.result.Hits;
 import org.mesohub.query.result.IdProvenance;
 import org.mesohub.query.result.PartialSums;
 import org.mesohub.query.result.Projection;
+import org.mesohub.query.result.Review;
 import org.mesohub.query.result.SelectionVector;
 import org.mesohub.query.scan.Cursor;
 import org.mesohub.query.scan.Interleave;
@@ -80,11 +82,12 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
   }
 
   private VersionCursor merge(List<KeyScope> scopes, UnaryOperator<VersionBatch> stored) {
+    Rules removing = Review.of(at, ids.query()).removing();
     VersionCursor merged =
         MergeGroupCursor.merge(scopes.stream().map(one -> versions(one, stored)).toList());
     return () -> {
       VersionBatch next = merged.next();
-      return next == null ? null : IdProvenance.ofCells(next);
+      return next == null ? null : IdProvenance.ofCells(next, removing);
     };
   }
 

@@ -82,6 +82,7 @@ public final class VersionMerge implements RowMerge {
   private final Set<StationKey> inside;
   private final Renames renames;
   private final Rules rules;
+  private final Rules removing;
   private final Moves moves;
 
   /** The selected stations that are renamed. Under released ids, the inputs also have others. */
@@ -130,6 +131,7 @@ public final class VersionMerge implements RowMerge {
     this.moves = new Moves(ledger.inForce(), renames);
     Review review = Review.of(query, Rules.of(ledger)).with(moves);
     this.rules = review.rules();
+    this.removing = review.removing();
     this.predicate =
         folds
             ? PredicateCompiler.compile(
@@ -362,7 +364,7 @@ public final class VersionMerge implements RowMerge {
   private @Nullable AnswerBatch resolve(Window window) {
     // A hub keeps deleted versions: they show its caller which stations are unresolved.
     VersionBatch stored = folds ? deletions.filter(window.versions) : window.versions;
-    VersionBatch live = IdProvenance.ofCells(renamed(stored));
+    VersionBatch live = IdProvenance.ofCells(renamed(stored), removing);
     if (live.rows().rows() == 0) {
       return null;
     }

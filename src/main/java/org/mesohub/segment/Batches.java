@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
@@ -181,6 +183,23 @@ public final class Batches {
       }
     }
     return batch;
+  }
+
+  /** The rows with some cells absent, which are given by column and row. */
+  @Internal(shared = true)
+  public static ObservationBatch withoutCells(
+      ObservationBatch batch, Function<Column, IntPredicate> absent) {
+    var columns = new ArrayList<ColumnVector>();
+    for (ColumnVector cells : batch.columns()) {
+      IntPredicate isAbsent = absent.apply(cells.column());
+      columns.add(
+          gather(
+              cells,
+              IntStream.range(0, batch.rows())
+                  .map(row -> isAbsent.test(row) ? -1 : row)
+                  .toArray()));
+    }
+    return withColumns(batch, columns);
   }
 
   private static ObservationBatch withColumns(ObservationBatch batch, List<ColumnVector> columns) {

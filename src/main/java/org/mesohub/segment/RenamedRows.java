@@ -8,13 +8,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.segment.diff.ColumnMatcher;
 
 /**
  * The rows that a renamed station has stored under several ids. A revert resolves their versions
@@ -38,8 +41,9 @@ public final class RenamedRows {
   /**
    * @param changes whether the revert changes the versions of the row under some id
    * @param shown the columns in which reads show the cell of this id afterwards
+   * @param counted whether the row counts as reverted under this id, which is so for at most one
    */
-  private record Share(boolean changes, Set<Column> shown) {}
+  private record Share(boolean changes, Set<Column> shown, boolean counted) {}
 
   static final RenamedRows NONE = new RenamedRows();
 
@@ -49,59 +53,114 @@ public final class RenamedRows {
 
   /**
    * @param views of {@link Source#versions}
+   * @param reranks whether a row also changes if reads take a cell from another id than they should
    */
-  RenamedRows(RepeatedCells views, Source source, VersionRank rank) {
+  RenamedRows(RepeatedCells views, Source source, VersionRank rank, boolean reranks) {
     ObservationBatch rows = views.batch.rows();
-    var byRow = new HashMap<RowKey, List<Integer>>();
-    for (int row = 0; row < rows.rows(); row++) {
-      RowKey stored = RowKey.of(rows, row);
-      byRow
-          .computeIfAbsent(
-              new RowKey(source.station(stored), stored.timeMicros()), absent -> new ArrayList<>())
-          .add(row);
+    for (Row row : sharedRows(views.batch, source, rank)) {
+      Map<RowKey, Set<Column>> wanted = row.shown(views.after);
+      Optional<RowKey> reverted =
+          row.versions.stream()
+              .filter(one -> views.before.get(one) != views.after.get(one))
+              .map(one -> RowKey.of(rows, one))
+              .findFirst();
+      boolean changes =
+          reverted.isPresent() || (reranks && !wanted.equals(row.shown(views.physical)));
+      wanted.forEach(
+          (key, shown) ->
+              shares.put(key, new Share(changes, shown, reverted.equals(Optional.of(key)))));
     }
-    byRow.forEach(
-        (key, versions) -> {
-          if (versions.stream().map(rows::stationAt).distinct().count() > 1) {
-            add(views, key.station(), versions, rank);
-          }
-        });
   }
 
-  private void add(
-      RepeatedCells views, StationKey current, List<Integer> versions, VersionRank rank) {
-    ObservationBatch rows = views.batch.rows();
-    boolean changes =
-        versions.stream().anyMatch(row -> views.before.get(row) != views.after.get(row));
-    versions.forEach(row -> shares.put(RowKey.of(rows, row), new Share(changes, new HashSet<>())));
-    // Of two versions of one commit the last wins, which in reads is that of the current id.
-    int[] wanted =
-        versions.stream()
-            .filter(views.after::get)
-            .sorted(Comparator.comparing(row -> rows.stationAt(row).equals(current)))
-            .mapToInt(Integer::intValue)
-            .toArray();
-    if (wanted.length == 0) {
-      return;
+  /** The versions of one time of a station, under several ids. */
+  private record Row(VersionBatch all, StationKey current, List<Integer> versions, Fold fold) {
+    /** Of two versions of one commit the last wins, which in reads is that of the current id. */
+    int[] in(BitSet view) {
+      return versions.stream()
+          .filter(view::get)
+          .sorted(Comparator.comparing(row -> all.rows().stationAt(row).equals(current)))
+          .mapToInt(Integer::intValue)
+          .toArray();
     }
-    VersionBatch own = Batches.gather(views.batch, wanted, wanted.length);
-    List<ColumnVector> columns = own.rows().columns();
-    var oneKey =
-        new ObservationBatch(
-            wanted.length,
-            List.of(current),
-            new int[wanted.length],
-            own.rows().timeMicros(),
-            columns);
-    int[][] winners =
-        new Fold(Long.MAX_VALUE, List.of(), rank)
-            .winners(new VersionBatch(oneKey, own.origins(), own.origin()));
-    for (int column = 0; column < winners.length; column++) {
-      if (winners[column][0] >= 0) {
-        Objects.requireNonNull(shown(rows, wanted[winners[column][0]]))
-            .add(columns.get(column).column());
+
+    VersionBatch asOneKey(int[] picks) {
+      VersionBatch own = Batches.gather(all, picks, picks.length);
+      var rows =
+          new ObservationBatch(
+              picks.length,
+              List.of(current),
+              new int[picks.length],
+              own.rows().timeMicros(),
+              own.rows().columns());
+      return new VersionBatch(rows, own.origins(), own.origin());
+    }
+
+    /** By stored key, the columns that a view takes from it. */
+    Map<RowKey, Set<Column>> shown(BitSet view) {
+      var shown = new HashMap<RowKey, Set<Column>>();
+      versions.forEach(row -> shown.put(RowKey.of(all.rows(), row), new HashSet<>()));
+      int[] picks = in(view);
+      int[][] winners = picks.length == 0 ? new int[0][] : fold.winners(asOneKey(picks));
+      for (int column = 0; column < winners.length; column++) {
+        if (winners[column][0] >= 0) {
+          Objects.requireNonNull(shown.get(RowKey.of(all.rows(), picks[winners[column][0]])))
+              .add(all.rows().columns().get(column).column());
+        }
+      }
+      return shown;
+    }
+  }
+
+  private static List<Row> sharedRows(VersionBatch all, Source source, VersionRank rank) {
+    var fold = new Fold(Long.MAX_VALUE, List.of(), rank);
+    var byKey = new HashMap<RowKey, Row>();
+    for (int row = 0; row < all.rows().rows(); row++) {
+      RowKey stored = RowKey.of(all.rows(), row);
+      byKey
+          .computeIfAbsent(
+              new RowKey(source.station(stored), stored.timeMicros()),
+              key -> new Row(all, key.station(), new ArrayList<>(), fold))
+          .versions
+          .add(row);
+    }
+    return byKey.values().stream()
+        .filter(row -> row.versions.stream().map(all.rows()::stationAt).distinct().count() > 1)
+        .toList();
+  }
+
+  /**
+   * By stored key, the columns in which reads show a different value of another id.
+   *
+   * @param all of {@link Source#versions}
+   */
+  public static Map<RowKey, Set<Column>> overridden(
+      VersionBatch all, List<Tombstone> tombstones, Source source, VersionRank rank) {
+    var overridden = new HashMap<RowKey, Set<Column>>();
+    VersionBatch existing = new Fold(Long.MAX_VALUE, tombstones, rank).filter(all);
+    BitSet every = RevertDiff.visible(existing, List.of());
+    for (Row row : sharedRows(existing, source, rank)) {
+      int[] picks = row.in(every);
+      ObservationBatch shown = row.fold.fold(row.asOneKey(picks)).rows();
+      ObservationBatch byId = row.fold.fold(Batches.gather(existing, picks, picks.length)).rows();
+      var matcher = new ColumnMatcher(byId.columns(), shown.columns());
+      for (int column = 0; column < byId.columns().size(); column++) {
+        ColumnVector cells = byId.columns().get(column);
+        for (int id = 0; id < byId.rows(); id++) {
+          if (cells.states()[id] != CellState.ABSENT && !matcher.isSame(column, id, 0)) {
+            overridden
+                .computeIfAbsent(RowKey.of(byId, id), absent -> new HashSet<>())
+                .add(cells.column());
+          }
+        }
       }
     }
+    return overridden;
+  }
+
+  /** False if the row of a version is counted under another id. */
+  boolean isCounted(ObservationBatch rows, int row) {
+    Share share = shares.isEmpty() ? null : shares.get(RowKey.of(rows, row));
+    return share == null || share.counted;
   }
 
   /** The versions whose row the revert changes under any of its ids. */

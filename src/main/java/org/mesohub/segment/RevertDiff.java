@@ -44,9 +44,22 @@ public final class RevertDiff {
    * @param written the new versions, in key order; null for none
    * @param hides whether readers lose a version
    * @param networks those that have rows afterwards
+   * @param addedKeys the change in stored keys, of which a row under two ids has two
    */
   public record Result(
-      @Nullable VersionBatch written, boolean hides, Counts counts, Set<String> networks) {}
+      @Nullable VersionBatch written,
+      boolean hides,
+      Counts counts,
+      Set<String> networks,
+      @Internal(shared = true) long addedKeys) {
+    @Internal(shared = true)
+    public Result {}
+
+    public Result(
+        @Nullable VersionBatch written, boolean hides, Counts counts, Set<String> networks) {
+      this(written, hides, counts, networks, counts.restored - counts.removed);
+    }
+  }
 
   private final List<Tombstone> physical;
   private final List<Tombstone> before;
@@ -67,6 +80,7 @@ public final class RevertDiff {
   /**
    * Keeps the cells that puts repeated; {@code repeats} gives those of a key, oldest first.
    *
+   * @param after equal to {@code before} to correct only the precedence between joined ids
    * @param renamed null if no station is renamed
    */
   @Internal(shared = true)
@@ -114,7 +128,7 @@ public final class RevertDiff {
     VersionBatch all = renamed == null ? null : renamed.versions(batch.rows());
     return renamed == null || all == null
         ? RenamedRows.NONE
-        : new RenamedRows(views(all), renamed, rank);
+        : new RenamedRows(views(all), renamed, rank, before.equals(after));
   }
 
   private RepeatedCells views(VersionBatch batch) {
@@ -169,6 +183,7 @@ public final class RevertDiff {
     var shown = new VersionView(some, keys, picked(views.physical, picks), rank);
     var restored = new RestoredCells(some, wanted, shown, rank);
     Counts counts = Counts.NONE;
+    long addedKeys = 0;
     for (int key = 0; key < keys.count(); key++) {
       boolean same = true;
       Set<String> sources = new HashSet<>();
@@ -188,10 +203,12 @@ public final class RevertDiff {
       if (!sources.isEmpty()) {
         kept.accept(sources);
       }
-      counts = counts.plus(count(was, wanted, key, same));
+      Counts own = count(was, wanted, key, same);
+      addedKeys += own.restored - own.removed;
+      counts = shared.isCounted(some.rows(), keys.start(key)) ? counts.plus(own) : counts;
       restored.add(key, shared.shown(some.rows(), keys.start(key)));
     }
-    return new Result(restored.build(), hides, counts, networks);
+    return new Result(restored.build(), hides, counts, networks, addedKeys);
   }
 
   private static BitSet picked(BitSet rows, int[] picks) {

@@ -27,10 +27,16 @@ public final class EditScope {
   EditScope(IdFamily family, Set<Lineage> nodes) {
     this.family = family;
     this.nodes = nodes;
-    this.partial = !nodes.stream().map(Lineage::root).allMatch(nodes::contains);
+    this.partial = !nodes.stream().map(Lineage::root).distinct().allMatch(this::coversAll);
     for (Lineage node : nodes) {
       stations.add(node.root().name.rows.id());
     }
+  }
+
+  private boolean coversAll(Lineage node) {
+    Lineage.Junction both = node.junction;
+    return nodes.contains(node)
+        || (both != null && coversAll(both.source()) && coversAll(both.target()));
   }
 
   /** The current ids of the stations of which it covers rows. */

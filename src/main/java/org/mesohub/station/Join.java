@@ -34,9 +34,14 @@ public record Join(TimeRange source, TimeRange target) {
     return Math.abs(target.toMicros() - source.toMicros()) < Day.MICROS;
   }
 
+  /** The times at which both may have rows. */
+  public TimeRange overlap() {
+    return source.intersect(target);
+  }
+
   /** From when the predecessor's id may be the only one that reports; the end of time for never. */
   long predecessorMayResumeAt() {
-    boolean may = !targetSucceeds() || (!source.intersect(target).isEmpty() && endTogether());
+    boolean may = !targetSucceeds() || (!overlap().isEmpty() && endTogether());
     return may ? (targetSucceeds() ? target : source).toMicros() : TimeRange.TIME_END_MICROS;
   }
 

@@ -115,16 +115,36 @@ final class Oracle {
   }
 
   private OracleEdits.Reviewed review(OracleRow row, Query query, long asOf) {
+    List<Version> versions = ranked(byKey(asOf).get(row.key()).versions);
+    var cells = new TreeMap<Column, Object>();
+    var ids = new HashMap<Column, StationKey>();
+    BiPredicate<Version, Column> isBad =
+        (v, column) ->
+            edits(asOf)
+                .removes(query, new RowKey(storedIds.get(v), row.key().timeMicros()), column);
+    for (Version v : versions) {
+      var own = new TreeMap<>(v.cells());
+      for (Version rival : versions) {
+        rival
+            .cells()
+            .forEach(
+                (column, cell) -> {
+                  if (!storedIds.get(rival).equals(storedIds.get(v))
+                      && !cell.equals(Cell.MISSING)
+                      && isBad.test(v, column)
+                      && !isBad.test(rival, column)) {
+                    own.keySet().removeIf(column::supersedes);
+                  }
+                });
+      }
+      lay(own, cells);
+      own.keySet().forEach(column -> ids.put(column, storedIds.get(v)));
+    }
     return edits(asOf)
         .review(
-            row,
+            query.history() ? row : new OracleRow(row.key(), cells, row.flags(), row.origin()),
             query,
-            column ->
-                ranked(byKey(asOf).get(row.key()).versions).stream()
-                    .filter(v -> v.cells().containsKey(column))
-                    .map(storedIds::get)
-                    .reduce((earlier, later) -> later)
-                    .orElseThrow());
+            ids::get);
   }
 
   /** In commit order; within a commit, the current id comes last. */

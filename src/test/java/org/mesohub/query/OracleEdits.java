@@ -51,6 +51,23 @@ final class OracleEdits {
         || renames.scope(rule).covers(renames.provenance(storedId, time));
   }
 
+  /** Whether a query removes a stored cell because it is flagged as bad. */
+  boolean removes(Query query, RowKey stored, Column column) {
+    Change.Grade grade = null;
+    for (Edit edit : edits) {
+      if (edit.change() instanceof Change.Flag flag
+          && renames.related(stored.station()).contains(edit.station())
+          && edit.period().contains(stored.timeMicros())
+          && Target.of(flag).covers(column)
+          && covers(edit, stored.station(), stored.timeMicros())) {
+        grade = flag.grade();
+      }
+    }
+    return grade == Change.Grade.BAD
+        && query.rules() != RuleMode.RAW
+        && (query.quality() == Quality.REMOVE || query.rules() == RuleMode.WITHOUT_BAD);
+  }
+
   /**
    * @param storedId the id under which the row's cell of a column was put
    */

@@ -1,6 +1,5 @@
 package org.mesohub.cli.client;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -43,17 +42,30 @@ public final class StationCalls {
 
   /** The matching edits, oldest first. */
   public static List<StationEdit> list(NodeClient client, ListEditsRequest request) {
+    return listing(client, request).getEditsList();
+  }
+
+  /** Warnings of the renames, among a request's stations, that 0.3.0 stored without their join. */
+  public static List<String> unmarkedJoins(NodeClient client, ListEditsRequest request) {
+    return listing(client, request.toBuilder().clearKinds().addKinds("rename").build())
+        .getWarningsList()
+        .stream()
+        .map(warning -> "warning: " + warning)
+        .toList();
+  }
+
+  private static ListEditsResponse listing(NodeClient client, ListEditsRequest request) {
     return supported(
         client,
         () -> {
-          var edits = new ArrayList<StationEdit>();
+          var all = ListEditsResponse.newBuilder();
           try (var pages =
               ResponseReader.open(client, StationServiceGrpcClient.ListEdits, request)) {
             for (ListEditsResponse page = pages.next(); page != null; page = pages.next()) {
-              edits.addAll(page.getEditsList());
+              all.mergeFrom(page);
             }
           }
-          return edits;
+          return all.build();
         });
   }
 

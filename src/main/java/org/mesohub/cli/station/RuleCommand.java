@@ -147,6 +147,7 @@ abstract class RuleCommand implements Callable<Integer> {
               .toList();
       listed.forEach(rules::add);
       StationCalls.overlaps(listed).forEach(console::message);
+      StationCalls.unmarkedJoins(client, request.build()).forEach(console::message);
     }
     rules.print(console, output);
     if (rules.isEmpty()) {

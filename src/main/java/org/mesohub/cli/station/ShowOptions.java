@@ -69,6 +69,7 @@ final class ShowOptions {
                 .formatted(StationArguments.selector(key)));
       }
       explain(console, found);
+      StationCalls.unmarkedJoins(client, request.build()).forEach(console::message);
       int exit = PeerOutcomeText.tell(console, found.peers(), true);
       return unknown.isEmpty() || exit != ExitCode.OK
           ? exit

@@ -196,7 +196,8 @@ public final class StationCommand implements Runnable {
           @Nullable String option,
       @Option(
               names = "--join",
-              description = "Join the two stations also if NEW is a former id of the other.")
+              description =
+                  "Join the two stations also if NEW is a former id of the other or has no rows yet. Makes a stored rename of these ids a join.")
           boolean join,
       @Mixin EditOptions options) {
     String id = either(station, second, option, "the new id");

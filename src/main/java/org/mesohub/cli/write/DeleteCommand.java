@@ -3,6 +3,7 @@ package org.mesohub.cli.write;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.Retries;
+import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.object.ObjectPuts;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.IdempotencyOptions;
@@ -18,13 +20,17 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.CopyHolder;
 import org.mesohub.proto.v1.DeleteObjectRequest;
 import org.mesohub.proto.v1.DeleteRequest;
 import org.mesohub.proto.v1.DeleteResponse;
+import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.ObjectInfo;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.Selection;
+import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StoredId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -118,6 +124,7 @@ public final class DeleteCommand implements Callable<Integer> {
           Numbers.grouped(done.getDeleted()) + " rows deleted, commit " + done.getCommit());
       console.message(
           "no space was freed: history keeps these rows; the same command with --purge erases them");
+      reportRules(client, request.getSelection());
       return ExitCode.OK;
     }
   }
@@ -151,7 +158,36 @@ public final class DeleteCommand implements Callable<Integer> {
       reportIds(done);
     }
     reportRemainders(done);
+    reportRules(client, request.getPurge());
     return ExitCode.OK;
+  }
+
+  /** Rules outlast their rows, so one without an end would cover the next station with the id. */
+  private void reportRules(NodeClient client, Selection deleted) {
+    if (deleted.getToUs() != 0 && deleted.getToUs() < SelectionOptions.nowMicros()) {
+      return;
+    }
+    var request =
+        ListEditsRequest.newBuilder()
+            .addAllStations(deleted.getStationsList())
+            .addAllNetworks(deleted.getNetworksList())
+            .addKinds("flag")
+            .addKinds("adjust")
+            .setFromUs(TimeRange.TIME_END_MICROS - 1);
+    try {
+      List<String> ids =
+          StationCalls.list(client, request.build()).stream()
+              .map(StationEdit::getId)
+              .distinct()
+              .toList();
+      if (!ids.isEmpty()) {
+        console.message(
+            "warning: flags or adjustments without an end remain, and cover any rows that are put with these station ids; before another station uses one, run: mesohub station withdraw "
+                + String.join(" ", ids));
+      }
+    } catch (CallException | CliException e) {
+      console.message("flags and adjustments remain, and could not be listed: " + e.getMessage());
+    }
   }
 
   private void reportIds(DeleteResponse response) {

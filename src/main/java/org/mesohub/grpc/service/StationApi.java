@@ -161,6 +161,9 @@ public final class StationApi {
                     .build();
             bytes += edit.getSerializedSize();
             response.addEdits(edit);
+            if (!entry.warning().isEmpty()) {
+              response.addWarnings(entry.warning());
+            }
           }
           return response.getEditsCount() == 0
               ? null

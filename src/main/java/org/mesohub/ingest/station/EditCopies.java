@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
@@ -30,7 +31,14 @@ public record EditCopies(EditWriter writer) {
   public List<Edit> after(long commit) {
     try (Pins.Pinned pinned = writer.pins().pin(writer.catalogue()::state)) {
       Ledger ledger = writer.ledger(pinned.state(), stamp -> stamp.commit() > commit);
-      return ledger.all().stream().filter(edit -> edit.stamp().commit() > commit).toList();
+      // The ledger has an amended rename under its first commit.
+      Stream<Edit> inline =
+          pinned.state().edits().batches().stream().flatMap(batch -> batch.inline().stream());
+      return new Ledger(
+              Stream.concat(ledger.all().stream(), inline)
+                  .filter(edit -> edit.stamp().commit() > commit)
+                  .toList())
+          .all();
     }
   }
 

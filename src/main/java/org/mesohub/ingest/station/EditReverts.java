@@ -81,6 +81,12 @@ public record EditReverts(EditWriter writer) {
           Reason.INVALID,
           "it was replicated from another cluster; revert it at that cluster");
     }
+    if (named.isEmpty()) {
+      throw refusal(
+          request,
+          Reason.INVALID,
+          "it made an earlier rename a join; withdraw that rename instead");
+    }
     if (!request.curates() && !concernOnlyLists(state, stamps)) {
       throw refusal(
           request, Reason.FORBIDDEN, "it needs the right 'curate'; use a token that has it");

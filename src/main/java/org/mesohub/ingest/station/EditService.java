@@ -2,8 +2,10 @@ package org.mesohub.ingest.station;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,13 +19,16 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.Selection;
+import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
+import org.mesohub.station.Join;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Renames;
 
@@ -33,8 +38,19 @@ import org.mesohub.station.Renames;
  * @param changes runs one request at a time
  */
 public record EditService(
-    Vertx vertx, EditWriter writer, Retrieval retrieval, Executor changes, NetworkRules networks)
+    Vertx vertx,
+    EditWriter writer,
+    QueryEngine engine,
+    Reranker ranks,
+    Retrieval retrieval,
+    Executor changes,
+    NetworkRules networks)
     implements StationEdits {
+  /** Corrects the rank of restored values where joined stations overlap. Blocks. */
+  public interface Reranker {
+    void rerank(long join, String network, TimeRange overlap, String principal);
+  }
+
   /** The kinds that are never in pages. */
   private static final Set<String> INLINE_KINDS =
       Set.of("flag", "adjust", "rename", "release", "withdraw");
@@ -63,10 +79,32 @@ public record EditService(
             CompletableFuture.supplyAsync(
                 () -> {
                   writer.catalogue().confirmed();
-                  return writer.retrying(state -> new Editor(writer, state, named).run());
+                  return reranked(
+                      writer.retrying(
+                          state ->
+                              new Editor(writer, new StoredVersions(engine, state), named).run()),
+                      request.principal());
                 },
                 changes),
             vertx.getOrCreateContext()));
+  }
+
+  /** The joins are committed by now, so a failure is a warning. */
+  private Outcome reranked(Outcome done, String principal) {
+    var warnings = new ArrayList<>(done.warnings());
+    for (Edit edit : done.edits()) {
+      Join join = edit.change() instanceof Change.Rename rename ? rename.join() : null;
+      if (join != null && !join.overlap().isEmpty() && done.commit() != 0) {
+        try {
+          ranks.rerank(done.commit(), edit.station().network(), join.overlap(), principal);
+        } catch (RuntimeException e) {
+          warnings.add(
+              "values that a revert restored may hide later ones in the join of %s (%s); withdraw the rename and repeat it"
+                  .formatted(edit.station(), e.getMessage()));
+        }
+      }
+    }
+    return new Outcome(done.commit(), done.edits(), done.unchanged(), warnings);
   }
 
   @Override
@@ -78,6 +116,10 @@ public record EditService(
           Ledger ledger =
               (inline ? state.edits().ledger() : writer.described(state).ledger()).asOf(commit);
           Predicate<StationKey> selected = selected(filter, ledger.renames());
+          Map<Edit, String> warnings =
+              filter.kinds().equals(Set.of("rename"))
+                  ? new UnmarkedJoins(new StoredVersions(engine, state)).warnings(selected)
+                  : Map.of();
           return (filter.withdrawn() ? ledger.all() : ledger.inForce())
               .stream()
                   .filter(
@@ -87,14 +129,14 @@ public record EditService(
                   .filter(edit -> edit.overlaps(filter.selection().range()))
                   .flatMap(edit -> ledger.renames().byStation(edit).stream())
                   .filter(edit -> selected.test(edit.station()))
-                  .map(edit -> entry(edit, ledger))
+                  .map(edit -> entry(edit, ledger, warnings.getOrDefault(edit, "")))
                   .toList();
         });
   }
 
-  private static Entry entry(Edit edit, Ledger ledger) {
+  private static Entry entry(Edit edit, Ledger ledger, String warning) {
     Edit withdrawal = ledger.withdrawalOf(edit);
-    return new Entry(edit, withdrawal == null ? "" : withdrawal.id());
+    return new Entry(edit, withdrawal == null ? "" : withdrawal.id(), warning);
   }
 
   @Override

@@ -24,6 +24,7 @@ import org.mesohub.proto.internal.v1.RecordedPut;
 import org.mesohub.quality.EditCheck;
 import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Target;
+import org.mesohub.query.StoredVersions;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.EditScope;
@@ -37,6 +38,7 @@ final class Editor {
   private final EditWriter writer;
   private final CatalogueState state;
   private final Request request;
+  private final UnmarkedJoins unmarked;
   private final List<Edit> added = new ArrayList<>();
   private final Set<Edit> withdrawn = new LinkedHashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
@@ -46,11 +48,15 @@ final class Editor {
   /** The edits of the request that are still to come, without their reasons. */
   private final Map<Edit, Integer> pending = new HashMap<>();
 
+  /** Stored renames with their joins, which are committed again under their own stamps. */
+  private final Set<Edit> amended = new LinkedHashSet<>();
+
   private int unchanged;
 
-  Editor(EditWriter writer, CatalogueState state, Request request) {
+  Editor(EditWriter writer, StoredVersions stored, Request request) {
     this.writer = writer;
-    this.state = state;
+    this.state = stored.at();
+    this.unmarked = new UnmarkedJoins(stored);
     this.request = request;
   }
 
@@ -71,18 +77,21 @@ final class Editor {
     withdrawn.stream()
         .filter(edit -> edit.change() instanceof Change.Adjust)
         .forEach(this::warnOfRepeats);
-    if (added.isEmpty() || request.dryRun()) {
+    if ((added.isEmpty() && amended.isEmpty()) || request.dryRun()) {
       return writer.isCurrent(state) ? outcome(0, added) : null;
     }
     List<Edit> batch = EditWriter.batch(added, request.principal(), "");
-    Done done = writer.commit(state, batch, Map.of(), CommitRows.newBuilder(), record());
+    List<Edit> all = Stream.concat(amended.stream(), batch.stream()).toList();
+    Done done = writer.commit(state, all, Map.of(), CommitRows.newBuilder(), record());
     if (done == null) {
       return null;
     }
-    var stamp =
-        batch.get(0).stamp().committed(done.getCommit(), state.edits().nextTime(done.getTimeUs()));
+    long time = state.edits().nextTime(done.getTimeUs());
     return outcome(
-        done.getCommit(), batch.stream().map(edit -> edit.stamped(stamp, edit.index())).toList());
+        done.getCommit(),
+        batch.stream()
+            .map(edit -> edit.stamped(edit.stamp().committed(done.getCommit(), time), edit.index()))
+            .toList());
   }
 
   /** Withdrawing an adjustment changes no value to which a repetition of it applies. */
@@ -129,12 +138,15 @@ final class Editor {
 
   private Outcome outcome(long commit, List<Edit> edits) {
     var shown = new ArrayList<>(withdrawn);
+    amended.stream()
+        .filter(edit -> state.edits().ledger().withdrawalOf(edit) == null)
+        .forEach(shown::add);
     edits.stream().filter(edit -> !(edit.change() instanceof Change.Withdraw)).forEach(shown::add);
     return new Outcome(commit, shown, unchanged, warnings.stream().limit(WARNINGS_MAX).toList());
   }
 
   private CommitRecord.Builder record() {
-    Change first = added.get(0).change();
+    Change first = (added.isEmpty() ? amended : added).iterator().next().change();
     List<String> targets =
         added.stream()
             .flatMap(
@@ -158,7 +170,10 @@ final class Editor {
             targets.isEmpty()
                 ? ""
                 : targets.size() == 1 ? "edit " + targets.get(0) : targets.size() + " edits")
-        .addPuts(RecordedPut.newBuilder().setStored(stored).setDeleted(withdrawn.size()));
+        .addPuts(
+            RecordedPut.newBuilder()
+                .setStored(stored + amended.size())
+                .setDeleted(withdrawn.size()));
   }
 
   private boolean withdraw(Change.Withdraw withdrawal, String reason) {
@@ -212,7 +227,21 @@ final class Editor {
     Edit edit = asked.of(station);
     boolean changes;
     if (edit.change() instanceof Change.Rename rename) {
-      changes = !rename.id().equals(station.station());
+      if (rename.join() != null && amend(asked)) {
+        return true;
+      }
+      // A join of two former ids of one station is a repetition, and must not rename it back.
+      boolean isOwn =
+          state
+              .edits()
+              .ledger()
+              .renames()
+              .idsOf(station)
+              .contains(new StationKey(station.network(), rename.id()));
+      changes =
+          !rename.id().equals(station.station())
+              && !(isOwn && rename.join() != null && !asked.station().equals(station));
+      edit = isOwn ? edit.with(new Change.Rename(rename.id(), null)) : edit;
     } else if (edit.change() instanceof Change.Release release) {
       edit = asked;
       changes =
@@ -238,6 +267,16 @@ final class Editor {
       added.add(edit);
     }
     return changes;
+  }
+
+  /** Adds the join to the stored rename that a request repeats; true if that is in force. */
+  private boolean amend(Edit asked) {
+    Edit stored = unmarked.amended(asked);
+    if (stored == null) {
+      return false;
+    }
+    amended.add(stored);
+    return state.edits().ledger().withdrawalOf(stored) == null;
   }
 
   /**

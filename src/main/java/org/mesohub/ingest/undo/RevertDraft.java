@@ -74,7 +74,7 @@ final class RevertDraft {
           counts = counts.plus(result.counts());
           emptied.removeAll(result.networks());
           delta
-              .setRows(delta.getRows() + result.counts().restored() - result.counts().removed())
+              .setRows(delta.getRows() + result.addedKeys())
               .setChanged(delta.getChanged() || result.hides() || restored != null);
         });
     var bits = new BitSet();
@@ -123,7 +123,7 @@ final class RevertDraft {
         .setRecord(
             CommitRecord.newBuilder()
                 .setPrincipal(request.principal())
-                .setReverts(request.target())
+                .setReverts(survey.undone())
                 .addAllNetworks(reversal.getNetworksList())
                 .addPuts(
                     RecordedPut.newBuilder()

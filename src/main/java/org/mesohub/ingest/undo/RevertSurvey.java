@@ -76,7 +76,7 @@ final class RevertSurvey {
         new RevertDiff(
             all,
             earlier.logicalView(all),
-            earlier.plus(reversal.build()).logicalView(all),
+            (target.isEmpty() ? earlier : earlier.plus(reversal.build())).logicalView(all),
             stored.rank(),
             later::of,
             stored.renamed());
@@ -121,6 +121,10 @@ final class RevertSurvey {
       stored.forEachWithDeleted(day, target.networks(), batch -> add(day, batch));
     }
     refuse.requireAllowed(concerned.networks());
+    if (target.isEmpty()) {
+      oldest = obsoleteReverts.stream().reduce(oldest, Math::min);
+      return !obsoleteReverts.isEmpty();
+    }
     refuse.requireHistory(oldest, state);
     // A revert that concerned no rows has no days to lose.
     if (reverts.contains(oldest)
@@ -187,6 +191,12 @@ final class RevertSurvey {
         obsoleteReverts.add(origin.commit());
       }
     }
+  }
+
+  /** What the journal names as reverted. */
+  String undone() {
+    return (target.isEmpty() ? "the precedence of restored values in the join of " : "")
+        + request.target();
   }
 
   RevertDiff diff() {

@@ -28,6 +28,11 @@ record RevertTarget(
     Set<String> networks,
     boolean onlyPuts,
     int days) {
+  /** Whether it undoes no commit; see {@link Reverter#rerank}. */
+  boolean isEmpty() {
+    return versions.commits().isEmpty() && versions.source().isEmpty();
+  }
+
   /** Tombstones that match the versions which it wrote. */
   List<Tombstone> written() {
     return putRows.isEmpty() ? List.of(versions.everywhere()) : putRows;

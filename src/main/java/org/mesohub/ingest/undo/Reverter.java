@@ -2,7 +2,9 @@ package org.mesohub.ingest.undo;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +19,13 @@ import org.mesohub.ingest.RunUpload;
 import org.mesohub.ingest.Space;
 import org.mesohub.ingest.commit.PutGroupCommit;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.proto.internal.v1.Reversal;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.segment.Retraction;
 import org.mesohub.segment.RevertDiff;
 import org.mesohub.segment.VersionBatch;
 
@@ -45,6 +50,36 @@ public record Reverter(
       target = new TargetResolver(stored, request).resolve();
       days = target.search(stored);
     }
+    return revert(request, target, days);
+  }
+
+  /**
+   * After a join, returns the values that earlier reverts restored to their original rank among the
+   * station's ids. It commits a revert without a target if that changes a read.
+   *
+   * @param join the commit of the join
+   * @param overlap the times at which both stations have rows
+   */
+  public void rerank(long join, String network, TimeRange overlap, String principal) {
+    Function<List<Long>, RevertTarget> target =
+        commits ->
+            new RevertTarget(Retraction.of(commits), List.of(), overlap, Set.of(network), true, 0);
+    List<Day> days;
+    try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
+      List<Long> reverts =
+          pinned.state().retention().reversals().list().stream().map(Reversal::getCommit).toList();
+      if (reverts.isEmpty()) {
+        return;
+      }
+      days = target.apply(reverts).search(new StoredVersions(engine, pinned.state()));
+    }
+    revert(
+        new Commits.Revert(join, "", "", 0, false, principal, network::equals),
+        target.apply(List.of()),
+        days);
+  }
+
+  private Commits.Reverted revert(Commits.Revert request, RevertTarget target, List<Day> days) {
     IntFunction<Optional<Commits.Reverted>> attempts =
         count -> Optimistic.retry(count, number -> attempt(request, target, days));
     return attempts

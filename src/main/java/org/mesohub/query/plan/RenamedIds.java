@@ -20,8 +20,10 @@ import org.mesohub.station.StoredId;
  *
  * @param selection naming all their stored ids
  * @param stations their current ids, ascending
+ * @param query whose flags decide between the values of two ids
  */
-public record RenamedIds(Renames renames, Selection selection, List<StationKey> stations) {
+public record RenamedIds(
+    Renames renames, Selection selection, List<StationKey> stations, Query query) {
   /** Some of the selected stations. The scope may be narrower than the selection. */
   public record Part(Selection selection, KeyScope scope) {
     private static Part of(Selection selection) {
@@ -31,9 +33,7 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
 
   /** As of the query's commit. A version read keeps the stored ids, which deletions name. */
   public static RenamedIds of(CatalogueState at, Query query) {
-    return of(
-        query.versions() == null ? renames(at, query.asOfCommit()) : Renames.NONE,
-        query.selection());
+    return of(query.versions() == null ? renames(at, query.asOfCommit()) : Renames.NONE, query);
   }
 
   private static Renames renames(CatalogueState at, long asOfCommit) {
@@ -41,9 +41,17 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
   }
 
   public static RenamedIds of(Renames renames, Selection selection) {
+    return of(renames, Query.of(selection));
+  }
+
+  private static RenamedIds of(Renames renames, Query query) {
+    Selection selection = query.selection();
     List<StationKey> stations = selection.renamed(renames);
     return new RenamedIds(
-        renames, stations.isEmpty() ? selection : selection.withStoredIds(renames), stations);
+        renames,
+        stations.isEmpty() ? selection : selection.withStoredIds(renames),
+        stations,
+        query);
   }
 
   private static boolean namesNetworks(List<StationSelector> named) {
@@ -60,7 +68,7 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
 
   /** Only some of the stations, for a search among them: {@link #others} is then undefined. */
   public RenamedIds only(Predicate<StationKey> wanted) {
-    return new RenamedIds(renames, selection, stations.stream().filter(wanted).toList());
+    return new RenamedIds(renames, selection, stations.stream().filter(wanted).toList(), query);
   }
 
   private List<StationKey> storedIds() {

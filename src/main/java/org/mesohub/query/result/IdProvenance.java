@@ -1,20 +1,32 @@
 package org.mesohub.query.result;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Calms;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.Coverage;
+import org.mesohub.quality.Rules;
+import org.mesohub.segment.Batches;
+import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Renames;
 
 /**
@@ -44,14 +56,20 @@ public final class IdProvenance {
         : plus(stored, List.of(new ColumnVector.Decimals(OF_ROW, rows, new byte[rows], numbers)));
   }
 
-  /** Adds the companions to merged versions that have the provenance {@link #ofRows}. */
-  public static VersionBatch ofCells(VersionBatch versions) {
-    ObservationBatch rows = versions.rows();
-    OptionalInt position = rows.indexOf(OF_ROW);
+  /**
+   * Adds the companions to merged versions that have the provenance {@link #ofRows}.
+   *
+   * @param removing see {@link Review#removing}
+   */
+  public static VersionBatch ofCells(VersionBatch versions, Rules removing) {
+    ObservationBatch merged = versions.rows();
+    OptionalInt position = merged.indexOf(OF_ROW);
     if (position.isEmpty()) {
       return versions;
     }
-    long[] numbers = ((ColumnVector.Decimals) rows.columns().get(position.getAsInt())).unscaled();
+    long[] numbers = ((ColumnVector.Decimals) merged.columns().get(position.getAsInt())).unscaled();
+    ObservationBatch rows =
+        removing.isEmpty() ? merged : withoutBadRivals(merged, numbers, removing);
     var companions = new ArrayList<ColumnVector>();
     for (ColumnVector cells : rows.columns()) {
       byte[] states = new byte[rows.rows()];
@@ -68,6 +86,65 @@ public final class IdProvenance {
       }
     }
     return new VersionBatch(plus(rows, companions), versions.origins(), versions.origin());
+  }
+
+  /**
+   * Removes the cells that are flagged as bad, with their source's flags, where another id has a
+   * good value for the same time.
+   */
+  private static ObservationBatch withoutBadRivals(
+      ObservationBatch rows, long[] provenance, Rules rules) {
+    Map<Column, ColumnVector> columns = new TreeMap<>();
+    rows.columns().forEach(cells -> columns.put(cells.column(), cells));
+    columns.remove(OF_ROW);
+    Coverage coverage =
+        rules
+            .cover(rows.rows(), rows::stationAt, rows.station(), rows.timeMicros())
+            .traced(column -> row -> (int) provenance[row])
+            .withSpeeds(Calms.speedsOfAll(columns.keySet(), columns.keySet()), columns::get);
+    var removed = new HashMap<Column, BitSet>();
+    for (ColumnVector cells : columns.values()) {
+      Column column = cells.column();
+      @Nullable Grade[] grades = coverage.grades(column);
+      if (grades == null) {
+        continue;
+      }
+      List<ColumnVector> units =
+          columns.values().stream().filter(other -> other.column().supersedes(column)).toList();
+      for (int row = 0; row < rows.rows(); row++) {
+        long own = provenance[row];
+        if (grades[row] == Grade.BAD
+            && versionsOf(rows, row)
+                .anyMatch(
+                    rival ->
+                        provenance[rival] != own
+                            && grades[rival] != Grade.BAD
+                            && units.stream().anyMatch(unit -> unit.isPresent(rival)))) {
+          // Only the version with a calm has a bad direction, and must not uncover those before it.
+          int bad = row;
+          for (Column one : List.of(column, VariableDictionary.flags(column))) {
+            versionsOf(rows, bad)
+                .filter(other -> other <= bad && provenance[other] == own)
+                .forEach(removed.computeIfAbsent(one, absent -> new BitSet())::set);
+          }
+        }
+      }
+    }
+    return removed.isEmpty()
+        ? rows
+        : Batches.withoutCells(rows, column -> removed.getOrDefault(column, new BitSet())::get);
+  }
+
+  /** The rows with the same key as one. */
+  private static IntStream versionsOf(ObservationBatch rows, int row) {
+    IntPredicate same =
+        other ->
+            other >= 0
+                && other < rows.rows()
+                && RowKey.of(rows, other).equals(RowKey.of(rows, row));
+    return IntStream.concat(
+        IntStream.iterate(row - 1, same, other -> other - 1),
+        IntStream.iterate(row, same, other -> other + 1));
   }
 
   /**

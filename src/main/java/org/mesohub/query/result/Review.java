@@ -76,6 +76,11 @@ public record Review(
         needed);
   }
 
+  /** The rules, if values that they flag as bad are removed; otherwise none. */
+  public Rules removing() {
+    return withoutBad || quality == Quality.REMOVE ? rules : Rules.NONE;
+  }
+
   /** Whether every value is returned as it is stored. */
   public boolean isIdentity() {
     return quality != Quality.REMOVE && rules.isEmpty() && moves.isEmpty();

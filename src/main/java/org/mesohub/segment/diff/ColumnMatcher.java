@@ -16,12 +16,12 @@ import org.mesohub.observation.ValueKind;
  * Matches incoming columns with those of other rows: the same column or, in cells where that is
  * absent, the same quantity in another unit.
  */
-final class ColumnMatcher {
+public final class ColumnMatcher {
   private final List<ColumnVector> incoming;
   private final @Nullable ColumnVector[] same;
   private final List<List<OtherUnit>> others = new ArrayList<>();
 
-  ColumnMatcher(List<ColumnVector> incoming, List<ColumnVector> columns) {
+  public ColumnMatcher(List<ColumnVector> incoming, List<ColumnVector> columns) {
     this.incoming = incoming;
     this.same = new @Nullable ColumnVector[incoming.size()];
     var index = QuantityIndex.of(columns);
@@ -51,7 +51,7 @@ final class ColumnMatcher {
   }
 
   /** Whether an incoming cell says what a row does. */
-  boolean isSame(int column, int inRow, int row) {
+  public boolean isSame(int column, int inRow, int row) {
     ColumnVector in = incoming.get(column);
     ColumnVector there = same[column];
     boolean isSame =

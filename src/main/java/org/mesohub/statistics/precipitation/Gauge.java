@@ -2,6 +2,8 @@ package org.mesohub.statistics.precipitation;
 
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -17,7 +19,8 @@ import org.mesohub.statistics.time.Periods;
  * Decodes one kind of report under its {@link GaugeRules}. No amount includes rain of a period that
  * is flagged as bad: a report that reaches into one is dropped, and a counter starts again after
  * it. A counter is decoded as it was read, and its increments take the gain. It also starts again
- * where a joined station changes from one gauge to the other.
+ * where a joined station changes from one gauge to the other. Of two that run side by side, it
+ * follows the first until only the other has reported for an hour.
  */
 @Internal(shared = true)
 public final class Gauge {
@@ -61,6 +64,11 @@ public final class Gauge {
   /** The time of the last reading of an earlier gauge, before which no later amount may begin. */
   private long replaced = NEVER;
 
+  private record Reading(long rowTime, long time, double millimetres, String cell) {}
+
+  /** The readings of other gauges since the last one of {@link #gauge}. */
+  private final List<Reading> waiting = new ArrayList<>(0);
+
   /** Aligned with the days of a zone. */
   public Gauge(Column kind, ZoneId zone, Amounts out) {
     this(kind, new Periods(Every.DAY, zone, LocalTime.MIDNIGHT, TimeRange.ALL, false), out);
@@ -82,6 +90,28 @@ public final class Gauge {
    * @param rowRules the row's cell of {@link GaugeRules#COLUMN}; empty for none
    */
   public boolean add(long rowTime, long time, double millimetres, String rowRules) {
+    String from = counts && !gauge.isEmpty() ? GaugeRules.gauge(rowRules) : "";
+    if (from.isEmpty() || from.equals(gauge)) {
+      return accept(rowTime, time, millimetres, rowRules);
+    }
+    waiting.add(new Reading(rowTime, time, millimetres, rowRules));
+    if (waiting.stream()
+        .takeWhile(one -> time - one.time >= Micros.HOUR)
+        .anyMatch(one -> one.cell.endsWith(from))) {
+      followWaiting();
+    }
+    return true;
+  }
+
+  /** Changes to the gauge of the first waiting reading. */
+  private void followWaiting() {
+    List<Reading> readings = List.copyOf(waiting);
+    changeGauge(GaugeRules.gauge(readings.get(0).cell));
+    readings.forEach(one -> add(one.rowTime, one.time, one.millimetres, one.cell));
+  }
+
+  private boolean accept(long rowTime, long time, double millimetres, String rowRules) {
+    waiting.clear();
     if (!rowRules.equals(cell)) {
       cell = rowRules;
       if (counts) {
@@ -173,11 +203,14 @@ public final class Gauge {
 
   /** After the last report. */
   public void finish() {
+    while (!waiting.isEmpty()) {
+      followWaiting();
+    }
     decoder.finish();
   }
 
   /** Heap in use, an estimate. */
   public long bytes() {
-    return decoder.bytes() + 4L * cell.length();
+    return decoder.bytes() + 4L * cell.length() + 48L * waiting.size();
   }
 }

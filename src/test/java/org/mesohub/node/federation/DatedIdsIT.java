@@ -380,4 +380,61 @@ class DatedIdsIT {
                     .formatted(micros(12))))
         .isNotEmpty();
   }
+
+  @Test
+  void aValueThatWasRestoredBeforeAJoinKeepsItsRank() throws Exception {
+    put("NEW", 1, 13);
+    put("OLD", 0, 55, 56);
+    long correction = put("NEW", 0, 12);
+    long mistake = put("OLD", 0, 33, 34);
+    assertCopyReads("OLD", "OLD=33 OLD=34");
+    revert(mistake);
+    edit("OLD", "rename: 'NEW'");
+    assertReads("NEW", "NEW=12 NEW=56");
+    assertCopyReads("NEW", "NEW=12 NEW=56");
+
+    revert(correction);
+    assertReads("NEW", "NEW=55 NEW=56");
+  }
+
+  @Test
+  void aDeletionNamesTheRulesThatRemainAndItsRevertCountsEachRowOnce() {
+    put("OLD", 0, 1, 2);
+    put("NEW", 1, 3, 4);
+    String rule = edit("NEW", OFFSET);
+    String ended = edit("NEW", "to_us: " + micros(9) + " " + BAD);
+    edit("OLD", "rename: 'NEW'");
+    long rows = owner.status().getRows();
+    assertThat(run("delete --yes -s %s/NEW"))
+        .contains("3 rows deleted", "station withdraw " + rule)
+        .doesNotContain(ended);
+    assertThat(calls.revert("commit: " + owner.status().getCommit()).getRestored()).isEqualTo(3);
+    assertThat(owner.status().getRows()).isEqualTo(rows);
+  }
+
+  private String run(String command) {
+    return RecoveryRig.run(owner, command.formatted(network).split(" ")).succeeded().text();
+  }
+
+  @Test
+  void aBadValueGivesWayToTheGoodOneOfTheOtherId() throws Exception {
+    put("NEW", 1, 12, 13);
+    put("air_temperature[K]", "OLD", 1, 300);
+    put("OLD", 2, 3, 4);
+    edit("OLD", BAD);
+    edit("NEW", OFFSET);
+    edit("OLD", "rename: 'NEW'");
+    assertReads("NEW", "NEW=11 NEW=12 NEW=NaN");
+  }
+
+  @Test
+  void ofTwoCountersSideBySideOneIsFollowed() throws Exception {
+    String counter = "precipitation_gauge_total[mm]";
+    for (int hour = 0; hour < 7; hour++) {
+      put(counter, hour % 2 == 0 ? "OLD" : "NEW", hour, (hour % 2 == 0 ? 20 : 85) + hour);
+    }
+    put(counter, "NEW", 7, 91, 93);
+    edit("OLD", "rename: 'NEW'");
+    assertRain("", 6 + 2);
+  }
 }

@@ -160,7 +160,8 @@ final class Clusters implements AutoCloseable {
     long before = lastCommit();
     String output = run(command).succeeded().text();
     if (lastCommit() > before) {
-      commits.put(step.number(), lastCommit());
+      // A join may be followed by a commit that corrects the rank of restored values.
+      commits.put(step.number(), command.startsWith("station rename") ? before + 1 : lastCommit());
     }
     editIds(output).forEach(id -> editIds.put(step.number(), id));
     return output;

@@ -63,7 +63,7 @@ final class FrostAlert {
     if (last == null || station.listed().retired()) {
       return;
     }
-    double current = last.slot() == Span.NOW - 1 ? last.values().get(TEMPERATURE) : Double.NaN;
+    double current = last.slot() == Span.NOW - 1 ? last.good().get(TEMPERATURE) : Double.NaN;
     if (current < 0) {
       expected.put(station.id(), "firing");
     } else if (Double.isNaN(current) || current <= THAW) {

@@ -100,7 +100,7 @@ final class RowOperations {
       csv.append('\n').append(step.id().replace('/', ',')).append(',').append(Span.time(slot));
       columns.forEach(column -> csv.append(',').append(row.get(column)));
     }
-    return oracle.writes().put(step.number(), rows)
+    return oracle.writes().put(step.number(), station, rows)
         ? clusters -> clusters.put(step, csv + "\n")
         : null;
   }

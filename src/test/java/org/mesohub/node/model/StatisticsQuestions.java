@@ -43,7 +43,7 @@ final class StatisticsQuestions {
           double[] winds =
               rows.stream()
                   .filter(row -> !row.isCalm())
-                  .mapToDouble(row -> row.values().get(DIRECTION))
+                  .mapToDouble(row -> row.good().get(DIRECTION))
                   .toArray();
           inquiry.expected().put(name + " mean", Formulas.meanDirection(winds));
         });

@@ -109,7 +109,7 @@ final class SummaryQuestions {
     for (Variable variable : CURRENT) {
       Row row = station.lastGood(variable);
       if (row != null) {
-        expected.put(id + " " + variable.id, row.values().get(variable));
+        expected.put(id + " " + variable.id, row.good().get(variable));
         // A value is current for two intervals, and the estimated interval is at least one slot.
         if (row.slot() < last - 2) {
           expected.allowAbsence(id + " " + variable.id);

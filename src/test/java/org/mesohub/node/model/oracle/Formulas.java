@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -38,19 +39,37 @@ public final class Formulas {
   /** The differences of consecutive readings, unless the gauge changed or was bad between them. */
   public static List<Rain> rain(Station station) {
     List<Row> readings =
-        station.rows().stream().filter(row -> row.good().containsKey(GAUGE)).toList();
+        followed(
+            station, station.rows().stream().filter(row -> row.good().containsKey(GAUGE)).toList());
     var rain = new ArrayList<Rain>();
     for (int i = 1; i < readings.size(); i++) {
-      Key from = readings.get(i - 1).sources().get(GAUGE);
-      Key to = readings.get(i).sources().get(GAUGE);
+      Key from = readings.get(i - 1).sources().get(GAUGE).key();
+      Key to = readings.get(i).sources().get(GAUGE).key();
       if (station.instrument(from).equals(station.instrument(to))
           && IntStream.range(from.slot(), to.slot())
               .noneMatch(slot -> station.isBad(new Key(to.id(), slot), GAUGE))) {
-        double rise = readings.get(i).raw().get(GAUGE) - readings.get(i - 1).raw().get(GAUGE);
+        double rise =
+            readings.get(i).sources().get(GAUGE).value()
+                - readings.get(i - 1).sources().get(GAUGE).value();
         rain.add(new Rain(from.slot(), to.slot(), station.adjusted(to, GAUGE, rise)));
       }
     }
     return rain;
+  }
+
+  /** Without the readings between two of one gauge, unless another gauge has several there. */
+  private static List<Row> followed(Station station, List<Row> readings) {
+    List<Key> gauges =
+        readings.stream().map(row -> station.instrument(row.sources().get(GAUGE).key())).toList();
+    var followed = new ArrayList<Row>();
+    for (int i = 0; i < readings.size(); i++) {
+      followed.add(readings.get(i));
+      int between = gauges.subList(i + 1, gauges.size()).indexOf(gauges.get(i));
+      if (between > 0 && Set.copyOf(gauges.subList(i + 1, i + 1 + between)).size() == between) {
+        i += between;
+      }
+    }
+    return followed;
   }
 
   /** The rows that have a good value of a variable, by date. */
@@ -61,6 +80,6 @@ public final class Formulas {
   }
 
   public static DoubleSummaryStatistics summary(List<Row> rows, Variable variable) {
-    return rows.stream().mapToDouble(row -> row.values().get(variable)).summaryStatistics();
+    return rows.stream().mapToDouble(row -> row.good().get(variable)).summaryStatistics();
   }
 }

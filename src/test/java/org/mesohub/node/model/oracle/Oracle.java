@@ -54,7 +54,7 @@ public final class Oracle {
   }
 
   public void revert(int step, int reverted) {
-    writes.revert(step, reverted, register()::stationOf);
+    writes.revert(step, reverted);
   }
 
   /** Withdraws an edit. Returns false, and changes nothing, if later edits depend on it. */

@@ -55,14 +55,6 @@ public final class Register {
     return Set.copyOf(byId.keySet());
   }
 
-  String stationOf(Key key) {
-    return byId.values().stream()
-        .filter(station -> station.keys.contains(key))
-        .map(station -> station.id)
-        .findFirst()
-        .orElse(key.id());
-  }
-
   List<Rule> rules(Key key) {
     return rules.stream().filter(one -> one.keys.contains(key)).map(Scoped::rule).toList();
   }

@@ -3,8 +3,6 @@ package org.mesohub.node.model.oracle;
 import static org.mesohub.node.model.oracle.Variable.SPEED;
 
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,31 +11,24 @@ import org.jspecify.annotations.Nullable;
  * @param station the current id
  * @param raw the values as they were put
  * @param values the values after adjustments and moves
- * @param bad the variables that are flagged as bad
+ * @param good the same without bad values, in whose place it has another id's good ones
  * @param place where the row was measured, by its coordinates or by the record of its time
- * @param sources the key under which each value is stored
+ * @param sources the versions from which the good values are taken
  */
 public record Row(
     String station,
     int slot,
     Map<Variable, Double> raw,
     Map<Variable, Double> values,
-    Set<Variable> bad,
+    Map<Variable, Double> good,
     @Nullable Place place,
-    Map<Variable, Key> sources) {
-  /** The values that are not flagged as bad. */
-  public Map<Variable, Double> good() {
-    var good = new TreeMap<>(values);
-    good.keySet().removeAll(bad);
-    return good;
-  }
-
+    Map<Variable, Writes.Version> sources) {
   public boolean isCalm() {
-    return isCalm(raw);
+    return isCalm(sources);
   }
 
-  static boolean isCalm(Map<Variable, Double> raw) {
-    return raw.containsKey(SPEED) && raw.get(SPEED) == 0;
+  static boolean isCalm(Map<Variable, Writes.Version> versions) {
+    return versions.containsKey(SPEED) && versions.get(SPEED).value() == 0;
   }
 
   /** The station and the time. */

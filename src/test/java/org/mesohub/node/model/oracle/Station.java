@@ -4,7 +4,7 @@ import static org.mesohub.node.model.oracle.Variable.DIRECTION;
 import static org.mesohub.node.model.oracle.Variable.SPEED;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,18 +28,22 @@ public final class Station {
     this.register = register;
     this.entry = register.entry(id);
     this.records = register.records(id).whole().bySlot();
+    var rivals = new TreeMap<Integer, Map<Writes.Cell, Writes.Version>>();
     var newest = new TreeMap<Integer, Map<Variable, Writes.Version>>();
     stored.forEach(
         (cell, version) -> {
           if (entry.keys.contains(cell.key())) {
+            rivals.computeIfAbsent(cell.key().slot(), absent -> new HashMap<>()).put(cell, version);
             newest
                 .computeIfAbsent(cell.key().slot(), absent -> new TreeMap<>())
-                .merge(cell.variable(), version, (a, b) -> a.rank() > b.rank() ? a : b);
+                .merge(cell.variable(), version, Station::later);
           }
         });
     newest.forEach((slot, versions) -> reported.put(slot, Place.of(values(versions))));
     reported.values().removeIf(Objects::isNull);
-    newest.forEach((slot, versions) -> rows.add(row(slot, versions)));
+    newest.forEach(
+        (slot, versions) ->
+            rows.add(row(slot, versions, preferringGood(versions, rivals.get(slot)))));
   }
 
   /** The current id. */
@@ -152,29 +156,54 @@ public final class Station {
         .toList();
   }
 
-  private Row row(int slot, Map<Variable, Writes.Version> versions) {
-    Map<Variable, Double> raw = values(versions);
-    var values = new TreeMap<>(raw);
-    var bad = EnumSet.noneOf(Variable.class);
-    var sources = new TreeMap<Variable, Key>();
-    versions.forEach(
-        (variable, version) -> {
-          sources.put(variable, version.key());
-          boolean ofCalm = Row.isCalm(raw) && (variable == SPEED || variable == DIRECTION);
-          if (!ofCalm) {
-            values.put(variable, adjusted(version.key(), variable, version.value()));
-          }
-          if (isBad(version.key(), variable)
-              || (ofCalm && isBad(versions.get(SPEED).key(), SPEED))) {
-            bad.add(variable);
+  private static Writes.Version later(Writes.Version a, Writes.Version b) {
+    return a.step() > b.step() ? a : b;
+  }
+
+  /** By variable, the latest version of any id that is not bad, else the latest. */
+  private Map<Variable, Writes.Version> preferringGood(
+      Map<Variable, Writes.Version> newest, Map<Writes.Cell, Writes.Version> all) {
+    var good = new TreeMap<Variable, Writes.Version>();
+    all.forEach(
+        (cell, version) -> {
+          if (!isBad(version, cell.variable(), all.get(new Writes.Cell(cell.key(), SPEED)))) {
+            good.merge(cell.variable(), version, Station::later);
           }
         });
-    Place place = record(slot).place();
+    newest.forEach(good::putIfAbsent);
+    return good;
+  }
+
+  private boolean isBad(Writes.Version version, Variable variable, Writes.@Nullable Version speed) {
+    return isBad(version.key(), variable)
+        || (variable == DIRECTION
+            && speed != null
+            && speed.value() == 0
+            && isBad(speed.key(), SPEED));
+  }
+
+  private Row row(
+      int slot, Map<Variable, Writes.Version> newest, Map<Variable, Writes.Version> preferred) {
+    Map<Variable, Double> good = reviewed(slot, preferred);
+    good.keySet()
+        .removeIf(variable -> isBad(preferred.get(variable), variable, preferred.get(SPEED)));
+    Place place =
+        reported.containsKey(slot) ? afterMoves(slot, reported.get(slot)) : record(slot).place();
+    return new Row(id(), slot, values(newest), reviewed(slot, newest), good, place, preferred);
+  }
+
+  private Map<Variable, Double> reviewed(int slot, Map<Variable, Writes.Version> versions) {
+    Map<Variable, Double> values = values(versions);
+    versions.forEach(
+        (variable, version) -> {
+          if (!Row.isCalm(versions) || (variable != SPEED && variable != DIRECTION)) {
+            values.put(variable, adjusted(version.key(), variable, version.value()));
+          }
+        });
     if (reported.containsKey(slot)) {
-      place = afterMoves(slot, reported.get(slot));
-      values.putAll(place.cells());
+      values.putAll(afterMoves(slot, reported.get(slot)).cells());
     }
-    return new Row(id(), slot, raw, values, bad, place, sources);
+    return values;
   }
 
   /** A recorded move prevails over coordinates that the files keep repeating. */

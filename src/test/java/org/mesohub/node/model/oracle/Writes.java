@@ -7,10 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The puts, deletions and reverts of rows. The stored cells are a replay of those in force. */
 public final class Writes {
@@ -19,10 +16,9 @@ public final class Writes {
   /**
    * The value of a cell.
    *
-   * @param step the put that stored it
-   * @param rank that step, or the revert that restored it; of two ids the higher rank is read
+   * @param step the put that stored it; of two ids the later is read
    */
-  record Version(Key key, double value, int step, int rank) {}
+  record Version(Key key, double value, int step) {}
 
   private sealed interface Write {}
 
@@ -36,16 +32,23 @@ public final class Writes {
   private record Revert(int step) implements Write {}
 
   private final TreeMap<Integer, Write> byStep = new TreeMap<>();
-  private final Map<Cell, Integer> restoredAt = new HashMap<>();
 
   /** Returns false, and records nothing, if no cell would change. */
-  public boolean put(int step, Map<Key, Map<Variable, Double>> rows) {
+  public boolean put(int step, Station station, Map<Key, Map<Variable, Double>> rows) {
     var cells = new HashMap<Cell, Double>();
     rows.forEach(
         (key, row) -> row.forEach((variable, value) -> cells.put(new Cell(key, variable), value)));
     Map<Cell, Version> stored = stored();
     var repeated = new HashSet<>(cells.keySet());
     repeated.removeIf(cell -> !has(stored, cell, cells.get(cell)));
+    // Under the current id, a put also changes the values that reads take from another id.
+    for (Row row : station.rows()) {
+      repeated.removeIf(
+          cell ->
+              cell.key.equals(new Key(station.id(), row.slot()))
+                  && station.keys(Span.ALWAYS).contains(cell.key)
+                  && !cells.get(cell).equals(row.raw().get(cell.variable)));
+    }
     if (repeated.size() == cells.size()) {
       return false;
     }
@@ -69,45 +72,9 @@ public final class Writes {
     }
   }
 
-  /**
-   * Afterwards each station reads as if the reverted step had never happened. The values that the
-   * revert restores count as put by it, which shows only if a later join adds rivals to them.
-   *
-   * @param stationOf the current id of a key's station
-   */
-  void revert(int step, int reverted, Function<Key, String> stationOf) {
-    Map<Cell, Version> before = stored();
+  /** Afterwards each station reads as if the reverted step had never happened. */
+  void revert(int step, int reverted) {
     byStep.put(step, new Revert(reverted));
-    Map<Cell, Version> after = stored();
-    UnaryOperator<Key> rowOf = key -> new Key(stationOf.apply(key), key.slot());
-    Map<Key, List<Cell>> rows =
-        after.keySet().stream().collect(Collectors.groupingBy(cell -> rowOf.apply(cell.key)));
-    for (Key key : keys(reverted).map(rowOf).distinct().toList()) {
-      List<Cell> row = rows.getOrDefault(key, List.of());
-      boolean hasSeveralIds = row.stream().map(Cell::key).distinct().count() > 1;
-      for (Cell cell : row) {
-        Version version = after.get(cell);
-        if (row.stream()
-            .anyMatch(
-                rival -> rival.variable == cell.variable && after.get(rival).step > version.step)) {
-          restoredAt.remove(cell);
-        } else if (hasSeveralIds
-            || version.rank > version.step
-            || !version.equals(before.get(cell))) {
-          restoredAt.put(cell, step);
-        }
-      }
-    }
-  }
-
-  private Stream<Key> keys(int step) {
-    Write write = byStep.get(step);
-    if (write instanceof Put put) {
-      return put.cells.keySet().stream().map(Cell::key);
-    }
-    return write instanceof Deletion deletion
-        ? deletion.keys.stream()
-        : keys(((Revert) write).step);
   }
 
   /** The steps that are not reverted, in order. */
@@ -135,10 +102,7 @@ public final class Writes {
         put.cells.forEach(
             (cell, value) -> {
               if (!put.repeated.contains(cell) || !has(stored, cell, value)) {
-                stored.put(
-                    cell,
-                    new Version(
-                        cell.key, value, step, Math.max(step, restoredAt.getOrDefault(cell, 0))));
+                stored.put(cell, new Version(cell.key, value, step));
               }
             });
       } else if (byStep.get(step) instanceof Deletion deletion) {

@@ -1,0 +1,104 @@
+package org.mesohub.ingest.commit;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ObjIntConsumer;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.query.KeyFilter;
+import org.mesohub.query.StoredVersions;
+import org.mesohub.segment.Batches;
+import org.mesohub.segment.FoldedBatch;
+import org.mesohub.segment.FoldedCursor;
+import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.RenamedRows;
+import org.mesohub.segment.RowKey;
+import org.mesohub.segment.VersionBatch;
+
+/**
+ * The stored cells in whose place reads show a later value of another id of their station. A put
+ * that repeats one under the current id stores it again. Under a former id it gets a warning, so
+ * that an old feed does not undo corrections. Blocks.
+ */
+final class OverriddenCells {
+  private OverriddenCells() {}
+
+  /**
+   * The final comparison of some rows.
+   *
+   * @param own their comparison with the rows of their own ids
+   * @param putOf per row, the index of its put
+   * @param warn receives a warning and the index of its put
+   */
+  static PutDiff.Result compare(
+      StoredVersions store,
+      VersionBatch incoming,
+      PutDiff.Result own,
+      int[] putOf,
+      ObjIntConsumer<String> warn) {
+    int puts = own.counts().size();
+    ObservationBatch rows = incoming.rows();
+    RenamedRows.Source ids =
+        own.counts().stream().anyMatch(put -> put.unchanged() + put.corrected() > 0)
+            ? store.renamed()
+            : null;
+    VersionBatch all = ids == null ? null : ids.versions(rows);
+    if (ids == null || all == null) {
+      return own;
+    }
+    Map<RowKey, Set<Column>> cells =
+        RenamedRows.overridden(all, store.at().tombstones(), ids, store.rank());
+    if (cells.isEmpty()) {
+      return own;
+    }
+    PutDiff.Result everyId = diff(store, incoming, putOf, puts, cells);
+    var current = new HashMap<>(cells);
+    current.keySet().removeIf(key -> !ids.station(key).equals(key.station()));
+    PutDiff.Result result = diff(store, incoming, putOf, puts, current);
+    boolean ignoresSome = !result.writesTheSame(everyId);
+    for (int row = 0; ignoresSome && row < rows.rows(); row++) {
+      RowKey key = RowKey.of(rows, row);
+      if (cells.containsKey(key) && !current.containsKey(key)) {
+        warn.accept(
+            "some values of the former id %s are already stored, and reads keep the later ones of another id; to restore them, put them as %s"
+                .formatted(key.station(), ids.station(key)),
+            putOf[row]);
+      }
+    }
+    return result;
+  }
+
+  /** Compares rows as if some cells were not stored. */
+  private static PutDiff.Result diff(
+      StoredVersions store,
+      VersionBatch incoming,
+      int[] putOf,
+      int puts,
+      Map<RowKey, Set<Column>> absent) {
+    List<Column> columns = incoming.rows().columns().stream().map(ColumnVector::column).toList();
+    try (FoldedCursor stored =
+        store.engine().stored(store.at(), new KeyFilter(incoming.rows()), columns)) {
+      return PutDiff.diff(
+          incoming,
+          putOf,
+          puts,
+          () -> {
+            FoldedBatch batch = stored.next();
+            return batch == null
+                ? null
+                : new FoldedBatch(
+                    Batches.withoutCells(
+                        batch.rows(),
+                        column ->
+                            row ->
+                                absent
+                                    .getOrDefault(RowKey.of(batch.rows(), row), Set.of())
+                                    .contains(column)),
+                    batch.flags());
+          });
+    }
+  }
+}
