@@ -133,7 +133,10 @@ public final class EditPlan {
         compared = compared.compose(before -> requireLocalRows(edit.station()));
       }
     }
-    return compared.compose(before -> new RuleComparison(node, rules, hasPeers, warnings).run());
+    int asked = rules.size();
+    return compared
+        .compose(before -> new RuleComparison(node, rules, hasPeers, warnings).run())
+        .map(done -> resolved.addAll(rules.subList(asked, rules.size())));
   }
 
   /** A peer that lacks a release would list both stations as one. */

@@ -3,6 +3,7 @@ package org.mesohub.analysis;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,21 +27,22 @@ import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.RuleNames;
 import org.mesohub.query.Selection;
-import org.mesohub.query.VersionRead;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
-import org.mesohub.station.Ledger;
 
 /** Compares the rules of a request with the stored columns and with the rules of peers. */
 record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<String> warnings) {
   /** In a longer request, flags of dictionary variables are not compared with the columns. */
   private static final int COMPARED_FLAGS_MAX = 16;
 
-  /** Fails as INVALID for a rule that cannot apply. */
+  /**
+   * Fails as INVALID for a rule that cannot apply. Appends to {@link #rules} those for copies of
+   * their columns.
+   */
   Future<?> run() {
     Future<?> compared = Future.succeededFuture();
     var seen = new HashSet<Edit>();
-    for (Edit edit : rules) {
+    for (Edit edit : List.copyOf(rules)) {
       var rule = (Change.Rule) edit.change();
       Target target = Target.parse(rule.variable()) == null ? null : Target.of(rule);
       boolean brief = rules.size() > COMPARED_FLAGS_MAX && edit.change() instanceof Change.Flag;
@@ -75,6 +77,7 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
                   "%s has no values of %s in this period so far".formatted(edit.station(), target));
               return columns(edit.station(), TimeRange.ALL);
             })
+        .compose(stored -> coverCopies(edit, stored).map(stored))
         .map(
             stored -> {
               check(edit, target, stored);
@@ -99,7 +102,7 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
           && logged.kind() != LoggedStatistic.Kind.DEVIATION
           && (logged.variable().isEmpty() || logged.variable().equals(target.variable()))
           && Units.convertible(column.unit(), unit)
-          && !isCovered(edit.station(), column)) {
+          && !isCovered(edit, column)) {
         names.add(column.variable());
       }
     }
@@ -123,13 +126,46 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
     }
   }
 
-  /** A logger's column with an everyday name is stored both as its variable and under that name. */
+  /** Repeats a rule for the {@link CopiedColumns} that the station's first rows show. */
+  private Future<?> coverCopies(Edit edit, List<Column> stored) {
+    if (!rules.contains(edit) || !CopiedColumns.mayBeAmong(stored)) {
+      return Future.succeededFuture();
+    }
+    return node.query(
+            Query.builder(rows(edit.station(), TimeRange.ALL)).rules(RuleMode.RAW).build())
+        .compose(
+            result ->
+                result
+                    .next(batch -> CopiedColumns.in(batch.rows()))
+                    .andThen(read -> result.close()))
+        .map(
+            copies -> {
+              repeat(edit, copies == null ? Map.of() : copies, stored);
+              return true;
+            });
+  }
+
+  private void repeat(Edit edit, Map<Column, Column> copies, List<Column> stored) {
+    var rule = (Change.Rule) edit.change();
+    Target target = Target.of(rule);
+    copies.forEach(
+        (column, copy) -> {
+          if (target.covers(column) && !isCovered(edit, copy)) {
+            Edit added = edit.with(CopiedColumns.ruleFor(copy, rule, stored));
+            check(added, Target.of((Change.Rule) added.change()), stored);
+            rules.add(added);
+            repeat(added, copies, stored);
+          }
+        });
+  }
+
+  /** Names the columns that may be copies, although their names or first values do not show it. */
   private void warnOfCopies(Edit edit, Target target, List<Column> stored) {
     List<Column> covered = stored.stream().filter(target::covers).toList();
     List<String> labels =
         stored.stream()
             .filter(column -> covered.stream().anyMatch(one -> mayBeCopies(one, column)))
-            .filter(column -> !isCovered(edit.station(), column))
+            .filter(column -> !isCovered(edit, column))
             .map(VariableDictionary::label)
             .toList();
     if (!labels.isEmpty() && !target.variable().equals(Target.ALL)) {
@@ -149,40 +185,29 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
             != VariableDictionary.variable(other.variable()).isEmpty();
   }
 
-  private boolean isCovered(StationKey station, Column column) {
+  private boolean isCovered(Edit like, Column column) {
     return rules.stream()
-        .filter(edit -> edit.station().equals(station))
+        .filter(edit -> edit.station().equals(like.station()) && edit.overlaps(like.period()))
         .map(
             edit ->
                 edit.change() instanceof Change.Rule rule ? Target.parse(rule.variable()) : null)
         .anyMatch(target -> target != null && target.covers(column));
   }
 
-  /** Warns of the adjustments of peers that overlap a new one. A version read reports them. */
+  /** Warns of the adjustments of peers that overlap a new one. */
   private Future<?> compareWithPeers(Edit edit) {
     if (!hasPeers || !(edit.change() instanceof Change.Adjust)) {
       return Future.succeededFuture();
     }
-    var selector = new StationSelector(edit.station().network(), edit.station().station());
-    var rows = new Selection(edit.period(), List.of(selector), Set.of(), null, List.of());
-    return node.query(Query.of(rows).asVersions(VersionRead.UNFILTERED))
+    return PeerAdjustments.of(node, rows(edit.station(), edit.period()))
         .map(
-            result -> {
-              result.close();
-              VersionRead.Context context = result.header().context();
-              new Ledger(context == null ? List.of() : context.edits())
-                  .inForce().stream()
-                      .filter(
-                          known ->
-                              !known.stamp().cluster().isEmpty() && Overlaps.exist(edit, known))
-                      .forEach(known -> warnings.add(Overlaps.warning(edit, known)));
-              return true;
-            })
-        .otherwise(
-            failure ->
-                warnings.add(
-                    "the adjustments of other clusters were not compared: "
-                        + failure.getMessage()));
+            known ->
+                known.stream()
+                    .filter(one -> Overlaps.exist(edit, one))
+                    .map(one -> Overlaps.warning(edit, one))
+                    .toList())
+        .otherwise(failure -> List.of(PeerAdjustments.notCompared(failure)))
+        .map(warnings::addAll);
   }
 
   private static void check(Edit edit, Target target, List<Column> stored) {
@@ -229,10 +254,13 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
                                 .toList()));
   }
 
-  private Future<List<Column>> columns(StationKey station, TimeRange range) {
+  private static Selection rows(StationKey station, TimeRange range) {
     var selector = new StationSelector(station.network(), station.station());
-    var rows = new Selection(range, List.of(selector), Set.of(), null, List.of());
-    return node.query(Query.builder(rows).rules(RuleMode.RAW).build())
+    return new Selection(range, List.of(selector), Set.of(), null, List.of());
+  }
+
+  private Future<List<Column>> columns(StationKey station, TimeRange range) {
+    return node.query(Query.builder(rows(station, range)).rules(RuleMode.RAW).build())
         .map(
             result -> {
               result.close();

@@ -49,6 +49,17 @@ public record PutOutcome(
   /** Returns a copy whose findings have a preview. */
   @Internal(shared = true)
   public PutOutcome withPreview(PutPreview preview) {
+    return with(
+        new PutFindings(
+            findings.rejectedCells(),
+            findings.notes(),
+            findings.warnings(),
+            preview,
+            findings.extent()));
+  }
+
+  @Internal(shared = true)
+  public PutOutcome with(PutFindings other) {
     return new PutOutcome(
         stored,
         unchanged,
@@ -65,7 +76,7 @@ public record PutOutcome(
         span,
         takenBy,
         withoutPosition,
-        new PutFindings(findings.rejectedCells(), findings.notes(), findings.warnings(), preview));
+        other);
   }
 
   /** Without findings. */

@@ -1,9 +1,15 @@
 package org.mesohub.format;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.format.campbell.LoggerColumns;
 import org.mesohub.format.detect.AdjustedCheck;
 import org.mesohub.format.detect.ContextSkipper;
 import org.mesohub.format.detect.DetectingReader;
 import org.mesohub.format.detect.OptionCheck;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.VariableDictionary;
 
 /** Makes readers. */
 public final class FormatReaders {
@@ -29,5 +35,19 @@ public final class FormatReaders {
   private static FormatReader open(ReaderOptions options, RowSink sink) {
     return new OptionCheck(
         options, new AdjustedCheck(sink), checked -> new DetectingReader(options, checked));
+  }
+
+  /**
+   * The variable as which a TOA5 table also stores a column with an everyday name; empty for
+   * others.
+   */
+  @Internal(shared = true)
+  public static Optional<String> copiedAs(Column own) {
+    return Stream.of("Smp", "Tot")
+        .filter(any -> VariableDictionary.variable(own.variable()).isEmpty())
+        .flatMap(
+            processing -> LoggerColumns.everyday(own.variable(), own.unit(), processing).stream())
+        .map(Column::variable)
+        .findFirst();
   }
 }

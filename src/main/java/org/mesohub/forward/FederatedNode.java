@@ -205,7 +205,8 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public PutSession put(PutOptions options) {
-    return local.put(options);
+    PutSession put = local.put(options);
+    return federation.hasPeers() ? new PeerCheckedPut(put, this) : put;
   }
 
   @Override

@@ -39,6 +39,7 @@ final class Adjustment {
   private final double binaryOffset;
   private final boolean rotates;
   private final @Nullable Trace trace;
+  private final @Nullable PhysicalLimits limits;
 
   /** Whether it is an offset of wind speeds, which leaves calms and gives no negative speed. */
   private final boolean keepsCalms;
@@ -48,6 +49,7 @@ final class Adjustment {
     String unit = column.unit();
     this.rotates = rule.operation() == Operation.ROTATE;
     this.trace = Trace.of(column);
+    this.limits = PhysicalLimits.of(column);
     this.keepsCalms = rule.operation() == Operation.OFFSET && ANEMOMETER.covers(column);
     if (rule.operation() == Operation.GAIN) {
       LoggedStatistic logged = LoggedStatistic.of(column);
@@ -99,7 +101,8 @@ final class Adjustment {
     if (rotates) {
       return before.union(Bounds.of(0, CIRCLE));
     }
-    Bounds after = before.mapped(binaryGain, binaryOffset);
+    Bounds mapped = before.mapped(binaryGain, binaryOffset);
+    Bounds after = limits == null ? mapped : limits.apply(mapped);
     if (keepsCalms && Math.min(before.lower(), after.lower()) <= 0) {
       return after.union(Bounds.of(Math.min(0, before.lower()), 0));
     }

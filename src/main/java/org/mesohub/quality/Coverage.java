@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -13,10 +14,13 @@ import org.mesohub.observation.Calms;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
+import org.mesohub.station.Edit;
 import org.mesohub.station.EditScope;
 
 /** The rules that apply to the rows of one batch. Immutable. */
@@ -139,10 +143,20 @@ public final class Coverage {
         addInScope(span, column, own);
       }
     }
-    return own.size() > 1
-            && own.stream().anyMatch(span -> span.rule.target.yieldsTo(column.variable()))
-        ? withoutYielding(own, column.variable())
-        : own;
+    if (own.size() < 2
+        || own.stream().noneMatch(span -> span.rule.target.yieldsTo(column.variable()))) {
+      return own;
+    }
+    List<Span> rest = withoutYielding(own, column.variable());
+    // T2m_Max follows an adjustment of T2m rather than one of air_temperature.
+    return rest.stream()
+        .filter(span -> span.rule.adjusts())
+        .map(span -> span.rule.target.variable())
+        .filter(
+            name -> !name.equals(column.variable()) && VariableDictionary.variable(name).isEmpty())
+        .findFirst()
+        .map(mean -> withoutYielding(rest, mean))
+        .orElse(rest);
   }
 
   /**
@@ -254,6 +268,13 @@ public final class Coverage {
       }
       step.accept(result, span.from, span.to);
     }
+    PhysicalLimits limits = PhysicalLimits.of(cells.column());
+    if (limits != null) {
+      for (Span span : own) {
+        limits.apply(cells, result, span.from, span.to);
+        step.accept(result, span.from, span.to);
+      }
+    }
     calms.stream()
         .filter(row -> result.isPresent(row) && Adjustment.sign(cells, row) == 0)
         .forEach(row -> Adjustment.setZero(result, row, cells.states()[row]));
@@ -276,6 +297,13 @@ public final class Coverage {
           span.to,
           (from, to) -> adjustment.apply(cells, (int) from, (int) to));
     }
+  }
+
+  /** The number in a row that has one. */
+  public static double value(ColumnVector cells, int row) {
+    return cells instanceof ColumnVector.Decimals decimals
+        ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
+        : ((ColumnVector.Floats) cells).values()[row];
   }
 
   private static boolean hasValue(ColumnVector cells, Span span) {
@@ -336,5 +364,19 @@ public final class Coverage {
       Arrays.fill(grades, flag.from, flag.to, flag.grade);
     }
     return grades;
+  }
+
+  /**
+   * Passes on each adjustment of a column, and each join of a counter, with each row whose value it
+   * covers.
+   */
+  public void forEachChange(ColumnVector cells, ObjIntConsumer<Edit> action) {
+    for (Span span : spans(cells.column())) {
+      if (span.rule.adjusts() || (span.rule.joins() && Target.isCounter(cells.column()))) {
+        IntStream.range(span.from, span.to)
+            .filter(cells::isPresent)
+            .forEach(row -> action.accept(span.rule.edit, row));
+      }
+    }
   }
 }

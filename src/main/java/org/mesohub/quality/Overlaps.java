@@ -83,6 +83,22 @@ public final class Overlaps {
     return warnings;
   }
 
+  /** For the sender of values that an adjustment covers, which may be a download. */
+  public static String putWarning(Edit adjustment) {
+    return name(adjustment)
+        + " applies to rows of this put; if they were downloaded without --raw (&.raw=true), they are now adjusted twice: revert the put, and get them raw";
+  }
+
+  /** A remark for an adjustment that repeats an earlier one of a list; otherwise empty. */
+  public static String repetition(Edit edit, List<Edit> listed) {
+    return edit.change() instanceof Change.Adjust
+            && listed.stream()
+                .takeWhile(other -> !other.equals(edit))
+                .anyMatch(other -> other.station().equals(edit.station()) && countOnce(edit, other))
+        ? " (repeats an adjustment above; where they overlap, it applies once)"
+        : "";
+  }
+
   public static String name(Edit adjustment) {
     String cluster = adjustment.stamp().cluster();
     return "adjustment %s of %s%s"

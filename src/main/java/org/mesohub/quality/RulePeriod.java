@@ -42,18 +42,21 @@ public final class RulePeriod {
 
   /**
    * The times of the summaries that a rule covers; neither bound precedes the period's. A period
-   * shorter than a day points at rows. A flag from a time of day on keeps covering that day.
+   * shorter than a day points at rows. The bounds of a flag, other than 00 UTC, may be local
+   * midnights or times of day, so it covers every day that includes some of its period.
    */
   static TimeRange summaries(TimeRange period, boolean adjusts) {
     if (isShort(period)) {
       return period;
     }
-    if (adjusts || isDates(period)) {
+    if (adjusts || hasBoundsOn(period, Day.MICROS)) {
       return moved(period, firstSummary(period.fromMicros()), firstSummary(period.toMicros()));
     }
-    // A summary that is stamped at a bound ends there.
-    return hasBoundsOn(period, OFFSET_STEP)
-        ? moved(period, period.fromMicros() + 1, period.toMicros() + 1)
+    long from = period.fromMicros();
+    long to = period.toMicros();
+    // A summary that is stamped at the start ends there. The day after the end may have 23 hours.
+    return to % MINUTE == 0 && !isLastMinute(to)
+        ? moved(period, from % OFFSET_STEP == 0 ? from + 1 : from, to + Day.MICROS - HOUR - MINUTE)
         : period;
   }
 

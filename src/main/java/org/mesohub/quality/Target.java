@@ -122,6 +122,13 @@ public record Target(
     return new Target(column.variable(), column.level(), column.sensor(), ANY);
   }
 
+  /** Whether a column is a gauge's running total, which restarts at a join. */
+  public static boolean isCounter(Column column) {
+    return List.of(
+            PlainNames.SINCE_LOCAL_MIDNIGHT, PlainNames.SINCE_0000_UTC, "precipitation_gauge_total")
+        .contains(column.variable());
+  }
+
   public boolean covers(Column column) {
     return column.kind() != ValueKind.TEXT
         && (intervalSeconds == ANY || intervalSeconds == column.intervalSeconds())

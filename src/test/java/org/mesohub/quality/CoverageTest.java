@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
@@ -29,7 +30,11 @@ class CoverageTest {
   private final List<Edit> edits = new ArrayList<>();
 
   private void offset(String cluster, String variable, int amount, long from) {
-    var change = new Change.Adjust(variable, Operation.OFFSET, BigDecimal.valueOf(amount), "m/s");
+    offset(cluster, variable, amount, "m/s", from);
+  }
+
+  private void offset(String cluster, String variable, int amount, String unit, long from) {
+    var change = new Change.Adjust(variable, Operation.OFFSET, BigDecimal.valueOf(amount), unit);
     var stamp = new Stamp("b" + edits.size(), cluster, 1, edits.size(), "", "");
     edits.add(new Edit(ROOF, new TimeRange(from, 100), change, "r", stamp, 0));
   }
@@ -131,9 +136,11 @@ class CoverageTest {
   @Test
   void a_date_covers_its_summary_if_the_zones_are_equal_or_one_is_utc() {
     for (long offset = -10 * HOUR; offset <= 13 * HOUR; offset += 15 * MINUTE) {
+      // Only an adjustment maps local dates to a table in UTC; a flag covers both days.
       for (long[] zones : new long[][] {{offset, offset}, {offset, 0}, {0, offset}}) {
         TimeRange rows =
-            RulePeriod.summaries(new TimeRange(-zones[0], Day.MICROS - zones[0]), false);
+            RulePeriod.summaries(
+                new TimeRange(-zones[0], Day.MICROS - zones[0]), zones[0] != 0 && zones[1] == 0);
         for (int date = -1; date <= 1; date++) {
           long end = (date + 1) * Day.MICROS - zones[1];
           assertThat(List.of(rows.contains(end - MINUTE), rows.contains(end)))
@@ -150,5 +157,18 @@ class CoverageTest {
     assertThat(RulePeriod.summaries(afternoon, false).contains(Day.MICROS - MINUTE)).isTrue();
     var twoRows = new TimeRange(0, Day.MICROS + 1);
     assertThat(RulePeriod.summaries(twoRows, false)).isEqualTo(twoRows);
+  }
+
+  @Test
+  void possible_readings_stay_within_physical_limits_after_all_adjustments() {
+    offset("", "relative_humidity", 12, "%", 0);
+    offset("", "relative_humidity", -4, "%", 0);
+    for (String name : List.of("relative_humidity", "RH_Max")) {
+      assertThat(adjusted(Column.decimal(name, 0, "%"), 50, 90, 100, 103, 150))
+          .containsExactly(58, 98, 100, 100, 158);
+    }
+    offset("", PlainNames.RADIATION, -30, "W/m2", 0);
+    assertThat(adjusted(Column.decimal(PlainNames.RADIATION, 0, "W/m2"), 0, -2, 500, -99))
+        .containsExactly(0, 0, 470, -129);
   }
 }

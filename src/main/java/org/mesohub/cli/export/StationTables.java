@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.client.NodeClient;
@@ -27,6 +28,7 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.ShowResponse;
+import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Target;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Channels;
@@ -87,6 +89,7 @@ final class StationTables {
 
     Csv flags = PackageTable.flags.empty();
     Csv adjustments = PackageTable.adjustments.empty();
+    var byStation = rules.stream().collect(Collectors.groupingBy(Edit::station));
     for (Edit edit : rules) {
       var rule = (Change.Rule) edit.change();
       if (!contents.stations.containsKey(edit.station()) || !isSelected(rule, contents)) {
@@ -100,7 +103,9 @@ final class StationTables {
       } else {
         cells.add(((Change.Flag) rule).grade().toString());
       }
-      cells.add(edit.reason());
+      cells.add(
+          edit.reason()
+              + Overlaps.repetition(edit, byStation.getOrDefault(edit.station(), List.of())));
       row(rule instanceof Change.Flag ? flags : adjustments, edit.station(), cells);
     }
     tables.put(PackageTable.stations, stations);

@@ -1,11 +1,20 @@
 package org.mesohub.cli.read;
 
 import java.time.ZoneId;
+import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.format.ControlCodes;
+import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.StationEdit;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
 
 /**
  * Prints the notices of a finished read on standard error, for every command that reads rows.
@@ -26,6 +35,9 @@ public record ReadNotices(
       console.message(
           "some values are adjusted, which this format cannot mark; --raw returns the originals, as needed for a file that is put again");
     }
+    if (request.getRaw() && contents.hasCounter && contents.rows() > 1) {
+      warnOfJoins();
+    }
     contents.losses.forEach(console::message);
     contents.unadjustable.notices().forEach(console::message);
     if (!quiet) {
@@ -38,5 +50,26 @@ public record ReadNotices(
       }
     }
     return PeerOutcomeText.tell(console, end.getPeersList(), quiet);
+  }
+
+  private void warnOfJoins() {
+    var renames =
+        ListEditsRequest.newBuilder()
+            .addKinds("rename")
+            .addAllStations(request.getSelection().getStationsList())
+            .addAllNetworks(request.getSelection().getNetworksList());
+    try {
+      for (StationEdit listed : StationCalls.list(client, renames.build())) {
+        Edit edit = EditCodec.read(listed);
+        if (edit.change() instanceof Change.Rename rename && rename.join() != null) {
+          console.message(
+              ControlCodes.inLine(
+                  "%s was joined with %s, and these rows do not show where a counter changes gauges; to copy them with the right totals, put each gauge's rows under its own id, and join those"
+                      .formatted(edit.station(), rename.id())));
+        }
+      }
+    } catch (CallException | CliException e) {
+      // The rows are complete; anonymous readers and older nodes cannot list edits.
+    }
   }
 }

@@ -11,6 +11,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.quality.Target;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.query.VariableNames;
 
@@ -29,6 +30,9 @@ public final class ResultContents {
 
   /** Whether values are adjusted, and the output does not mark them. */
   boolean hidesAdjustments;
+
+  /** Whether it has the running total of a gauge. */
+  boolean hasCounter;
 
   /** What else the output format has left out or assumed, as lines for the user. */
   final List<String> losses = new ArrayList<>();
@@ -54,6 +58,7 @@ public final class ResultContents {
   }
 
   void add(ObservationBatch batch) {
+    hasCounter |= batch.columns().stream().map(ColumnVector::column).anyMatch(Target::isCounter);
     if (tracksStations) {
       var used = new BitSet();
       for (int row = 0; row < batch.rows(); row++) {

@@ -16,6 +16,7 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.query.GaugeRules;
+import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
 /** Names the dates of a daily table that a rule covers, and warns if they are not those given. */
@@ -76,7 +77,9 @@ final class CoveredDates {
     int afterFrom = date.compareTo(from.toLocalDate().toString());
     int afterTo = date.compareTo(to.toLocalDate().toString());
     boolean isPartial = (afterFrom == 0 && !isMidnight(from)) || (afterTo == 0 && !isMidnight(to));
-    dates.differ |= !isPartial && isCovered != (afterFrom >= 0 && afterTo < 0);
+    boolean escapes =
+        !isCovered && edit.change() instanceof Change.Flag && RulePeriod.isDates(edit.period());
+    dates.differ |= isPartial ? escapes : isCovered != (afterFrom >= 0 && afterTo < 0);
   }
 
   private static boolean isMidnight(ZonedDateTime time) {
@@ -106,7 +109,7 @@ final class CoveredDates {
                   + (dropsOtherRain
                       ? ", and totals also lose an adjacent day that reaches into its period"
                       : "")
-                  + "; if you mean other dates, withdraw it and give the --zone in which the table was put");
+                  + "; if you mean other dates, withdraw it and give them with the --zone in which the table was put");
     } else if (!all.isEmpty()) {
       run.report("  " + text);
     }

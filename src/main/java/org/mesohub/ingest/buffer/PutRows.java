@@ -1,14 +1,22 @@
 package org.mesohub.ingest.buffer;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.mesohub.api.PutExtent;
+import org.mesohub.api.PutOutcome;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.FoundRows;
+import org.mesohub.query.Selection;
 import org.mesohub.segment.ChunkSummary;
 import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.Origin;
@@ -19,6 +27,8 @@ import org.mesohub.segment.Withdrawals;
 
 /** The rows of a finished put, ready to be read in key order as often as needed. */
 public sealed interface PutRows extends AutoCloseable {
+  int EXTENT_STATIONS_MAX = 500;
+
   long rows();
 
   /** The stored cells that the rows withdraw without mentioning them. */
@@ -34,6 +44,23 @@ public sealed interface PutRows extends AutoCloseable {
   /** Columns of all rows. */
   default Set<Column> columns() {
     return inMemory().columns().stream().map(ColumnVector::column).collect(Collectors.toSet());
+  }
+
+  /** The stations, times and columns of the rows, which lie in some days. */
+  default PutExtent extent(PutOutcome.Span days) {
+    boolean isLarge = this instanceof Spilled || inMemory().stations().size() > EXTENT_STATIONS_MAX;
+    long from =
+        this instanceof Spilled
+            ? days.first().epochDay() * Day.MICROS
+            : Arrays.stream(inMemory().timeMicros(), 0, inMemory().rows()).min().orElseThrow();
+    List<StationSelector> stations =
+        isLarge
+            ? List.of()
+            : inMemory().stations().stream()
+                .map(id -> new StationSelector(id.network(), id.station()))
+                .toList();
+    var range = new TimeRange(from, (days.last().epochDay() + 1L) * Day.MICROS);
+    return new PutExtent(new Selection(range, stations, networks(), null, List.of()), columns());
   }
 
   /** The rows where they are one batch. */

@@ -2,12 +2,17 @@ package org.mesohub.ingest.commit;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.mesohub.api.PutExtent;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
@@ -15,6 +20,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.quality.Coverage;
+import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Rules;
 import org.mesohub.query.StoredVersions;
 import org.mesohub.segment.Fold;
@@ -22,6 +28,8 @@ import org.mesohub.segment.PutDiff;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
 import org.mesohub.station.Renames;
 
 /**
@@ -32,6 +40,9 @@ import org.mesohub.station.Renames;
 final class AdjustedValueSearch {
   /** Keys that are looked up at once. */
   private static final int KEYS_MAX = 1 << 14;
+
+  /** The age of the oldest row of a feed that sends the previous day. */
+  private static final long FEED_DELAY_MICROS = 2 * Day.MICROS;
 
   /** Tables that round or convert a value keep at least two decimals. */
   private static final double STEP_MAX = 0.01;
@@ -80,13 +91,26 @@ final class AdjustedValueSearch {
       ObservationBatch rows,
       PutDiff.Result diff,
       int[] putOf,
-      PutTally[] tallies) {
-    if (diff.changed() == null || store.at().edits().isEmpty()) {
+      PutTally[] tallies,
+      long nowMicros) {
+    VersionBatch changed = diff.changed();
+    if (changed == null || store.at().edits().isEmpty()) {
       return;
     }
 
     Renames renames = store.at().edits().ledger().renames();
     PutTally.noteOtherStations(renames, rows, putOf, tallies);
+    if (Stream.of(tallies).anyMatch(tally -> tally.adjusted().caution().isEmpty())) {
+      Map<RowKey, Edit> covered =
+          coveredOldRows(store.at().edits().rules(), changed.rows(), nowMicros);
+      for (int row = 0; !covered.isEmpty() && row < rows.rows(); row++) {
+        Edit edit = covered.get(RowKey.of(rows, row));
+        if (edit != null && tallies[putOf[row]].adjusted().caution().isEmpty()) {
+          tallies[putOf[row]] =
+              tallies[putOf[row]].plus(new AdjustedValues(0, 0, "", caution(edit)));
+        }
+      }
+    }
     // A download has the current id, so it is new beside the rows of a former one.
     if (diff.counts().stream().anyMatch(put -> put.corrected() > 0)
         || (!renames.isEmpty() && rows.stations().stream().anyMatch(renames.renamed()::contains))) {
@@ -94,6 +118,39 @@ final class AdjustedValueSearch {
       search.compare(renames);
       search.incoming.forEach(column -> search.tally(column, putOf, tallies));
     }
+  }
+
+  /**
+   * The rows that are no feed's, each with an adjustment of its values or else a join of its
+   * counter.
+   */
+  private static Map<RowKey, Edit> coveredOldRows(
+      Rules rules, ObservationBatch rows, long nowMicros) {
+    var found = new HashMap<RowKey, Edit>();
+    Coverage coverage = rules.coverStored(rows);
+    for (ColumnVector cells : rows.columns()) {
+      coverage.forEachChange(
+          cells,
+          (edit, row) -> {
+            if (rows.timeMicros()[row]
+                < Math.max(
+                    edit.stamp().timeMicros() - PutExtent.FRESH_MICROS,
+                    nowMicros - FEED_DELAY_MICROS)) {
+              found.merge(
+                  RowKey.of(rows, row),
+                  edit,
+                  (first, next) -> first.change() instanceof Change.Adjust ? first : next);
+            }
+          });
+    }
+    return found;
+  }
+
+  private static String caution(Edit edit) {
+    return edit.change() instanceof Change.Rename join
+        ? "%s was joined with %s, and a download has the counters of both under one id; if this put is one, totals may now count the step between them as precipitation: revert it, and put each gauge's rows under its own id"
+            .formatted(edit.station(), join.id())
+        : Overlaps.putWarning(edit);
   }
 
   private void compare(Renames renames) {
@@ -165,13 +222,13 @@ final class AdjustedValueSearch {
       for (int at = from; at < to; at++) {
         for (int row : matches.get(at)) {
           if (cells.isPresent(at) && given.isPresent(row)) {
-            double value = value(given, row);
+            double value = Coverage.value(given, row);
             double step =
                 given instanceof ColumnVector.Decimals
                     ? Math.min(STEP_MAX, Decimal.toDouble(1, given.states()[row]))
                     : 0;
             equal[row] |=
-                Math.abs(value - conversion.apply(value(cells, at)))
+                Math.abs(value - conversion.apply(Coverage.value(cells, at)))
                     <= step / 2 + FLOAT_ERROR * Math.abs(value);
           }
         }
@@ -179,21 +236,15 @@ final class AdjustedValueSearch {
     };
   }
 
-  private static double value(ColumnVector cells, int row) {
-    return cells instanceof ColumnVector.Decimals decimals
-        ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
-        : ((ColumnVector.Floats) cells).values()[row];
-  }
-
   /** A value that no adjustment changes, such as a dry hour, is no evidence. */
   private void tally(Incoming column, int[] putOf, PutTally[] tallies) {
     for (int row = 0; row < rows.rows(); row++) {
       PutTally tally = tallies[putOf[row]];
       if (column.has(row) && !column.adjusted[row]) {
-        tallies[putOf[row]] = tally.plus(new AdjustedValues(0, 1, ""));
+        tallies[putOf[row]] = tally.plus(new AdjustedValues(0, 1, "", ""));
       } else if (column.has(row) && !column.raw[row]) {
         String example = tally.adjusted().equal() == 0 ? example(column.cells, row) : "";
-        tallies[putOf[row]] = tally.plus(new AdjustedValues(1, 0, example));
+        tallies[putOf[row]] = tally.plus(new AdjustedValues(1, 0, example, ""));
       }
     }
   }

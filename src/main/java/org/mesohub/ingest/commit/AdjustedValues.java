@@ -12,9 +12,11 @@ import org.mesohub.api.ApiException;
  * @param equal the values that equal the adjusted reading of the stored one, and not that itself
  * @param others the values under an adjustment that are new, or differ from that reading
  * @param example describes the first equal value; empty for none
+ * @param caution what follows if the put is a download although no value is equal; empty for
+ *     nothing
  */
-public record AdjustedValues(long equal, long others, String example) {
-  static final AdjustedValues NONE = new AdjustedValues(0, 0, "");
+public record AdjustedValues(long equal, long others, String example, String caution) {
+  static final AdjustedValues NONE = new AdjustedValues(0, 0, "", "");
 
   /**
    * The formats in which a download may lack a mark. Others are feeds, which cannot act on a
@@ -35,14 +37,19 @@ public record AdjustedValues(long equal, long others, String example) {
 
   AdjustedValues plus(AdjustedValues more) {
     return new AdjustedValues(
-        equal + more.equal, others + more.others, equal > 0 ? example : more.example);
+        equal + more.equal,
+        others + more.others,
+        equal > 0 ? example : more.example,
+        caution.isEmpty() ? more.caution : caution);
+  }
+
+  static boolean mayBeDownload(String format) {
+    return Stream.of(format.split("\\+")).anyMatch(DOWNLOADS::contains);
   }
 
   /** Null if the equal values may be so by chance: they are a minority, or come from a feed. */
   @Nullable ApiException refusal(String format) {
-    return equal == 0
-            || equal < others
-            || Stream.of(format.split("\\+")).noneMatch(DOWNLOADS::contains)
+    return equal == 0 || equal < others || !mayBeDownload(format)
         ? null
         : new ApiException(
             ApiException.Reason.INVALID,
@@ -51,9 +58,9 @@ public record AdjustedValues(long equal, long others, String example) {
                 + " (&.raw=true); if these are new readings, put them together with more unchanged rows, or first delete the stored ones");
   }
 
-  List<String> warnings() {
+  List<String> warnings(String format) {
     return equal == 0
-        ? List.of()
+        ? (caution.isEmpty() || !mayBeDownload(format) ? List.of() : List.of(caution))
         : List.of(
             finding()
                 + "; if the input is a download, they are now adjusted twice: revert this put, and get the rows with --raw");

@@ -532,7 +532,8 @@ public final class CommitPreparer {
       if (diff.counts().stream().anyMatch(put -> put.unchanged() + put.corrected() > 0)) {
         Conflicts.collect(rows, putOf, conflicts);
       }
-      AdjustedValueSearch.count(new StoredVersions(engine, basis), rows, diff, putOf, tallies);
+      AdjustedValueSearch.count(
+          new StoredVersions(engine, basis), rows, diff, putOf, tallies, nowMicros);
       VersionBatch changed = diff.changed();
       if (changed != null) {
         days.changed(changed.rows(), diff.created());

@@ -402,7 +402,7 @@ public final class PutGroupCommit {
   private static void complete(PutJob job, PreparedCommit draft, int put, long commit) {
     PutTally tally = draft.tallies().get(put);
     PutOutcome outcome =
-        PutOutcomes.of(job.info(), tally, tally.changes() ? commit : 0, draft.conflicts().get(put));
+        PutOutcomes.of(job, tally, tally.changes() ? commit : 0, draft.conflicts().get(put));
     job.done().complete(outcome);
   }
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.PutExtent;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
@@ -25,13 +26,25 @@ public final class PutOutcomes {
   private PutOutcomes() {}
 
   static PutOutcome of(PutInfo info, PutTally tally, long commit) {
-    return of(info, tally, commit, Conflicts.NONE);
+    return of(info, tally, commit, false, "", info.findings());
   }
 
-  static PutOutcome of(PutInfo info, PutTally tally, long commit, Conflicts conflicts) {
-    PutFindings own = info.with(List.of(), tally.warnings()).findings();
-    PutFindings findings = ConflictReport.addTo(own, info.format(), conflicts);
-    return of(info, tally, commit, false, "", findings);
+  static PutOutcome of(PutJob job, PutTally tally, long commit, Conflicts conflicts) {
+    PutInfo info = job.info();
+    PutFindings own = info.with(List.of(), tally.warnings(info.format())).findings();
+    PutFindings all = ConflictReport.addTo(own, info.format(), conflicts);
+    PutOutcome.Span days = info.span();
+    PutExtent extent =
+        days != null && tally.changes() && AdjustedValues.mayBeDownload(info.format())
+            ? job.rows().extent(days)
+            : null;
+    return of(
+        info,
+        tally,
+        commit,
+        false,
+        "",
+        new PutFindings(all.rejectedCells(), all.notes(), all.warnings(), null, extent));
   }
 
   private static PutOutcome of(

@@ -10,7 +10,7 @@ import org.mesohub.station.Renames;
 /**
  * The row counts of one put, by outcome.
  *
- * @param idWarning about rows that count for another station; empty for none
+ * @param remarks distinct warnings about its rows
  */
 public record PutTally(
     long stored,
@@ -18,15 +18,17 @@ public record PutTally(
     long corrected,
     long future,
     AdjustedValues adjusted,
-    String idWarning) {
+    List<String> remarks) {
+  private static final int REMARKS_MAX = 5;
+
   static final PutTally NONE = new PutTally(0, 0, 0, 0);
 
   public PutTally(long stored, long unchanged, long corrected, long future) {
-    this(stored, unchanged, corrected, future, AdjustedValues.NONE, "");
+    this(stored, unchanged, corrected, future, AdjustedValues.NONE, List.of());
   }
 
   PutTally plus(AdjustedValues more) {
-    return new PutTally(stored, unchanged, corrected, future, adjusted.plus(more), idWarning);
+    return new PutTally(stored, unchanged, corrected, future, adjusted.plus(more), remarks);
   }
 
   PutTally plus(PutDiff.Counts counts, long moreFuture) {
@@ -36,7 +38,20 @@ public record PutTally(
         corrected + counts.corrected(),
         future + moreFuture,
         adjusted,
-        idWarning);
+        remarks);
+  }
+
+  /** With a further warning, unless that is empty, known or one too many. */
+  PutTally warned(String text) {
+    return text.isEmpty() || remarks.contains(text) || remarks.size() >= REMARKS_MAX
+        ? this
+        : new PutTally(
+            stored,
+            unchanged,
+            corrected,
+            future,
+            adjusted,
+            Stream.concat(remarks.stream(), Stream.of(text)).toList());
   }
 
   /** With some rows counted anew. */
@@ -47,22 +62,18 @@ public record PutTally(
         corrected - before.corrected() + after.corrected(),
         future,
         adjusted,
-        idWarning);
+        remarks);
   }
 
   /** Notes the puts with rows that count for another station than their id suggests. */
   static void noteOtherStations(
       Renames renames, ObservationBatch rows, int[] putOf, PutTally[] tallies) {
+    var warned = new boolean[tallies.length];
     for (int row = 0; !renames.isEmpty() && row < rows.rows(); row++) {
-      PutTally own = tallies[putOf[row]];
-      String warning =
-          own.idWarning.isEmpty()
-              ? idWarning(renames, rows.stationAt(row), rows.timeMicros()[row])
-              : "";
-      if (!warning.isEmpty()) {
-        tallies[putOf[row]] =
-            new PutTally(
-                own.stored, own.unchanged, own.corrected, own.future, own.adjusted, warning);
+      if (!warned[putOf[row]]) {
+        String warning = idWarning(renames, rows.stationAt(row), rows.timeMicros()[row]);
+        tallies[putOf[row]] = tallies[putOf[row]].warned(warning);
+        warned[putOf[row]] = !warning.isEmpty();
       }
     }
   }
@@ -80,10 +91,8 @@ public record PutTally(
             .formatted(id, corrected);
   }
 
-  List<String> warnings() {
-    return Stream.concat(
-            adjusted.warnings().stream(), Stream.of(idWarning).filter(text -> !text.isEmpty()))
-        .toList();
+  List<String> warnings(String format) {
+    return Stream.concat(adjusted.warnings(format).stream(), remarks.stream()).toList();
   }
 
   boolean changes() {

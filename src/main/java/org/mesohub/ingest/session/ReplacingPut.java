@@ -156,7 +156,8 @@ public final class ReplacingPut {
         put.span(),
         put.takenBy(),
         put.withoutPosition(),
-        new PutFindings(put.findings().rejectedCells(), notes, warnings));
+        new PutFindings(
+            put.findings().rejectedCells(), notes, warnings, null, put.findings().extent()));
   }
 
   private static String rows(long count) {

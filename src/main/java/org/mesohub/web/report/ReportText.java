@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Target;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.query.AnswerSources.Source;
@@ -263,7 +264,8 @@ final class ReportText {
         relevant(Objects.requireNonNullElse(provenance.rules(), List.of()))
             .filter(this::isInPeriod)
             .toList();
-    var notes = new ArrayList<>(rules.stream().limit(RULES_MAX).map(this::rule).toList());
+    var notes =
+        new ArrayList<>(rules.stream().limit(RULES_MAX).map(edit -> rule(edit, rules)).toList());
     if (rules.size() > RULES_MAX) {
       String more = "%s more, which 'mesohub flag --list' and 'mesohub adjust --list' show.";
       notes.add(new Note("Flags", more.formatted(rules.size() - RULES_MAX)));
@@ -271,7 +273,7 @@ final class ReportText {
     return notes;
   }
 
-  private Note rule(Edit edit) {
+  private Note rule(Edit edit, List<Edit> listed) {
     var rule = (Change.Rule) edit.change();
     TimeRange period = edit.period();
     String times =
@@ -286,12 +288,13 @@ final class ReportText {
     return new Note(
         rule instanceof Change.Flag ? "Flag" : "Adjustment",
         joined(
-            ": ",
-            joined(
-                ", ",
-                rule.variable() + " " + rule.effect(),
-                times.isEmpty() ? "at all times" : times),
-            Finding.publishedReason(edit)));
+                ": ",
+                joined(
+                    ", ",
+                    rule.variable() + " " + rule.effect(),
+                    times.isEmpty() ? "at all times" : times),
+                Finding.publishedReason(edit))
+            + Overlaps.repetition(edit, listed));
   }
 
   private String time(long micros) {

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -220,8 +223,11 @@ class RuleCoverageIT {
     hourly("a", "air_temperature[Cel]", "10", "10", "10");
     rule("a", "adjust -v temperature --offset=2Cel");
 
-    assertThat(hourly("a", "air_temperature[Cel]", "11").err).doesNotContain("twice");
-    assertThat(hourly("a", "air_temperature[Cel]", "11", "12", "10").err).contains("twice");
+    assertThat(hourly("a", "air_temperature[Cel]", "11").err)
+        .contains("if they were downloaded")
+        .doesNotContain("of the values equal");
+    assertThat(hourly("a", "air_temperature[Cel]", "11", "12", "10").err)
+        .contains("of the values equal", "twice");
     Run feed =
         put(
             "a",
@@ -258,7 +264,7 @@ class RuleCoverageIT {
     "a, America/Denver, UTC",
     "b, America/Denver, UTC",
     "a, Pacific/Auckland, UTC",
-    "a, UTC, Europe/Berlin",
+    "a, Europe/Berlin, Europe/Berlin",
     "a, Asia/Tokyo, Asia/Tokyo"
   })
   void a_flag_covers_its_date_of_a_daily_table(String at, String table, String zone) {
@@ -355,6 +361,15 @@ class RuleCoverageIT {
     assertThat(ok("new", "adjust --list").err).containsOnlyOnce("both apply");
     assertThat(values("new", "air_temperature --where air_temperature>8.5Cel"))
         .containsExactly(9.0);
+    Path files = folder.resolve("package");
+    ok("new", "export --package " + files);
+    try (var all = Files.walk(files)) {
+      assertThat(all.filter(file -> file.endsWith("adjustments.csv")).findFirst().orElseThrow())
+          .content()
+          .containsOnlyOnce("applies once");
+    }
+    assertThat(ok("new", "report -s $ --month 2024-06").out.replaceAll("\\s+", " "))
+        .containsOnlyOnce("applies once");
     String undo =
         Pattern.compile("adjust --withdraw \\S+")
             .matcher(made)
@@ -363,5 +378,154 @@ class RuleCoverageIT {
             .orElseThrow()
             .group();
     assertThat(ok("new", undo).err).contains("still applies");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "csv" + TABLE,
+        "csvp" + TABLE,
+        "json" + TABLE,
+        "csv" + TABLE + "&orderByMean(%22network,station,time/1day%22)",
+        SERIES + "&output=csv"
+      })
+  void an_unmarked_download_names_its_adjustment_at_a_peer_and_after_a_deletion(String path) {
+    hourly("a", "air_temperature[Cel],latitude[deg],longitude[deg]", "10,40,7", "11,40,7");
+    rule("a", "adjust -v temperature --offset=2Cel");
+    byte[] download =
+        http("a", path.startsWith("/") ? path : "/erddap/tabledap/observations." + path).bytes();
+
+    assertThat(run("b", "put - --network 7", download).ok().err)
+        .contains(named("7/$ from cluster a applies"), "--raw");
+    ok("a", "delete --station $ --yes");
+    assertThat(run("a", "put - --network 7", download).ok().err)
+        .contains(named("7/$ applies"), "--raw");
+  }
+
+  @Test
+  void fresh_rows_and_other_variables_get_no_warning() {
+    hourly("a", "air_temperature[Cel]", "10");
+    rule("a", "adjust -v temperature --offset=2Cel");
+    String grown =
+        "network,station,time,air_temperature[Cel]\n7,$,2024-06-10T01:00:00Z,10\n7,$,%s,5\n"
+            .formatted(Instant.now().truncatedTo(ChronoUnit.MINUTES));
+
+    assertThat(put("a", "", grown).err).doesNotContain("adjust");
+    assertThat(hourly("a", "relative_humidity[%]", "50").err).doesNotContain("adjust");
+    assertThat(hourly("b", "relative_humidity[%]", "50").err).doesNotContain("adjust");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTC", "America/Denver"})
+  void a_flag_between_times_of_day_covers_both_days(String zone) {
+    daily(zone);
+    rule(
+        "a",
+        "flag -v temperature,precipitation --as bad --from 2024-06-10T14:00 --to 2024-06-11T14:00 --zone "
+            + zone);
+
+    assertThat(values("b", "tmax --qc remove")).containsExactly(20.0);
+    assertThat(index("a", "RR", zone)).filteredOn(Double::isFinite).containsExactly(1.0);
+  }
+
+  @Test
+  void the_command_warns_where_a_flag_and_a_table_have_different_midnights() {
+    daily("UTC");
+    assertThat(rule("a", "flag -v temperature --as bad --zone Europe/Berlin" + TENTH).err)
+        .contains("2024-06-09 through 2024-06-10", "--zone");
+    nextStation();
+    daily("America/Denver");
+    assertThat(
+            rule(
+                    "a",
+                    "flag -v temperature --as bad --zone America/Denver --from 2024-06-10T18:00 --to 2024-06-11T18:00")
+                .err)
+        .contains("daily values of 2024-06-11;");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, temperature, rain", "b, T2m, PrcpTot"})
+  void a_rule_covers_both_copies_of_a_loggers_column(String at, String temperature, String rain) {
+    put(
+        "a",
+        " --zone UTC",
+        """
+        TOA5,$,CR1000,1,OS,p,1,Hourly
+        TIMESTAMP,T2m,T2m_Max,Probe,PrcpTot,WSpeed,WindGust,Dir
+        TS,Deg C,Deg C,Deg C,mm,meters/second,m/s,degrees
+        ,Avg,Max,Avg,Tot,WVc,Smp,Smp
+        2024-06-10 03:00:00,10,12,10,1,2,4,90
+        """);
+    Run adjust = rule(at, "adjust --offset=2Cel -v " + temperature);
+    rule(at, "flag --as bad -v " + rain);
+    rule(at, "adjust --gain 2 -v WSpeed");
+    rule(at, "adjust --rotate 10 -v wind_dir");
+
+    String csv = ok("b", "get -s $ -f csv --qc remove" + TENTH).out;
+    Map.of(
+            "T2m[",
+            12.0,
+            "air_temperature",
+            12.0,
+            "T2m_Max",
+            14.0,
+            "Probe",
+            10.0,
+            "WindGust",
+            8.0,
+            "Dir",
+            100.0)
+        .forEach((name, value) -> assertThat(column(csv, name)).as(name).containsExactly(value));
+    assertThat(column(csv, "PrcpTot")).isEmpty();
+    assertThat(column(csv, "lwe")).isEmpty();
+    assertThat(adjust.out).containsOnlyOnce("--withdraw");
+    if (at.equals("a")) {
+      assertThat(adjust.err).contains("does not include Probe").doesNotContain("T2m[");
+    }
+  }
+
+  @Test
+  void the_extremes_at_a_loggers_only_height_belong_to_its_mean() {
+    put(
+        "a",
+        " --zone UTC",
+        """
+        TOA5,$,CR1000,1,OS,p,1,Daily
+        TIMESTAMP,AirTC_3m_Avg,AirTC_3m_Max,AirTC_3m_Min
+        TS,Deg C,Deg C,Deg C
+        ,Avg,Max,Min
+        2024-06-11 00:00:00,10,20,5
+        """);
+    assertThat(index("a", "TX", "UTC")).containsExactly(20.0);
+    assertThat(
+            http("a", "/stats.csv?station=$&every=day&var=air_temperature&stat=min,mean,max")
+                .text())
+        .hasLineCount(2);
+    assertThat(stats("b", "air_temperature", "max")).containsExactly(20.0);
+  }
+
+  @Test
+  void saturated_air_stays_in_a_mean_under_an_offset() {
+    hourly("a", "relative_humidity[%]", "100", "68", "150");
+    rule("a", "adjust -v humidity --offset=12%");
+
+    assertThat(stats("b", "relative_humidity", "mean")).containsExactly(90.0);
+    assertThat(values("a", "relative_humidity --where relative_humidity<=100%"))
+        .containsExactly(100.0, 80.0);
+  }
+
+  @Test
+  void the_download_of_a_joined_counter_and_its_put_name_the_join() {
+    hourly("a", "precipitation_gauge_total[mm]", "20", "21");
+    put(
+        "a",
+        "",
+        "network,station,time,precipitation_gauge_total[mm]\n7,$N,2024-06-10T03:00:00Z,85\n7,$N,2024-06-10T04:00:00Z,86\n");
+    ok("a", "station rename $ $N --join");
+    Run download = ok("a", "get -s $N -f csv --raw" + TENTH);
+
+    assertThat(download.err).contains(named("7/$ was joined with $N"));
+    assertThat(put("a", "", download.out).err).contains(named("7/$ was joined with $N"));
+    assertThat(stats("a", "precipitation", "sum")).containsExactly(2.0);
   }
 }

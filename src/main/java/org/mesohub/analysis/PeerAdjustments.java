@@ -1,0 +1,39 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import java.util.List;
+import org.mesohub.Internal;
+import org.mesohub.api.NodeApi;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.query.VersionRead;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
+
+/** Finds the adjustments that other clusters have made. A version read reports them. */
+@Internal(shared = true)
+public final class PeerAdjustments {
+  private PeerAdjustments() {}
+
+  /** The adjustments in force for some rows, as far as peers answer. */
+  public static Future<List<Edit>> of(NodeApi node, Selection rows) {
+    return node.query(Query.of(rows).asVersions(VersionRead.UNFILTERED))
+        .map(
+            result -> {
+              result.close();
+              VersionRead.Context context = result.header().context();
+              return new Ledger(context == null ? List.of() : context.edits())
+                  .inForce().stream()
+                      .filter(
+                          edit ->
+                              edit.change() instanceof Change.Adjust
+                                  && !edit.stamp().cluster().isEmpty())
+                      .toList();
+            });
+  }
+
+  public static String notCompared(Throwable failure) {
+    return "the adjustments of other clusters were not compared: " + failure.getMessage();
+  }
+}
