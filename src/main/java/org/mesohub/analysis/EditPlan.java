@@ -118,8 +118,10 @@ public final class EditPlan {
         resolved.addAll(named);
       } else if (edit.change() instanceof Change.Rename rename) {
         var id = new StationKey(edit.station().network(), rename.id());
+        // The id as it was given identifies a stored rename that is to become a join.
+        Edit given = edit.of(new StationKey(id.network(), asked.station().station()));
         resolved.add(
-            edit.with(renames.resolve(edit.station(), rename, first(edit.station()), first(id))));
+            given.with(renames.resolve(edit.station(), rename, first(edit.station()), first(id))));
       } else if (edit.change() instanceof Change.Sensor sensor) {
         resolved.add(edit.with(named(sensor)));
       } else {

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerAdjustments;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.LoggedStatistic;

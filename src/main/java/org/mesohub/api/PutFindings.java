@@ -36,7 +36,7 @@ public record PutFindings(
         extent);
   }
 
-  @Internal
+  @Internal(shared = true)
   public PutFindings {
     notes = List.copyOf(notes);
     warnings = List.copyOf(warnings);

@@ -269,6 +269,11 @@ final class FederatedNode implements NodeApi {
   }
 
   @Override
+  public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
+    return local.stationsAsOf(selection, commit);
+  }
+
+  @Override
   public Future<ReadableStations> readableStations(Selection selection) {
     return local.readableStations(selection);
   }

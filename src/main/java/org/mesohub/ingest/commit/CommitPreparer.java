@@ -483,6 +483,13 @@ public final class CommitPreparer {
     private PutDiff.Result recorded(
         VersionBatch incoming, @Nullable VersionBatch revised, int[] putOf, PutDiff.Result plain) {
       PutDiff.Result diff = revised == null ? plain : diff(revised, putOf, stored(revised.rows()));
+      diff =
+          OverriddenCells.compare(
+              new StoredVersions(engine, basis),
+              revised == null ? incoming : revised,
+              diff,
+              putOf,
+              (warning, put) -> tallies[put] = tallies[put].warned(warning));
       repeats.add(revised == null ? incoming : revised, putOf, diff);
       return diff;
     }
@@ -534,6 +541,11 @@ public final class CommitPreparer {
       }
       AdjustedValueSearch.count(
           new StoredVersions(engine, basis), rows, diff, putOf, tallies, nowMicros);
+      MovedCoordinates.find(
+          new StoredVersions(engine, basis),
+          rows,
+          diff,
+          (text, row) -> tallies[putOf[row]] = tallies[putOf[row]].warned(text));
       VersionBatch changed = diff.changed();
       if (changed != null) {
         days.changed(changed.rows(), diff.created());

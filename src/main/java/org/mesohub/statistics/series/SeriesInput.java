@@ -16,10 +16,11 @@ public interface SeriesInput {
     if (subject.kind() == Subject.Kind.AMOUNT) {
       return List.of(new AmountInput(request, subject, header));
     }
-    List<Column> columns = header.stream().map(subject::meaning).toList();
+    var lone = new LoneExtremes(header, subject);
+    List<Column> columns = lone.columns;
     List<Column> means = ReportedExtremes.means(request, subject, columns);
     return QuantityCells.of(columns, means, subject::matches).stream()
-        .<SeriesInput>map(cells -> new ValueInput(request, subject, cells, columns))
+        .<SeriesInput>map(cells -> new ValueInput(request, subject, cells, lone))
         .toList();
   }
 

@@ -40,6 +40,7 @@ final class ValueInput implements SeriesInput {
 
   final Samples samples = new Samples();
   private final Subject subject;
+  private final LoneExtremes lone;
   private final boolean holdsMaxima;
 
   /** The companion's cells in the current batch, by unit. */
@@ -52,7 +53,9 @@ final class ValueInput implements SeriesInput {
   private long[] scratchTimes = {};
   private ColumnVector.@Nullable Texts marks;
 
-  ValueInput(StatisticsRequest request, Subject subject, QuantityCells cells, List<Column> header) {
+  ValueInput(StatisticsRequest request, Subject subject, QuantityCells cells, LoneExtremes lone) {
+    List<Column> header = lone.columns;
+    this.lone = lone;
     this.request = request;
     this.subject = subject;
     this.holdsMaxima = MAXIMA.matcher(subject.variable()).matches();
@@ -100,7 +103,8 @@ final class ValueInput implements SeriesInput {
   }
 
   @Override
-  public void read(ObservationBatch batch) {
+  public void read(ObservationBatch stored) {
+    ObservationBatch batch = lone.apply(stored);
     cells.read(batch);
     dates.read(batch);
     reported.read(batch);
@@ -111,7 +115,12 @@ final class ValueInput implements SeriesInput {
 
   @Override
   public boolean readsExtreme(Column column) {
-    return holdsMeans && reported.reads(subject.meaning(column));
+    return (holdsMeans && reported.reads(subject.meaning(column)))
+        || lone.target(column)
+            .filter(
+                moved ->
+                    (holdsMeans && reported.reads(moved)) || name().equals(VariableNames.of(moved)))
+            .isPresent();
   }
 
   /** The companion's cells in the current batch: each row's first value. */

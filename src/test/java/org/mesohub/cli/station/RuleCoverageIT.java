@@ -502,6 +502,22 @@ class RuleCoverageIT {
                 .text())
         .hasLineCount(2);
     assertThat(stats("b", "air_temperature", "max")).containsExactly(20.0);
+
+    put(
+        "a",
+        " --zone UTC",
+        """
+        TOA5,$T,CR1000,1,OS,p,1,Daily
+        TIMESTAMP,AirTC_2m_Avg,AirTC_2m_Max,AirTC_3m_Avg,AirTC_3m_Max
+        TS,Deg C,Deg C,Deg C,Deg C
+        ,Avg,Max,Avg,Max
+        2024-06-11 00:00:00,10,25,10,24
+        """);
+    assertThat(
+            column(
+                http("a", "/stats.csv?station=$,$T&every=day&var=air_temperature&stat=max").text(),
+                "max"))
+        .containsExactlyInAnyOrder(20.0, 25.0, 24.0);
   }
 
   @Test

@@ -1,9 +1,8 @@
-package org.mesohub.analysis;
+package org.mesohub.api;
 
 import io.vertx.core.Future;
 import java.util.List;
 import org.mesohub.Internal;
-import org.mesohub.api.NodeApi;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VersionRead;
