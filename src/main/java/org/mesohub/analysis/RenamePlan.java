@@ -62,7 +62,7 @@ final class RenamePlan {
     TimeRange both = own.intersect(other);
     if (!both.isEmpty()) {
       warnings.accept(
-          "both have rows from %s to %s: of two values for one time the later put counts; flag the worse sensor before the join to prefer the other"
+          "both have rows from %s to %s: of two values for one time the later put counts unless it is flagged as bad, and totals follow one rain counter at a time"
               .formatted(time(both.fromMicros()), time(both.toMicros() - 1)));
     }
     return new Change.Rename(asked.id(), new Join(own, other));

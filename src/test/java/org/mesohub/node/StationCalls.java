@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.mesohub.api.StationEdits;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.CommitInfo;
 import org.mesohub.proto.v1.CommitsRequest;
 import org.mesohub.proto.v1.EditRequest;
@@ -26,6 +29,8 @@ import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationPeriod;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
 import org.mesohub.proto.v1.StationsRequest;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
 
 /** The calls that concern station records. Requests are in the text format of protobuf. */
 public record StationCalls(NodeFixture node, String token) {
@@ -129,5 +134,17 @@ public record StationCalls(NodeFixture node, String token) {
     } catch (TextFormat.ParseException e) {
       throw new IllegalArgumentException(text, e);
     }
+  }
+
+  /** Renames without looking for a join, as 0.3.0 did; returns the commit. */
+  public long renameUnmarked(String network, String id, String newId) {
+    var edit =
+        new Edit(new StationKey(network, id), TimeRange.ALL, new Change.Rename(newId, null), "");
+    return NodeFixture.await(
+            node.node()
+                .api()
+                .edits()
+                .edit(new StationEdits.Request(List.of(edit), false, "", any -> true)))
+        .commit();
   }
 }

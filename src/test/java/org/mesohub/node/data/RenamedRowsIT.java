@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.PutResponse;
 
 /** The rows of a renamed station through the commands that read and remove them. */
 class RenamedRowsIT {
@@ -36,8 +37,8 @@ class RenamedRowsIT {
     return out.toString(UTF_8).lines().toList();
   }
 
-  private static void put(NodeFixture node, String rows) {
-    node.put(("network,station,time,TMPF,RELH\n" + rows).getBytes(UTF_8));
+  private static PutResponse put(NodeFixture node, String rows) {
+    return node.put(("network,station,time,TMPF,RELH\n" + rows).getBytes(UTF_8));
   }
 
   @Test
@@ -70,12 +71,13 @@ class RenamedRowsIT {
           .contains("7,M,");
       assertThat(lines(node, "get --count")).containsExactly("1");
 
-      // A put is compared with the rows of its own id only.
+      // A repeated value replaces that of the other id only under the current id.
       put(node, "7,A,2024-01-03T00:00:00Z,60,70\n");
       put(node, "7,OLD,2024-01-03T00:00:00Z,61,70\n");
-      put(node, "7,A,2024-01-03T00:00:00Z,60,70\n");
-      assertThat(lines(node, "get -s A -v TMPF")).endsWith("7,A,2024-01-03T00:00:00Z,61");
-      put(node, "7,OLD,2024-01-03T00:00:00Z,60,70\n");
+      assertThat(put(node, "7,A,2024-01-03T00:00:00Z,60,70\n").getCorrected()).isEqualTo(1);
+      assertThat(put(node, "7,A,2024-01-03T00:00:00Z,60,70\n").getUnchanged()).isEqualTo(1);
+      assertThat(put(node, "7,OLD,2024-01-03T00:00:00Z,61,70\n").getWarningsList())
+          .anyMatch(warning -> warning.contains("put them as 7/A"));
       assertThat(lines(node, "get -s A -v TMPF")).endsWith("7,A,2024-01-03T00:00:00Z,60");
     }
   }

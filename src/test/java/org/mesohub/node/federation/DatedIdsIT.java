@@ -437,4 +437,37 @@ class DatedIdsIT {
     edit("OLD", "rename: 'NEW'");
     assertRain("", 6 + 2);
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aJoinThatWasStoredAsAPlainRenameIsFoundAndAmended(boolean reverted) throws Exception {
+    put("FIRST", 0, 10);
+    edit("FIRST", "rename: 'OLD'");
+    put("OLD", 1, 10);
+    put("NEW", 2, 10);
+    edit("OLD", OFFSET);
+    edit("OLD", "describe: {elevation_m: '400'}");
+    edit("NEW", "describe: {elevation_m: '900', name: 'New'}");
+    long rename = calls.renameUnmarked(network, "OLD", "NEW");
+    String later = edit("NEW", OFFSET.replace("-1", "5"));
+    edit("NEW", "describe: {name: 'Roof'}");
+    assertCopyReads("NEW", "NEW=14 NEW=14 NEW=14");
+    String command = "station rename %s/OLD NEW --join";
+    assertThat(run("station show %s/NEW"))
+        .contains(command.formatted(network))
+        .containsOnlyOnce("--join");
+
+    if (reverted) {
+      revert(rename);
+    }
+    assertThat(run(command)).contains("the records of OLD apply").doesNotContain(later);
+
+    assertReads("NEW", "NEW=14 NEW=14 NEW=15");
+    assertCopyReads("NEW", "NEW=14 NEW=14 NEW=15");
+    assertThat(calls.periods(network + "/NEW"))
+        .extracting(one -> one.getFields().getName() + one.getFields().getElevationM())
+        .containsExactly("Roof400", "Roof900");
+    assertThat(run("station show %s/NEW")).doesNotContain("--join");
+    assertThat(run(command)).contains("nothing changed");
+  }
 }
