@@ -25,6 +25,7 @@ import org.mesohub.station.Description.Field;
 import org.mesohub.station.History;
 import org.mesohub.station.Period;
 import org.mesohub.station.Renames;
+import org.mesohub.store.StoreException;
 
 /**
  * Finds stored rows to which a put gives the coordinates of a recorded move, as a download does
@@ -56,8 +57,8 @@ final class MovedCoordinates {
     Set<RowKey> found;
     try {
       found = overwritten(store, changed.rows(), diff.created());
-    } catch (InvalidQueryException tooManyRecords) {
-      return; // no read applies these moves either
+    } catch (InvalidQueryException | StoreException unreadable) {
+      return; // station lists that are too large or lost must not stop puts
     }
     var warned = new HashSet<StationKey>();
     for (int row = 0; !found.isEmpty() && row < rows.rows(); row++) {

@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
@@ -275,6 +277,35 @@ class OnePositionIT {
                 "/stats.csv?station=CART&var=air_temperature&stat=mean&every=1d&from=2024-01-20&to=2024-01-21&zone=solar&as-of="
                     + fixed))
         .contains("+01:00");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BACK,BACK", "FORMER,RENAMED"})
+  void aDownloadThatOverwritesCoordinatesIsReported(String stored, String current) {
+    NodeFixture owner = clusters.at("owner");
+    put(stored + ",2024-01-20T12:00:00Z,-30.0,7.0,500");
+    move("owner", stored, "2024-01-15", "-32.0", "9.0");
+    if (!stored.equals(current)) {
+      var rename = EditRequest.newBuilder();
+      rename.addEditsBuilder().setNetwork("n").setStation(stored).setRename(current);
+      NodeFixture.await(owner.call(StationServiceGrpcClient.Edit, List.of(rename.build())));
+    }
+    String download =
+        text(
+            "owner",
+            "/erddap/tabledap/network_n.csv?network,station,time,latitude,longitude,air_temperature&station=%22"
+                + current
+                + "%22");
+    Predicate<String> reported =
+        text -> text.contains(current + " now have the coordinates of its move");
+
+    assertThat(owner.put(download.getBytes(UTF_8)).getWarningsList()).anyMatch(reported);
+    assertThat(put(current + ",2024-01-21T12:00:00Z,-32.0,9.0,900").getWarningsList())
+        .as("a new row")
+        .noneMatch(reported);
+    assertThat(put(current + ",2024-01-20T12:00:00Z,-30.0,7.0,500").getWarningsList())
+        .as("another correction")
+        .noneMatch(reported);
   }
 
   private PutResponse put(String placed) {
