@@ -81,8 +81,8 @@ class ArchitectureTest {
           ingest upkeep;
       alerts: proto hash concurrent observation station catalog query overview cluster api analysis config;
       mqtt: heap hash concurrent observation format api config;
-      http: heap hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache;
-      grpc: heap proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http;
+      http: heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache;
+      grpc: heap concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http;
       senders: hash observation format api admission access config grpc;
       forward: heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc;
@@ -93,7 +93,7 @@ class ArchitectureTest {
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;
-      node: heap proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
+      node: heap concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
       cli: proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery

@@ -2,6 +2,8 @@ package org.mesohub.grpc;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.common.GrpcError;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.mesohub.Internal;
@@ -27,6 +29,7 @@ public final class PortGuard {
   private final Shares unfinished;
   private final Shares calls;
   private final Shares probes = new Shares(PROBES_MAX);
+  private final List<Shares> proxies = new CopyOnWriteArrayList<>();
   private final ConnectionTracker connections;
   private final BooleanSupplier crowded;
   private final ToLongFunction<String> expected;
@@ -138,6 +141,18 @@ public final class PortGuard {
   @Internal(shared = true)
   public long activeCalls() {
     return calls.taken();
+  }
+
+  /** Includes the streams of a connection to the leader in {@link #proxiedCalls}. */
+  @Internal
+  public void addProxy(Shares streams) {
+    proxies.add(streams);
+  }
+
+  /** The number of calls in progress that are proxied to the leader. */
+  @Internal(shared = true)
+  public long proxiedCalls() {
+    return proxies.stream().mapToLong(Shares::taken).sum();
   }
 
   /** The memory of messages that have not arrived completely. */

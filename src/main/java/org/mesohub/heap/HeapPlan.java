@@ -1,5 +1,6 @@
 package org.mesohub.heap;
 
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 
 /**
@@ -8,7 +9,7 @@ import org.mesohub.Internal;
  */
 @Internal(shared = true)
 public enum HeapPlan {
-  RESERVE(Kind.PART, 3, 16, "the runtime, the store, calls, scans and garbage collection"),
+  RESERVE(Kind.PART, 3, 16, "the runtime, the store, calls and garbage collection"),
   PUT_TOKENS(Kind.PART, 1, 16, "put tokens"),
   KEY_INDEX(Kind.PART, 1, 32, "the key index of puts"),
   CACHE_MINIMUM(Kind.PART, 1, 32, "the minimum of the caches"),
@@ -88,8 +89,9 @@ public enum HeapPlan {
         .formatted(subject, bytes() >> 20, label, numerator, denominator, remedy);
   }
 
-  /** Whether a message quotes {@link #exceededBy}; a peer's failure arrives only as text. */
-  public boolean isExceededIn(String message) {
-    return message.contains(" MiB for " + label + " (");
+  /** Whether a message says that a list does not fit; a peer's failure arrives only as text. */
+  public static boolean refusesList(String message) {
+    return Stream.of(STATIONS, POOL)
+        .anyMatch(use -> message.contains(" MiB for " + use.label + " ("));
   }
 }

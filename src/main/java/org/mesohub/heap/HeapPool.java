@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.mesohub.Internal;
 
 /**
- * Keeps the sum of the pooled uses and the caches within {@link HeapPlan#POOL}. Each use has its
- * own account and fairness; the pool reads those accounts, so nothing has to be returned to it.
- * Uses that ask at the same moment may both be admitted, which the reserve absorbs. Thread-safe.
+ * Keeps the sum of the pooled uses and the caches within {@link HeapPlan#POOL}. It reads the
+ * accounts of uses that have their own; the others take a {@link Reservation}. Uses that ask at the
+ * same moment may both be admitted, which the reserve absorbs. Thread-safe.
  */
 @Internal(shared = true)
 public final class HeapPool {
@@ -32,7 +32,7 @@ public final class HeapPool {
   private final long heapBytes;
   private final long cacheBytesMax;
   private final List<Account> accounts = new CopyOnWriteArrayList<>();
-  private final AtomicLong runningBytes = new AtomicLong();
+  private final AtomicLong reservedBytes = new AtomicLong();
 
   /** Guarded by this. */
   private final Map<LongConsumer, HeapPlan> caches = new WeakHashMap<>();
@@ -69,13 +69,39 @@ public final class HeapPool {
 
   /** Runs background work, and charges an estimate up to the ceiling of its use meanwhile. */
   public <T> T run(HeapPlan use, long estimatedBytes, Supplier<T> work) {
-    long bytes = Math.min(estimatedBytes, use.of(heapBytes));
-    runningBytes.addAndGet(bytes);
-    try {
-      makeRoom(0);
+    try (Reservation held = reservation()) {
+      held.growTo(Math.min(estimatedBytes, use.of(heapBytes)));
       return work.get();
-    } finally {
-      runningBytes.addAndGet(-bytes);
+    }
+  }
+
+  /** An empty reservation, which the caller must close. */
+  public Reservation reservation() {
+    return new Reservation();
+  }
+
+  /** The charge of one piece of work. It no longer grows once it is closed. Thread-safe. */
+  public final class Reservation implements AutoCloseable {
+    private long bytes;
+    private boolean closed;
+
+    private Reservation() {}
+
+    /** Raises the charge to a total; false if that is not small and overdraws the pool. */
+    public synchronized boolean growTo(long total) {
+      if (closed || total <= bytes) {
+        return true;
+      }
+      reservedBytes.addAndGet(total - bytes);
+      bytes = total;
+      return total <= SMALL_BYTES || makeRoom(0);
+    }
+
+    @Override
+    public synchronized void close() {
+      reservedBytes.addAndGet(-bytes);
+      bytes = 0;
+      closed = true;
     }
   }
 
@@ -115,7 +141,7 @@ public final class HeapPool {
 
   /** What only caches use; negative if the pool is overdrawn. */
   public long freeBytes() {
-    return HeapPlan.POOL.of(heapBytes) - runningBytes.get() - charged(true) - charged(false);
+    return HeapPlan.POOL.of(heapBytes) - reservedBytes.get() - charged(true) - charged(false);
   }
 
   /** The most that a request can get when no other runs, so that a retry of more is futile. */

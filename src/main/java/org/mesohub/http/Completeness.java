@@ -83,7 +83,7 @@ public final class Completeness {
           new ApiException(
               ApiException.Reason.UNAVAILABLE, causes() + " " + remedies, new Missing(header()));
       // The request may go on with the list of fewer networks, which is checked on its own.
-      missing.values().removeIf(peer -> HeapPlan.STATIONS.isExceededIn(peer.text()));
+      missing.values().removeIf(peer -> HeapPlan.refusesList(peer.text()));
       throw failure;
     }
   }

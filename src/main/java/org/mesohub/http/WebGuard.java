@@ -1,6 +1,7 @@
 package org.mesohub.http;
 
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import org.mesohub.Internal;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.Shares;
@@ -13,8 +14,9 @@ import org.mesohub.statistics.Workspace;
 
 /** Limits the memory, disk space and streams of HTTP clients. One per node; thread-safe. */
 public final class WebGuard {
-  /** Most concurrent event streams; each polls for new rows once a second. */
-  @Internal public static final int LISTENERS_MAX = 256;
+  /** Most concurrent event streams, and most Follow calls; each polls once a second. */
+  @Internal(shared = true)
+  public static final int LISTENERS_MAX = 256;
 
   /** Most plots in progress; each buffers its rows. */
   private static final int PLOTS_MAX = 8;
@@ -26,6 +28,8 @@ public final class WebGuard {
   private final DayVersions dayVersions = new DayVersions();
   private final SendBudget sendBudget;
   private final Shares listeners = new Shares(LISTENERS_MAX);
+  private final Shares followers = new Shares(LISTENERS_MAX);
+  private final AtomicLong peerStationBytes = new AtomicLong();
   private final Turns plots = new Turns(PLOTS_MAX, "plots are being rendered");
 
   /**
@@ -82,6 +86,18 @@ public final class WebGuard {
   @Internal
   public Shares listeners() {
     return listeners;
+  }
+
+  /** The open Follow calls, by caller. */
+  @Internal(shared = true)
+  public Shares followers() {
+    return followers;
+  }
+
+  /** The heap of the cached station lists of peers. */
+  @Internal(shared = true)
+  public AtomicLong peerStationBytes() {
+    return peerStationBytes;
   }
 
   @Internal

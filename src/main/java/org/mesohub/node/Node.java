@@ -26,6 +26,7 @@ import org.mesohub.cluster.LogStop;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RaftVerticle;
 import org.mesohub.cluster.RosterFile;
+import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.deletion.Deletion;
 import org.mesohub.format.profile.Profiles;
@@ -404,7 +405,9 @@ public final class Node {
             .withStations(directory.stored())
             .withTiles(tiles, ComponentSettings.tiles(config.limits()));
     tiles.start(queries::tilePeriods);
-    WorkerExecutor workers = vertx.createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores());
+    WorkerExecutor workers =
+        WorkerPools.closedWith(
+            vertx, vertx.createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores()));
     return new Engine(
         catalogue,
         chunkStore,
@@ -426,8 +429,10 @@ public final class Node {
     return new Ingest(
         vertx,
         // A separate pool: behind queries a put waits twice, and its client retries meanwhile.
-        vertx.createSharedWorkerExecutor(
-            "mesohub-put", 2 * Ports.cores(), PUT_WARN_HOURS, TimeUnit.HOURS),
+        WorkerPools.closedWith(
+            vertx,
+            vertx.createSharedWorkerExecutor(
+                "mesohub-put", 2 * Ports.cores(), PUT_WARN_HOURS, TimeUnit.HOURS)),
         engine.catalogue,
         engine.queries,
         engine.chunkStore,
@@ -563,6 +568,7 @@ public final class Node {
     HeapPool pool = HeapPool.PROCESS;
     pool.chargeStations(this, directory::heapBytes);
     pool.chargeStations(this, started(monitor)::heapBytes);
+    pool.chargeStations(this, ports::peerStationBytes);
     pool.charge(this, started(ingest)::reservedBytes);
     pool.charge(this, ports::heldBytes);
     pool.charge(this, () -> (long) objects.local().activeUploads() << 20); // a block of 1 MiB each

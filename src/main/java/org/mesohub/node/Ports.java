@@ -319,6 +319,10 @@ final class Ports {
     return bytes;
   }
 
+  long peerStationBytes() {
+    return webGuard.peerStationBytes().get();
+  }
+
   private PortGuard guard() {
     var guard =
         new PortGuard(

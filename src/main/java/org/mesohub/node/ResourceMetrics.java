@@ -32,6 +32,8 @@ record ResourceMetrics(MeterRegistry registry) {
    */
   void ports(Collection<PortGuard> ports, WebGuard web, RelayTurns objectReads) {
     slots("calls", () -> ports.stream().mapToLong(PortGuard::activeCalls).sum());
+    slots("proxied_calls", () -> ports.stream().mapToLong(PortGuard::proxiedCalls).sum());
+    slots("follow", web.followers()::taken);
     bytes("partial_messages", () -> ports.stream().mapToLong(PortGuard::unfinishedBytes).sum());
     slots("object_reads", objectReads::taken);
     slots("plots", web::activePlots);

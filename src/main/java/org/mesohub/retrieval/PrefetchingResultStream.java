@@ -7,6 +7,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
+import org.mesohub.heap.HeapPool;
+import org.mesohub.observation.CellLimits;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
@@ -21,6 +25,10 @@ final class PrefetchingResultStream implements AnswerStream {
   /** How long batches without output may keep a worker before other queries get it. */
   private static final long TURN_NANOS = 5_000_000;
 
+  /** A scan holds the current batch and the two that it computes ahead. */
+  private static final int BATCHES_HELD = 3;
+
+  private final HeapPool.Reservation heap = HeapPool.PROCESS.reservation();
   private final Answer answer;
   private final LongSupplier count;
   private final WorkerExecutor workers;
@@ -29,12 +37,19 @@ final class PrefetchingResultStream implements AnswerStream {
   private @Nullable Future<?> ahead;
   private boolean ended;
   private boolean asked;
+  private boolean refusable;
 
   /**
    * @param count counts the rows of the whole answer; blocks
+   * @param refusable whether it fails as OVERLOADED if the pool has no room at its first batch
    */
   PrefetchingResultStream(
-      Answer answer, LongSupplier count, WorkerExecutor workers, Runnable onClose) {
+      Answer answer,
+      LongSupplier count,
+      WorkerExecutor workers,
+      boolean refusable,
+      Runnable onClose) {
+    this.refusable = refusable;
     this.answer = answer;
     this.count = count;
     this.workers = workers;
@@ -97,6 +112,7 @@ final class PrefetchingResultStream implements AnswerStream {
   private <T> @Nullable T pull(Function<AnswerBatch, T> encode) {
     long start = System.nanoTime();
     for (AnswerBatch batch; (batch = answer.next()) != null; ) {
+      charge(batch.rows());
       T result = encode.apply(batch);
       if (!(encode instanceof BatchConsumer<T> consumer && consumer.isEmpty(result))
           || System.nanoTime() - start > TURN_NANOS) {
@@ -106,9 +122,20 @@ final class PrefetchingResultStream implements AnswerStream {
     return null;
   }
 
+  private void charge(ObservationBatch batch) {
+    long cells = (long) batch.rows() * (batch.columns().size() + 1);
+    if (!heap.growTo(BATCHES_HELD * cells * CellLimits.CELL_BYTES) && refusable) {
+      throw new ApiException(
+          ApiException.Reason.OVERLOADED,
+          "the work in progress leaves no heap for this query; try again later, or select fewer rows");
+    }
+    refusable = false;
+  }
+
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
+      heap.close();
       try {
         answer.close();
       } finally {

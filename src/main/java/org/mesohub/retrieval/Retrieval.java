@@ -136,9 +136,13 @@ public final class Retrieval {
     return totals;
   }
 
+  /** The node's own callers have no name, or one in parentheses. */
+  private boolean isClient() {
+    return !caller.name().isEmpty() && !caller.name().startsWith("(");
+  }
+
   private void report(ReadProfile.Count count, long amount) {
-    // The node's own callers have no name, or one in parentheses.
-    if (!caller.name().isEmpty() && !caller.name().startsWith("(")) {
+    if (isClient()) {
       totals.add(count, amount);
     }
     ReadProfile own = caller.profile();
@@ -348,6 +352,7 @@ public final class Retrieval {
                             : counting.open(pinned.state(), query)),
                 () -> engine.count(pinned.state(), query),
                 workers,
+                isClient(),
                 () -> {
                   pinned.pin().close();
                   turns.leave(caller);

@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.heap.Deferral;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.TimeRange;
@@ -58,6 +59,7 @@ final class TileSchedule implements Preparer.Step {
   private final Executor helper;
   private final LongSupplier nanos;
   private final Map<TimeRange, Failure> failures = new ConcurrentHashMap<>();
+  private final Deferral deferral = new Deferral(HeapPool.PROCESS);
   private volatile @Nullable Maintainer maintainer;
   private volatile Runnable listFiles = () -> {};
 
@@ -135,9 +137,13 @@ final class TileSchedule implements Preparer.Step {
         return;
       }
       if (!job.isPatch()) {
+        long bytes = TileSettings.HEAP_BYTES_PER_ROW * at.rowsOfDays(job.period());
+        if (!deferral.admits(Math.min(bytes, HeapPlan.TILE_BUILD.bytes()), now)) {
+          return;
+        }
         HeapPool.PROCESS.run(
             HeapPlan.TILE_BUILD,
-            TileSettings.HEAP_BYTES_PER_ROW * at.rowsOfDays(job.period()),
+            bytes,
             () -> {
               run(job, checkpoint);
               return job;

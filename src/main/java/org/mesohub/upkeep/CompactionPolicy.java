@@ -3,6 +3,7 @@ package org.mesohub.upkeep;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.heap.Deferral;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.upkeep.CompactionPlan.Needs;
@@ -53,6 +54,7 @@ final class CompactionPolicy {
 
   private final long heapBytes;
   private final int runsBusy;
+  private final Deferral deferral = new Deferral(HeapPool.PROCESS);
   private final BooleanSupplier queriesWait;
 
   /**
@@ -71,7 +73,12 @@ final class CompactionPolicy {
     return queriesWait.getAsBoolean() ? Math.min(runsBusy, RUNS_CONTENDED) : runsBusy;
   }
 
-  /** With a full pool, compaction reads fewer runs at once; it never stops. */
+  /** Whether unrequested compaction may start, or should wait for room in the pool. */
+  boolean admits(long nowNanos) {
+    return deferral.admits(heapBytes / MINOR_SHARE, nowNanos);
+  }
+
+  /** With a full pool, compaction reads fewer runs at once. */
   private long available(long bytes) {
     return Math.min(bytes, Math.max(heapBytes / MINOR_SHARE, HeapPool.PROCESS.freeBytes()));
   }

@@ -435,9 +435,9 @@ public final class Upkeep implements AutoCloseable {
     boolean full = cluster.isFull();
     // Without room nobody commits, however short the silence is.
     boolean idle = full || quietNanos >= settings.idle.toNanos();
-    boolean compacted =
-        settings.compaction && attempt(() -> compactDue(state, idle, quietNanos) > 0);
-    if (settings.compaction && idle && !full) {
+    boolean compacts = settings.compaction && (full || policy.admits(now));
+    boolean compacted = compacts && attempt(() -> compactDue(state, idle, quietNanos) > 0);
+    if (compacts && idle && !full) {
       compacted |= attempt(() -> coalesceIfDue(now, quietNanos));
     }
     Load load = full ? Load.FULL : idle ? Load.IDLE : Load.BUSY;

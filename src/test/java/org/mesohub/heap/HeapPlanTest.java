@@ -78,4 +78,33 @@ class HeapPlanTest {
     assertThat(during).isEqualTo(224 * MIB);
     assertThat(pool.freeBytes()).isEqualTo(352 * MIB);
   }
+
+  @Test
+  void reservations_share_the_pool_and_small_ones_always_fit() {
+    var first = pool.reservation();
+    assertThat(first.growTo(200 * MIB)).isTrue();
+    try (var second = pool.reservation();
+        var small = pool.reservation()) {
+      assertThat(second.growTo(152 * MIB)).isTrue();
+      assertThat(second.growTo(153 * MIB)).isFalse();
+      assertThat(small.growTo(MIB)).isTrue();
+    }
+
+    first.close();
+    first.growTo(300 * MIB);
+    assertThat(pool.freeBytes()).isEqualTo(352 * MIB);
+  }
+
+  @Test
+  void background_work_waits_for_room_but_not_for_ever() {
+    var deferral = new Deferral(pool);
+    pool.charge(this, () -> 350 * MIB);
+
+    assertThat(deferral.admits(3 * MIB, 7)).isFalse();
+    assertThat(deferral.admits(3 * MIB, 6 + Deferral.NANOS_MAX)).isFalse();
+    assertThat(deferral.admits(3 * MIB, 7 + Deferral.NANOS_MAX)).isTrue();
+    assertThat(deferral.admits(3 * MIB, 8 + Deferral.NANOS_MAX)).isFalse();
+    pool.remove(this);
+    assertThat(deferral.admits(3 * MIB, 9 + Deferral.NANOS_MAX)).isTrue();
+  }
 }

@@ -25,7 +25,8 @@ public final class LeakCheck {
 
   private static final long POLL_NANOS = 10_000_000;
   private static final String LEASES = "mesohub_leased_chunks";
-  private static final String CALLS = "mesohub_used_slots{pool=\"calls\"}";
+  private static final List<String> CALLS =
+      List.of("mesohub_used_slots{pool=\"calls\"}", "mesohub_used_slots{pool=\"proxied_calls\"}");
 
   private static final List<String> GAUGES =
       List.of(
@@ -46,7 +47,9 @@ public final class LeakCheck {
     } finally {
       NodeFixture.await(node.close());
     }
-    await(name(node), PATIENCE, () -> Map.of(CALLS, gauges(node).get(CALLS)));
+    for (String calls : CALLS) {
+      await(name(node), PATIENCE, () -> Map.of(calls, gauges(node).get(calls)));
+    }
   }
 
   static void assertReleased(Node node, Duration patience) {
@@ -102,7 +105,7 @@ public final class LeakCheck {
     }
     var held = new TreeMap<>(gauges);
     // The subscriptions of peers are calls that last until the port closes.
-    held.remove(CALLS);
+    CALLS.forEach(held::remove);
     // A deposed leader keeps the leases of a commit whose outcome it does not know.
     if (isMember) {
       held.remove(LEASES);

@@ -6,7 +6,9 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.ref.WeakReference;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,11 +22,15 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.proto.v1.FollowRequest;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 
 class LeakCheckIT {
   private static final Duration BRIEFLY = Duration.ofMillis(30);
+  private static final byte[] ROW =
+      "station,time,air_temperature[Cel]\nA,2024-01-01T00:00Z,1\n".getBytes(StandardCharsets.UTF_8);
 
   @TempDir Path data;
 
@@ -45,6 +51,34 @@ class LeakCheckIT {
       assertThat(node.page("/metrics"))
           .containsPattern("\nmesohub_oldest_pinned_snapshot_age_seconds [0.]*[1-9]");
       query.close();
+
+      node.put(ROW);
+      var follow = node.talk(ObservationServiceGrpcClient.Follow);
+      follow.send(FollowRequest.getDefaultInstance());
+      follow.end();
+      follow.next();
+      assertThatThrownBy(() -> node.assertReleased(BRIEFLY)).hasMessageContaining("\"follow\"");
+      follow.cancel();
+    }
+  }
+
+  @Test
+  void aClosedNodeCanBeCollected() throws Exception {
+    WeakReference<Node> closed = usedAndClosed();
+
+    NodeFixture.eventually(
+        "the collection of the node",
+        () -> {
+          System.gc();
+          return assertThat(closed.refersTo(null)).isTrue();
+        });
+  }
+
+  private WeakReference<Node> usedAndClosed() {
+    try (var node = new NodeFixture(data)) {
+      node.put(ROW);
+      node.page("/v2/stations/latest?stid=A");
+      return new WeakReference<>(node.node());
     }
   }
 

@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
@@ -70,6 +72,32 @@ class PrefetchingResultStreamTest {
         .isEqualTo(1);
   }
 
+  @Test
+  void aFullPoolRefusesOnlyLargeScansThatHaveNotBegun() {
+    long free = HeapPool.PROCESS.freeBytes();
+    var begun = answer(new Large());
+    var small = answer(new Numbered());
+    rows(begun);
+    assertThat(HeapPool.PROCESS.freeBytes()).isLessThan(free);
+
+    try (var others = HeapPool.PROCESS.reservation()) {
+      others.growTo(HeapPlan.HEAP_BYTES);
+
+      assertThatThrownBy(() -> rows(answer(new Large()))).hasMessageContaining("leaves no heap");
+      assertThat(List.of(rows(begun), rows(begun), rows(small)))
+          .containsExactly(200_000, 300_000, 1);
+    } finally {
+      begun.close();
+      small.close();
+      HeapPool.PROCESS.makeRoom(0);
+    }
+    assertThat(HeapPool.PROCESS.freeBytes()).isGreaterThanOrEqualTo(free);
+  }
+
+  private static int rows(PrefetchingResultStream stream) {
+    return stream.next(batch -> batch.rows().rows()).await();
+  }
+
   /** As the adapters do it: what maps failures stands between the answer and its consumer. */
   private static void pull(PrefetchingResultStream stream, List<Integer> got, Promise<Void> done) {
     stream
@@ -93,7 +121,7 @@ class PrefetchingResultStreamTest {
 
   private PrefetchingResultStream answer(Answer answer) {
     return new PrefetchingResultStream(
-        answer, () -> 0, vertx.createSharedWorkerExecutor("answers", 4), () -> {});
+        answer, () -> 0, vertx.createSharedWorkerExecutor("answers", 4), true, () -> {});
   }
 
   /** Batches that claim 1, 2, 3, … rows. */
@@ -113,16 +141,25 @@ class PrefetchingResultStreamTest {
     @Override
     public @Nullable AnswerBatch next() {
       int rows = given.incrementAndGet();
-      return rows > BATCHES
-          ? null
-          : new AnswerBatch(
-              new ObservationBatch(rows, List.of(), new int[0], new long[0], List.of()),
-              null,
-              List.of(),
-              null);
+      return rows > BATCHES ? null : batch(rows);
     }
 
     @Override
     public void close() {}
+  }
+
+  private static final class Large extends Numbered {
+    @Override
+    public AnswerBatch next() {
+      return batch(100_000 * super.next().rows().rows());
+    }
+  }
+
+  private static AnswerBatch batch(int rows) {
+    return new AnswerBatch(
+        new ObservationBatch(rows, List.of(), new int[0], new long[0], List.of()),
+        null,
+        List.of(),
+        null);
   }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
@@ -28,7 +29,9 @@ import org.mesohub.forward.peer.WaitBudget;
 import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.query.RoutePlanner;
 import org.mesohub.grpc.FederationCodec;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.query.Selection;
+import org.mesohub.query.StoredStations;
 import org.mesohub.routing.PeerView;
 import org.mesohub.routing.RequestId;
 import org.mesohub.routing.Scope;
@@ -183,6 +186,7 @@ public final class ListFanOut {
                                   calls::add,
                                   messages -> listed(listing, book, messages)))
                       .toList();
+              HeapPool.Reservation heap = charge(others);
               return Future.join(others)
                   .compose(all -> own)
                   .compose(
@@ -193,8 +197,20 @@ public final class ListFanOut {
                                     met(ticket, some, called, others, books.size() - some.size());
                                 return new Listed<>(merged(listing, here, others), met);
                               },
-                              false));
+                              false))
+                  .andThen(merged -> heap.close());
             });
+  }
+
+  /** Charges the lists of peers from the end of their calls, while they wait for the slowest. */
+  private static <T> HeapPool.Reservation charge(List<Future<Listed<T>>> lists) {
+    HeapPool.Reservation heap = HeapPool.PROCESS.reservation();
+    var items = new AtomicLong();
+    for (Future<Listed<T>> list : lists) {
+      list.onSuccess(
+          one -> heap.growTo(items.addAndGet(one.items().size()) * StoredStations.STATION_BYTES));
+    }
+    return heap;
   }
 
   /** What came of those that were asked, here or by others that can reach them. */

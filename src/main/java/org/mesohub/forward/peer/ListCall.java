@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.StoredStations;
 
@@ -30,6 +31,7 @@ public final class ListCall<Q, R extends Message> {
 
   private final Promise<List<R>> answered = Promise.promise();
   private final List<R> messages = new ArrayList<>();
+  private final HeapPool.Reservation heap = HeapPool.PROCESS.reservation();
   private @Nullable GrpcClientRequest<Q, R> request;
   private boolean closed;
   private long bytes;
@@ -59,7 +61,7 @@ public final class ListCall<Q, R extends Message> {
               return begun;
             })
         .onFailure(e -> answered.tryFail(PeerClient.failure(e)));
-    return answered.future();
+    return answered.future().andThen(ended -> heap.close());
   }
 
   private GrpcClientResponse<Q, R> listen(GrpcClientResponse<Q, R> response) {
@@ -74,14 +76,19 @@ public final class ListCall<Q, R extends Message> {
     }
     bytes += message.getSerializedSize();
     stations += message instanceof StationsResponse list ? list.getStationsCount() : 0;
-    if (stations > 0
-        && EXPANSION * bytes + StoredStations.STATION_BYTES * stations
-            > HeapPlan.STATIONS.bytes()) {
+    long heapBytes = EXPANSION * bytes + StoredStations.STATION_BYTES * stations;
+    if (stations > 0 && heapBytes > HeapPlan.STATIONS.bytes()) {
       close(
           new PeerFailure(
               State.REFUSED, HeapPlan.STATIONS.exceededBy("its list", "name smaller networks")));
     } else if (bytes > BYTES_MAX) {
       close(new PeerFailure(State.REFUSED, "its list exceeds the size limit"));
+    } else if (!heap.growTo(heapBytes)) {
+      close(
+          new PeerFailure(
+              State.REFUSED,
+              HeapPlan.POOL.exceededBy(
+                  "its list and the work in progress", "try again, name smaller networks")));
     } else {
       messages.add(message);
     }

@@ -126,6 +126,7 @@ final class LeaderProxyClient {
   LeaderProxyClient(Vertx vertx, RelayOptions relaying, PortGuard guard) {
     this.connections = guard.connections();
     this.budget = guard.sendBudget();
+    guard.addProxy(streams);
     this.leadership = relaying.leadership();
     this.stale = relaying.stale();
     for (Window window : Window.values()) {

@@ -18,6 +18,7 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
+import org.mesohub.http.WebGuard;
 import org.mesohub.proto.v1.FollowRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.query.AnswerBatch;
@@ -28,8 +29,6 @@ import org.mesohub.query.Query;
  * disconnects.
  */
 final class FollowCall {
-  /** Calls at once. */
-  static final int FOLLOWERS_MAX = 256;
 
   private final Call call;
   private final NewRounds rounds;
@@ -69,7 +68,7 @@ final class FollowCall {
       throw new ApiException(
           ApiException.Reason.OVERLOADED,
           "%d Follow streams are open; the limit is %d, lower for a single client; try again later"
-              .formatted(followers.taken(), FOLLOWERS_MAX));
+              .formatted(followers.taken(), WebGuard.LISTENERS_MAX));
     }
     call.cleanup(() -> followers.give(caller, 1));
     var follow =

@@ -61,7 +61,7 @@ public final class ObservationApi {
       Supplier<List<String>> mqtt) {
     var stats = new StatsCall(context.vertx(), results, guard);
     var api = new ObservationApi(node);
-    var reads = new ObservationReads(node, results);
+    var reads = new ObservationReads(node, results, guard.followers());
     return context.service(ObservationServiceGrpcService.SERVICE_DESCRIPTOR).stream(
             "Put", Right.PUT, call -> ObservationPut.handle(node.calledBy(call.caller()), call))
         .stream(

@@ -67,9 +67,10 @@ public final class ObservationReads {
 
   private final NodeApi node;
   private final ResultCache results;
-  private final Shares followers = new Shares(FollowCall.FOLLOWERS_MAX);
+  private final Shares followers;
 
-  ObservationReads(NodeApi node, ResultCache results) {
+  ObservationReads(NodeApi node, ResultCache results, Shares followers) {
+    this.followers = followers;
     this.node = node;
     this.results = results;
   }

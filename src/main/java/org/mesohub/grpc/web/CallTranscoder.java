@@ -23,6 +23,7 @@ import java.util.Objects;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Right;
+import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.grpc.call.PeekedRequest;
@@ -54,8 +55,10 @@ public final class CallTranscoder {
   public CallTranscoder(
       Vertx vertx, List<Service> services, PortGuard guard, Handler<HttpServerRequest> grpc) {
     this.jsonWorkers =
-        vertx.createSharedWorkerExecutor(
-            "mesohub-json", Runtime.getRuntime().availableProcessors());
+        WorkerPools.closedWith(
+            vertx,
+            vertx.createSharedWorkerExecutor(
+                "mesohub-json", Runtime.getRuntime().availableProcessors()));
     this.guard = guard;
     this.grpc = grpc;
     for (Service service : services) {

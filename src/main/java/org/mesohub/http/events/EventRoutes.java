@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
@@ -16,12 +17,12 @@ import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.OptionSyntax;
 import org.mesohub.http.metadata.MetadataCaches;
-import org.mesohub.http.metadata.StationCache;
-import org.mesohub.observation.Column;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Selection;
 import org.mesohub.web.erddap.DapText;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.NewRows;
+import org.mesohub.web.erddap.Places;
 import org.mesohub.web.erddap.TableRequest;
 import org.mesohub.web.table.TableColumn;
 
@@ -43,10 +44,9 @@ public record EventRoutes(MetadataCaches caches) {
     String query = exchange.request().query();
     long since = since(exchange.request().getHeader("last-event-id"), query);
     exchange.then(
-        Future.all(caches.stations(exchange).local(), caches.columns(exchange).columns(Set.of())),
-        both -> {
-          StationCache.Known known = both.resultAt(0);
-          List<TableColumn> columns = Dataset.ANY.columns(both.<List<Column>>resultAt(1));
+        caches.columns(exchange).columns(Set.of()),
+        stored -> {
+          List<TableColumn> columns = Dataset.ANY.columns(stored);
           TableRequest request =
               TableRequest.parse(Dataset.ANY, columns, query, exchange.nowMicros());
           if (!request.functions().isEmpty()) {
@@ -54,12 +54,20 @@ public record EventRoutes(MetadataCaches caches) {
                 "events: functions need a complete result and cannot be applied to a stream;"
                     + " remove them");
           }
-          var rows = new NewRows(request.at(known.places()));
-          exchange.subscribe(rows.query().selection(), () -> open(exchange, rows, since));
+          Selection named = request.query().selection();
+          Supplier<Future<Places>> places = () -> caches.places(exchange, named);
+          exchange.then(
+              request.needsPlaces() ? places.get() : Future.succeededFuture(Places.NONE),
+              current -> {
+                var rows = new NewRows(request.at(current));
+                exchange.subscribe(
+                    rows.query().selection(), () -> open(exchange, rows, since, places));
+              });
         });
   }
 
-  private BodySource open(Exchange exchange, NewRows rows, long since) {
+  private static BodySource open(
+      Exchange exchange, NewRows rows, long since, Supplier<Future<Places>> places) {
     Shares listeners = exchange.guard().listeners();
     String caller = exchange.caller().name();
     if (!listeners.tryTake(caller, 1)) {
@@ -68,8 +76,7 @@ public record EventRoutes(MetadataCaches caches) {
           "%d event streams are open; the limit is %d, lower for a single client; try again later"
               .formatted(listeners.taken(), WebGuard.LISTENERS_MAX));
     }
-    return new EventStreamBody(
-        exchange, rows, since, caches.stations(exchange), () -> listeners.give(caller, 1));
+    return new EventStreamBody(exchange, rows, since, places, () -> listeners.give(caller, 1));
   }
 
   /** The commit after which rows are new, by the header or else {@code .since}; -1 for neither. */

@@ -2,6 +2,7 @@ package org.mesohub.http.events;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NewRounds;
 import org.mesohub.api.NewRounds.Round;
@@ -9,9 +10,9 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.metadata.StationCache;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.web.erddap.NewRows;
+import org.mesohub.web.erddap.Places;
 
 /** A response body that streams new rows as server-sent events until the client disconnects. */
 final class EventStreamBody implements BodySource {
@@ -23,7 +24,7 @@ final class EventStreamBody implements BodySource {
   private final NewRounds rounds;
   private final NewRows rows;
   private final NodeApi node;
-  private final StationCache stations;
+  private final Supplier<Future<Places>> currentPlaces;
   private final Runnable onClose;
   private final ByteBuilder text = new ByteBuilder(16 * 1024);
   private long sentNanos = System.nanoTime();
@@ -38,12 +39,16 @@ final class EventStreamBody implements BodySource {
    * @param since the commit after which rows are new; negative for the current one
    */
   EventStreamBody(
-      Exchange exchange, NewRows rows, long since, StationCache stations, Runnable onClose) {
+      Exchange exchange,
+      NewRows rows,
+      long since,
+      Supplier<Future<Places>> currentPlaces,
+      Runnable onClose) {
     this.rounds =
         new NewRounds(exchange.vertx(), exchange.local(), rows.query(), since, exchange.caller());
     this.rows = rows;
     this.node = exchange.local();
-    this.stations = stations;
+    this.currentPlaces = currentPlaces;
     this.onClose = onClose;
   }
 
@@ -75,8 +80,8 @@ final class EventStreamBody implements BodySource {
     if (now.lists().equals(records)) {
       return Future.succeededFuture();
     }
-    return stations
-        .places()
+    return currentPlaces
+        .get()
         .map(
             places -> {
               rows.update(places);

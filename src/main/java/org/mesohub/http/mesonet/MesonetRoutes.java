@@ -118,9 +118,9 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     var request = MesonetRequest.parse(Kind.METADATA, exchange.params(), exchange.nowMicros());
     Selection selection = request.resolvesIn(List.of()) ? request.listing() : Selection.ALL;
     exchange.then(
-        caches.stations(
+        caches.stationsInAnyCase(
             exchange,
-            request.named(),
+            request::named,
             cache -> cache.confirmed(exchange, exchange.scope(), selection)),
         known -> {
           MesonetStations.requireReadable(known, request);
@@ -187,9 +187,9 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
       exchange.overrideScope(Scope.LOCAL);
     }
     exchange.then(
-        caches.stations(
+        caches.stationsInAnyCase(
             exchange,
-            request.named(),
+            request::named,
             cache -> new MesonetStations(web, cache, exchange, request).sites()),
         sites -> {
           List<Found> found = request.candidates(sites.all());

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NetworkScope;
@@ -19,6 +22,7 @@ import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
+import org.mesohub.web.erddap.Places;
 
 /**
  * Station and column caches for each {@link NetworkView}. Each reads through a node that is limited
@@ -71,36 +75,117 @@ public final class MetadataCaches {
    */
   public <T> Future<T> stations(
       Exchange exchange, Selection named, Function<StationCache, Future<T>> use) {
+    return orSmaller(
+        exchange,
+        use,
+        () -> {
+          Selection meant = exchange.local().canonical(named);
+          return networks(exchange, meant, found -> found.containsAll(meant.networks()));
+        });
+  }
+
+  /**
+   * As {@link #stations(Exchange, Selection, Function)}, for a request that ignores letter case.
+   *
+   * @param named must have every spelling of its station ids
+   */
+  public <T> Future<T> stationsInAnyCase(
+      Exchange exchange, Supplier<Selection> named, Function<StationCache, Future<T>> use) {
+    return orSmaller(
+        exchange, use, () -> networksInAnyCase(exchange, exchange.local().canonical(named.get())));
+  }
+
+  /** The recorded positions of this cluster's stations; at least of those that a request names. */
+  public Future<Places> places(Exchange exchange, Selection named) {
+    return stations(exchange)
+        .places()
+        .recover(
+            failure ->
+                isTooLong(failure)
+                    ? exchange
+                        .local()
+                        .stations(keys(named, named.networks()))
+                        .compose(
+                            list -> vertx.executeBlocking(() -> StationCache.places(list), false))
+                    : Future.failedFuture(failure));
+  }
+
+  private <T> Future<T> orSmaller(
+      Exchange exchange,
+      Function<StationCache, Future<T>> use,
+      Supplier<Future<Set<String>>> networks) {
     return use.apply(stations(exchange))
         .recover(
             failure -> {
-              boolean tooMany =
-                  HeapPlan.STATIONS.isExceededIn(String.valueOf(failure.getMessage()));
-              if (!tooMany || (named.networks().isEmpty() && named.stations().isEmpty())) {
+              if (!isTooLong(failure)) {
                 return Future.failedFuture(failure);
               }
-              NetworkView view = exchange.view();
-              return networks(exchange, exchange.local().canonical(named))
+              return networks
+                  .get()
                   .compose(
-                      networks ->
-                          networks.isEmpty()
+                      some ->
+                          some.isEmpty()
                               ? Future.failedFuture(failure)
-                              : use.apply(
-                                  of(new NetworkView(
-                                          new NetworkScope(networks, view.scope().publicOnly()),
-                                          view.restricted()))
-                                      .stations));
+                              : use.apply(within(exchange.view(), some)));
             });
+  }
+
+  private static boolean isTooLong(Throwable failure) {
+    return HeapPlan.refusesList(String.valueOf(failure.getMessage()));
+  }
+
+  private StationCache within(NetworkView view, Set<String> networks) {
+    var scope = new NetworkScope(networks, view.scope().publicOnly());
+    return of(new NetworkView(scope, view.restricted())).stations;
+  }
+
+  private static Selection keys(Selection named, Set<String> networks) {
+    return new Selection(TimeRange.ALL, named.stations(), networks, null, List.of());
+  }
+
+  /** Adds the spellings that have rows; a listing finds the records of the others by itself. */
+  private static Future<Set<String>> networksInAnyCase(Exchange exchange, Selection named) {
+    if (named.networks().isEmpty()) {
+      return networks(exchange, named, any -> true);
+    }
+    Set<String> wanted = ignoringCase(named.networks());
+    return exchange
+        .node(exchange.scope())
+        .countDays(TimeRange.ALL)
+        .compose(
+            days -> {
+              exchange.require(days.peers());
+              var spellings = new TreeSet<>(named.networks());
+              days.items().stream()
+                  .flatMap(day -> day.getValue().networks().stream())
+                  .filter(wanted::contains)
+                  .forEach(spellings::add);
+              return networks(
+                  exchange,
+                  keys(named, spellings),
+                  found -> ignoringCase(found).containsAll(wanted));
+            });
+  }
+
+  private static Set<String> ignoringCase(Set<String> names) {
+    var all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    all.addAll(names);
+    return all;
   }
 
   /**
    * The visible networks of a selection; none if only the full list could resolve one of its names.
+   *
+   * @param isResolved whether the networks that were found include all named ones
    */
-  private static Future<Set<String>> networks(Exchange exchange, Selection named) {
+  private static Future<Set<String>> networks(
+      Exchange exchange, Selection named, Predicate<Set<String>> isResolved) {
+    if (named.networks().isEmpty() && named.stations().isEmpty()) {
+      return Future.succeededFuture(Set.of());
+    }
     return exchange
         .node(exchange.scope())
-        .listStations(
-            new Selection(TimeRange.ALL, named.stations(), named.networks(), null, List.of()))
+        .listStations(keys(named, named.networks()))
         .map(
             listed -> {
               exchange.require(listed.peers());
@@ -113,7 +198,7 @@ public final class MetadataCaches {
                   ids.addAll(one.history().formerIds());
                 }
               }
-              return networks.containsAll(named.networks())
+              return isResolved.test(networks)
                       && named.stations().stream().allMatch(one -> ids.contains(one.station()))
                   ? networks
                   : Set.of();
@@ -130,6 +215,7 @@ public final class MetadataCaches {
 
   private Caches create(NetworkView view) {
     NodeApi node = web.node().calledBy(Caller.ANYBODY.within(view.scope()));
-    return new Caches(new StationCache(vertx, node, web.alone()), new ColumnCache(node));
+    AtomicLong peerBytes = view.scope().isAll() ? web.guard().peerStationBytes() : new AtomicLong();
+    return new Caches(new StationCache(vertx, node, web.alone(), peerBytes), new ColumnCache(node));
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -26,6 +27,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
 import org.mesohub.query.StationTimeline;
+import org.mesohub.query.StoredStations;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.Description;
 import org.mesohub.station.History;
@@ -43,6 +45,7 @@ public final class StationCache {
   private final Vertx vertx;
   private final NodeApi node;
   private final BooleanSupplier hasNoPeers;
+  private final AtomicLong peerBytes;
   private final Merged auto;
   private final Merged all;
   private final PlausibleTimes plausible = new PlausibleTimes();
@@ -73,8 +76,10 @@ public final class StationCache {
 
   /**
    * @param hasNoPeers whether the cluster currently has no peers
+   * @param peerBytes is charged with the heap of the cached stations of peers
    */
-  public StationCache(Vertx vertx, NodeApi node, BooleanSupplier hasNoPeers) {
+  public StationCache(Vertx vertx, NodeApi node, BooleanSupplier hasNoPeers, AtomicLong peerBytes) {
+    this.peerBytes = peerBytes;
     this.hasNoPeers = hasNoPeers;
     this.vertx = vertx;
     this.node = node;
@@ -174,6 +179,7 @@ public final class StationCache {
     private final FederatedStationCache federated;
     private @Nullable Listed<StationInfo> source;
     private @Nullable Future<Known> known;
+    private long chargedBytes;
 
     Merged(Scope scope) {
       federated = new FederatedStationCache(node, scope, System::nanoTime);
@@ -187,9 +193,17 @@ public final class StationCache {
       if (known == null || known.failed() || source != stations) {
         source = stations;
         known =
-            readable().compose(own -> vertx.executeBlocking(() -> snapshot(own, stations), false));
+            readable()
+                .onSuccess(own -> charge(stations.items().size() - own.stations().size()))
+                .compose(own -> vertx.executeBlocking(() -> snapshot(own, stations), false));
       }
       return known;
+    }
+
+    private synchronized void charge(long stationsOfPeers) {
+      long bytes = Math.max(0, stationsOfPeers) * StoredStations.STATION_BYTES;
+      peerBytes.addAndGet(bytes - chargedBytes);
+      chargedBytes = bytes;
     }
   }
 
@@ -231,11 +245,7 @@ public final class StationCache {
   private static Known snapshot(ReadableStations readable, Listed<StationInfo> stations) {
     List<StationInfo> list = stations.items();
     List<Site> sites = list.stream().map(StationCache::site).toList();
-    List<Site> listed =
-        list.stream()
-            .map(StationCache::listed)
-            .filter(one -> one.periods().stream().anyMatch(Located::hasPosition))
-            .toList();
+
     AnswerName name = AnswerName.lasting("stations " + UUID.randomUUID());
     List<Dataset> datasets = datasets(sites, readable);
     Map<StationKey, List<StationPlace>> tracks =
@@ -248,9 +258,17 @@ public final class StationCache {
         stations.peers(),
         sites,
         datasets,
-        new Places(listed),
+        places(list),
         readable,
         tracks);
+  }
+
+  static Places places(List<StationInfo> stations) {
+    return new Places(
+        stations.stream()
+            .map(StationCache::listed)
+            .filter(one -> one.periods().stream().anyMatch(Located::hasPosition))
+            .toList());
   }
 
   static List<Dataset> datasets(List<Site> sites, ReadableStations readable) {

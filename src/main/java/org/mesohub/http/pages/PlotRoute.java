@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.mesohub.admission.Turns;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
 import org.mesohub.http.HttpInterface.Endpoint;
@@ -64,7 +65,8 @@ public final class PlotRoute {
 
   private PlotRoute(Vertx vertx, MetadataCaches caches) {
     this.caches = caches;
-    this.workers = vertx.createSharedWorkerExecutor("mesohub-plot", DRAWN_MAX);
+    this.workers =
+        WorkerPools.closedWith(vertx, vertx.createSharedWorkerExecutor("mesohub-plot", DRAWN_MAX));
   }
 
   private void serve(Exchange exchange) {

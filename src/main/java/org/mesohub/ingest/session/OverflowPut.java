@@ -15,6 +15,7 @@ import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.TokenWindow;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
+import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.ingest.commit.PutOutcomes;
@@ -50,8 +51,10 @@ public final class OverflowPut {
 
   public OverflowPut(Vertx vertx, CatalogueLog catalogue, RejectStore rejects, int pendingMax) {
     this.workers =
-        vertx.createSharedWorkerExecutor(
-            "mesohub-overflow", PASSING_MAX, PASSING_WARN_MINUTES, TimeUnit.MINUTES);
+        WorkerPools.closedWith(
+            vertx,
+            vertx.createSharedWorkerExecutor(
+                "mesohub-overflow", PASSING_MAX, PASSING_WARN_MINUTES, TimeUnit.MINUTES));
     this.pendingMax = pendingMax;
     this.catalogue = catalogue;
     this.rejects = rejects;

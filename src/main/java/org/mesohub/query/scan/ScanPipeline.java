@@ -12,6 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.result.HitCursor;
 import org.mesohub.query.result.Hits;
@@ -108,13 +109,14 @@ public final class ScanPipeline<T> implements Cursor<T> {
     }
   }
 
-  /** Hands work to the workers, up to the next that must be pulled. */
+  /** Hands work to the workers, up to the next that must be pulled; none while the pool is full. */
   private void startAhead() {
     Executor executor = workers;
     while (executor != null
         && ahead.size() < lookAhead
         && next < works.size()
-        && works.get(next).independent()) {
+        && works.get(next).independent()
+        && HeapPool.PROCESS.freeBytes() > 0) {
       ScanTask work = take();
       var task = new FutureTask<>(() -> run(work));
       ahead.add(task);

@@ -245,15 +245,10 @@ public record MesonetRequest(
     return new Selection(days, List.of(), filter.networkIds(), null, List.of());
   }
 
-  /** The stations and networks that it names, if its names are ids. */
+  /** Its networks, or else its station ids in every letter case; all if those do not limit it. */
   @Internal(shared = true)
   public Selection named() {
-    return new Selection(
-        TimeRange.ALL,
-        filter.spellings(),
-        Set.copyOf(filter.networks().spelled()),
-        null,
-        List.of());
+    return filter.named();
   }
 
   /** Rows that reveal the requested stations of a cluster that has no station list. */

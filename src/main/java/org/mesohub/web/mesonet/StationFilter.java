@@ -9,11 +9,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Selection;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 
@@ -35,6 +38,9 @@ public record StationFilter(
     @Nullable Radius radius,
     int limit) {
   static final double METRES_PER_MILE = 1_609.344;
+
+  /** Ids in one listing: all spellings of 12 letters, or of 256 ids with four. */
+  private static final int SPELLINGS_MAX = 4_096;
 
   /** Selectors of the original that no station list here knows about. */
   private static final List<String> UNKNOWN_REGIONS =
@@ -204,6 +210,39 @@ public record StationFilter(
         .distinct()
         .map(id -> new StationSelector("", id))
         .toList();
+  }
+
+  /** See {@link MesonetRequest#named}. */
+  Selection named() {
+    if (radius != null && !radius.station.isEmpty()) {
+      return Selection.ALL; // the centre may be in any network
+    }
+    List<StationSelector> ids = stations.spelled().stream().map(StationSelector::parse).toList();
+    List<String> names =
+        networks.wanted().isEmpty()
+            ? ids.stream().map(StationSelector::network).toList()
+            : networks.spelled();
+    if (!names.contains("")) {
+      return new Selection(TimeRange.ALL, List.of(), Set.copyOf(names), null, List.of());
+    }
+    var all = new ArrayList<StationSelector>();
+    for (StationSelector id : ids) {
+      List<String> prefixes = List.of("");
+      for (int letter : id.station().codePoints().toArray()) {
+        prefixes = prefixes.stream().flatMap(prefix -> cases(letter).map(prefix::concat)).toList();
+        if (all.size() + prefixes.size() > SPELLINGS_MAX) {
+          return Selection.ALL;
+        }
+      }
+      prefixes.forEach(spelling -> all.add(new StationSelector("", spelling)));
+    }
+    return Selection.ALL.withStations(all);
+  }
+
+  private static Stream<String> cases(int letter) {
+    return IntStream.of(letter, Character.toLowerCase(letter), Character.toUpperCase(letter))
+        .distinct()
+        .mapToObj(Character::toString);
   }
 
   /** Whether it names stations by id, and each id has rows among some sites. */

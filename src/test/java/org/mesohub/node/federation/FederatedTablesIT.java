@@ -9,11 +9,17 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.node.Federation;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.NodeFixture;
 
 /** Tables at cluster a, read right after a put at its peer b, and after b has stopped. */
 class FederatedTablesIT {
@@ -139,5 +145,28 @@ class FederatedTablesIT {
     get(TABLE + "csv?maybe_there", 503);
     get(TABLE + "csv?time&time==1", 400);
     assertThat(body(TABLE + "csv0?station&.partial=allow")).isEqualTo("A\nA\n");
+  }
+
+  @Test
+  void a_long_list_of_the_peer_needs_room_in_the_pool() throws Exception {
+    // Both nodes share the pool: this list is small as a message, but not once it is decoded.
+    put(
+        "b",
+        "TMPF",
+        IntStream.range(0, 600)
+            .mapToObj(i -> "2,S" + i + ",2018-03-16T11:00:00Z,41")
+            .collect(Collectors.joining("\n")));
+    var http = new HttpProbe(clusters.at("a").port());
+    String path = "/v2/stations/metadata?network=";
+
+    try (var others = HeapPool.PROCESS.reservation()) {
+      others.growTo(HeapPlan.HEAP_BYTES);
+
+      assertThat(http.get(path + 2).expect(503).text()).contains("MiB for the pool");
+      assertThat(http.get(path + 1).expect(200).text()).contains("\"A\"", "\"B\"");
+    }
+
+    assertThat(NodeFixture.eventually("the list", () -> http.get(path + 2).expect(200).text()))
+        .contains("S599");
   }
 }

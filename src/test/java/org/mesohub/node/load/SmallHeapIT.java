@@ -8,11 +8,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.NodeProcess;
 import org.mesohub.node.StationCalls;
@@ -155,17 +158,20 @@ class SmallHeapIT {
     assertTooLarge(get("/overview.csv?network=ids").join(), LIMIT);
     assertTooLarge(get("/v2/stations/metadata?network=small,ids").join(), LIMIT);
     assertSmallNetworkIsServed();
+    put(ROWS + "Small,YARD," + now + ",5\nother,rOoF," + now + ",4\n");
+    assertCaseIsIgnored(node.port());
+    assertTooLarge(get("/v2/stations/metadata?stid=ROOF,r7").join(), LIMIT);
+    assertTooLarge(get("/v2/stations/metadata?stid=ROOF,AnIdOfManyLetters").join(), LIMIT);
+    String events = "/events?station,latitude&network=%22small%22&.since=0";
+    try (var stream =
+        new Scanner(new HttpProbe(node.port()).open(events), StandardCharsets.UTF_8)) {
+      assertThat(stream.findWithinHorizon("data: .*ROOF.*", 0)).contains("46");
+    }
     String config =
         "cluster: {id: peer}\npeers: [{cluster: owner, endpoints: ['127.0.0.1:%d']}]"
             .formatted(node.port());
     try (var peer = new NodeProcess(folder.resolve("peer"), config)) {
-      var uri =
-          URI.create("http://127.0.0.1:" + peer.port() + "/v2/stations/metadata?network=small");
-      assertThat(
-              ok(
-                  client.send(
-                      HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())))
-          .contains("ROOF");
+      assertCaseIsIgnored(peer.port());
     }
 
     ok(call("ObservationService/Delete", "{'selection': {'networks': ['ids']}}"));
@@ -238,6 +244,16 @@ class SmallHeapIT {
       assertThat(response.statusCode())
           .as("%s %.300s", response.uri(), response.body())
           .isIn(200, 413, 429);
+    }
+  }
+
+  private static void assertCaseIsIgnored(int port) {
+    var http = new HttpProbe(port);
+    for (String path : List.of("/v2/stations/metadata?", "/v2/stations/latest?")) {
+      assertThat(http.get(path + "network=small").expect(200).text()).contains("ROOF", "YARD");
+      assertThat(http.get(path + "network=SMALL").expect(200).text()).contains("ROOF", "YARD");
+      assertThat(http.get(path + "stid=ROOF").expect(200).text()).contains("ROOF", "rOoF");
+      assertThat(http.get(path + "stid=small/yard").expect(200).text()).contains("YARD");
     }
   }
 
