@@ -64,7 +64,7 @@ class ArchitectureTest {
       api: observation station format segment placement catalog query statistics overview routing store;
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
-      analysis: hash observation station quality query statistics api;
+      analysis: hash observation station quality format query statistics api;
       monitor: heap concurrent observation station quality catalog query statistics overview api analysis;
       config: observation station format query placement tls api;
       retrieval: heap observation station quality segment catalog query store cluster api admission;

@@ -194,8 +194,11 @@ public final class StationCache {
         source = stations;
         known =
             readable()
-                .onSuccess(own -> charge(stations.items().size() - own.stations().size()))
-                .compose(own -> vertx.executeBlocking(() -> snapshot(own, stations), false));
+                .compose(
+                    own -> {
+                      charge(stations.items().size() - own.stations().size());
+                      return vertx.executeBlocking(() -> snapshot(own, stations), false);
+                    });
       }
       return known;
     }
