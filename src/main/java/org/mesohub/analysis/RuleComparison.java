@@ -153,7 +153,13 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
         (column, copy) -> {
           if (target.covers(column) && !isCovered(edit, copy)) {
             Edit added = edit.with(CopiedColumns.ruleFor(copy, rule, stored));
-            check(added, Target.of((Change.Rule) added.change()), stored);
+            try {
+              check(added, Target.of((Change.Rule) added.change()), stored);
+            } catch (ApiException unfit) {
+              warnings.add(
+                  "the copy %s is not covered: %s".formatted(copy.variable(), unfit.getMessage()));
+              return;
+            }
             rules.add(added);
             repeat(added, copies, stored);
           }

@@ -479,6 +479,7 @@ class RuleCoverageIT {
     assertThat(column(csv, "PrcpTot")).isEmpty();
     assertThat(column(csv, "lwe")).isEmpty();
     assertThat(adjust.out).containsOnlyOnce("--withdraw");
+    assertThat(rule(at, "adjust --offset=1mm -v PrcpTot").err).contains("is not covered");
     if (at.equals("a")) {
       assertThat(adjust.err).contains("does not include Probe").doesNotContain("T2m[");
     }
