@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.mesohub.api.PutExtent;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.observation.Column;
@@ -56,7 +57,9 @@ public sealed interface PutRows extends AutoCloseable {
     List<StationSelector> stations =
         isLarge
             ? List.of()
-            : inMemory().stations().stream()
+            : IntStream.range(0, inMemory().rows())
+                .mapToObj(inMemory()::stationAt)
+                .distinct()
                 .map(id -> new StationSelector(id.network(), id.station()))
                 .toList();
     var range = new TimeRange(from, (days.last().epochDay() + 1L) * Day.MICROS);
