@@ -31,8 +31,9 @@
     <excludedGroups>slow | long</excludedGroups>
     <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <!-- Most code runs only a few times in a test, and the optimizing compiler would take a third of the CPU.
+         Without it the code cache defaults to 48 MB. Each growth of the metaspace costs a full collection.
          MVStore's compaction has an assertion that does not hold: see ExtentMoveTest. -->
-    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
+    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
     <!-- Overrides junit-platform.properties. -->
     <test.timeout.option/>
     <test.jvm.heap.max>1g</test.jvm.heap.max>
@@ -920,6 +921,8 @@
           </includes>
           <!-- One more than two cores, because these tests often wait. -->
           <forkCount>3</forkCount>
+          <!-- ManualIT takes minutes. This order starts it early, so that it does not run alone at the end. -->
+          <runOrder>alphabetical</runOrder>
           <reuseForks>true</reuseForks>
           <argLine>-Xmx${it.jvm.heap.max} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>

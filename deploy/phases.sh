@@ -56,7 +56,7 @@ finish() {
 }
 
 # Maven's own code runs too briefly for the optimizing compiler to pay off on a few cores.
-maven() { MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" mvn -B -ntp "$@"; }
+maven() { MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC ${MAVEN_OPTS:-}" mvn -B -ntp "$@"; }
 
 # Runs the unit and the integration tests of a finished build, then lists the slowest classes and the skips.
 java_tests() { # maven-argument...

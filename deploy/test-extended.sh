@@ -39,7 +39,9 @@ start install_and_lint
 # Error Prone sees only what is recompiled.
 rm -rf target/{classes,test-classes,maven-status}
 phase "Error Prone, NullAway and the packages" maven package -Prelease -DskipTests -Dspotless.check.skip "$@"
-phase "fuzz targets and benchmarks" compile_fuzz_targets_and_benchmarks
 phase "clients and lint, after the build" finish
+# The package test leaves a core idle.
+start compile_fuzz_targets_and_benchmarks
 phase "package test" deploy/test-package.sh
+phase "fuzz targets and benchmarks, after the package test" finish
 java_tests -Plong "$@"
