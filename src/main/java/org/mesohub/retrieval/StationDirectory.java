@@ -223,9 +223,13 @@ public final class StationDirectory {
   /** As {@link #list}, by the rows and records of a commit. */
   @Internal(shared = true)
   public List<StationInfo> listAsOf(CatalogueState state, Selection selection, long commit) {
-    return QueryEngine.commit(state, commit) == state.commit()
-        ? list(state, selection)
-        : read(state, commit, selection);
+    if (QueryEngine.commit(state, commit) == state.commit()) {
+      return list(state, selection);
+    }
+    // One at a time, since each may take the whole budget of stations.
+    synchronized (selected) {
+      return read(state, commit, selection);
+    }
   }
 
   /** All stations, with the numbers of row versions of this very state; blocks. */

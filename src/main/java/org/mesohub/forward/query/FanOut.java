@@ -26,6 +26,7 @@ import org.mesohub.forward.peer.RequestIds;
 import org.mesohub.forward.peer.WaitBudget;
 import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerMerge;
@@ -354,9 +355,12 @@ public final class FanOut {
                     ? Future.succeededFuture(result)
                     : LatestSearch.of(result, merge, query, reader(request, plan), workers);
               }
-              // A common name, such as temp, gets here only to test whether the selection has such
-              // a column.
-              if (unknown.stream().anyMatch(name -> !VariableNames.common(name).isEmpty())) {
+              // A common name or a heading gets here only to test whether the selection has it.
+              if (unknown.stream()
+                  .anyMatch(
+                      name ->
+                          !VariableNames.common(name).isEmpty()
+                              || !CustomNames.of(name).equals(name))) {
                 return Future.failedFuture(checked.cause());
               }
               result.close(); // frees the query slots for the search

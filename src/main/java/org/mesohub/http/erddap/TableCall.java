@@ -309,14 +309,20 @@ final class TableCall {
     Dataset dataset =
         format.isDescribing() ? schema.dataset.described(descriptions, networks) : schema.dataset;
     TableWriter writer = format.writer(dataset, request.written());
-    Query rows =
+    Query hinted =
         (named ? request.tableQuery(writer, format) : request.queryOfAllVariables()).within(times);
+    // Only the header of an unreduced read has exactly the columns of the selection.
+    Query rows =
+        request.missedUnits(schema.stored, schema.stored, named).isPresent()
+            ? hinted.hinting(ScanHint.NONE)
+            : hinted;
     // "All columns" includes those that only the read itself reveals.
     Function<List<Column>, TableRequest> requests =
         read -> {
-          // The header of partial sums lacks the stored columns.
-          boolean isSummed = rows.hint().unfiltered() instanceof ScanHint.Sums;
-          request.requireUnits(isSummed ? schema.stored : read, schema.stored, named);
+          var refusal = request.missedUnits(read, schema.stored, named);
+          if (refusal.isPresent() && rows.hint().unfiltered() instanceof ScanHint.Order) {
+            throw refusal.get();
+          }
           return named
               ? request
               : TableRequest.parse(

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
+import org.mesohub.api.ApiException;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
@@ -57,7 +58,7 @@ final class MovedCoordinates {
     Set<RowKey> found;
     try {
       found = overwritten(store, changed.rows(), diff.created());
-    } catch (InvalidQueryException | StoreException unreadable) {
+    } catch (InvalidQueryException | StoreException | ApiException unreadable) {
       return; // station lists that are too large or lost must not stop puts
     }
     var warned = new HashSet<StationKey>();

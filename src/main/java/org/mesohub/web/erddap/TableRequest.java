@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -183,16 +184,17 @@ public record TableRequest(
   }
 
   /**
-   * Refuses the bare name of a user's own variable if rows have it in a unit that the query does
-   * not name. Which unit has the bare name depends on the dataset's other rows, so a query that
-   * worked would otherwise lose values unnoticed.
+   * The refusal of the bare name of a user's own variable, if rows have it in a unit that the query
+   * does not name. Which unit has the bare name depends on the dataset's other rows, so a query
+   * that worked would otherwise lose values unnoticed.
    *
    * @param stored the columns that the selected rows may have
    * @param all those of the dataset
    * @param named whether the query {@link #namesColumns}
    */
   @Internal(shared = true)
-  public void requireUnits(List<Column> stored, List<Column> all, boolean named) {
+  public Optional<InvalidQueryException> missedUnits(
+      List<Column> stored, List<Column> all, boolean named) {
     List<TableColumn> asked =
         Stream.concat(
                 named ? columns.stream() : Stream.empty(),
@@ -213,16 +215,19 @@ public record TableRequest(
               one ->
                   Channels.isOf(one, own)
                       && shown.stream().noneMatch(other -> Channels.feeds(one, other)))) {
-        throw new InvalidQueryException(
-            "%s is stored in units that cannot be converted to each other; list all its columns: %s"
-                .formatted(
-                    column.name(),
-                    dataset.columns(TableColumns.union(all, stored)).stream()
-                        .filter(one -> one.quantity() != null && Channels.isOf(one.quantity(), own))
-                        .map(one -> one.name() + " (" + one.units() + ")")
-                        .collect(Collectors.joining(", "))));
+        return Optional.of(
+            new InvalidQueryException(
+                "%s is stored in units that cannot be converted to each other; list all its columns: %s"
+                    .formatted(
+                        column.name(),
+                        dataset.columns(TableColumns.union(all, stored)).stream()
+                            .filter(
+                                one -> one.quantity() != null && Channels.isOf(one.quantity(), own))
+                            .map(one -> one.name() + " (" + one.units() + ")")
+                            .collect(Collectors.joining(", ")))));
       }
     }
+    return Optional.empty();
   }
 
   /** Whether station lists may change the rows. */

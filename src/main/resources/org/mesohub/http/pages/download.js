@@ -37,8 +37,12 @@ async function describe(keys) {
   const tables = await Promise.all([...datasets].map((id) => askPartial(`erddap/info/${id}/index.json`)));
   const types = new Map(tables.flatMap(records).filter((row) => row["Row Type"] === "variable").map((row) => [row["Variable Name"], row["Data Type"]]));
   const reported = new Set(stations.flatMap((station) => station.variables));
+  // The link reads the dataset of all networks, which has a column for each further unit of a user's own variable.
+  const all = [...reported].every((id) => id in VARIABLES) ? [] : records(await askPartial("erddap/info/observations/index.json"));
+  const names = all.filter((row) => row["Row Type"] === "variable").map((row) => row["Variable Name"]);
   const variables = [...new Set([...Object.keys(VARIABLES), ...reported])].filter((id) => reported.has(id)).map((id) => {
-    const columns = [...types.keys()].filter((name) => isSeriesOf(name, id));
+    const units = names.filter((name) => !(id in VARIABLES) && name.startsWith(`${id}_in_`));
+    const columns = [...[...types.keys()].filter((name) => isSeriesOf(name, id)), ...units];
     return { id, columns, numeric: columns.some((name) => types.get(name) !== "String") && !["latitude", "longitude"].includes(id) };
   });
   return { stations, variables: variables.filter(({ columns }) => columns.length), namesakes: others.filter(({ last }) => last !== null).map(({ key }) => key) };

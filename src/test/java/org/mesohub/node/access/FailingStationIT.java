@@ -192,6 +192,11 @@ class FailingStationIT {
         assertThat(get(client, table + bare).expect(400).text())
             .contains("battery (percent), battery_in_V (V)");
       }
+      get(
+              client,
+              table
+                  + "?station,battery&station=%22HUT%22&time=max(time)&orderByMean(%22station%22)&.raw=true")
+          .expect(200);
       for (String path :
           List.of(
               "latest?stid=HUT,A",
