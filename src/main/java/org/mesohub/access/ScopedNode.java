@@ -309,6 +309,12 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   @Internal(shared = true)
+  public Future<Set<String>> networksListedAs(Set<String> names) {
+    return node.networksListedAs(names).map(all -> view().visible(all));
+  }
+
+  @Override
+  @Internal(shared = true)
   public Map<String, String> profiles() {
     return node.profiles();
   }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.NodeApi;
@@ -151,7 +152,9 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
     Target target = Target.of(rule);
     copies.forEach(
         (column, copy) -> {
-          if (target.covers(column) && !isCovered(edit, copy)) {
+          if (target.covers(column)
+              && !isCovered(edit, copy)
+              && hasSameEffect(rule, column, copy)) {
             Edit added = edit.with(CopiedColumns.ruleFor(copy, rule, stored));
             try {
               check(added, Target.of((Change.Rule) added.change()), stored);
@@ -164,6 +167,17 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
             repeat(added, copies, stored);
           }
         });
+  }
+
+  /** Calms and saturation are recognized only in the columns of the dictionary. */
+  private static boolean hasSameEffect(Change.Rule rule, Column column, Column copy) {
+    return !(rule instanceof Change.Adjust adjust)
+        || Stream.of(column.variable(), copy.variable())
+            .noneMatch(
+                name ->
+                    name.equals("relative_humidity")
+                        || (name.startsWith("wind_")
+                            && adjust.operation() == Change.Operation.OFFSET));
   }
 
   /** Names the columns that may be copies, although their names or first values do not show it. */

@@ -160,6 +160,12 @@ public interface NodeApi {
     return status().map(NodeStatus::networks);
   }
 
+  /** The networks of this cluster with a station whose network name is among {@code names}. */
+  @Internal(shared = true)
+  default Future<Set<String>> networksListedAs(Set<String> names) {
+    return Future.succeededFuture(Set.of());
+  }
+
   /** The fingerprints of this cluster's days in a range. */
   default Future<DayFingerprints> fingerprints(TimeRange range) {
     return Future.failedFuture(

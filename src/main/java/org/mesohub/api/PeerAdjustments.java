@@ -15,20 +15,31 @@ import org.mesohub.station.Ledger;
 public final class PeerAdjustments {
   private PeerAdjustments() {}
 
-  /** The adjustments in force for some rows, as far as peers answer. */
+  /**
+   * The adjustments in force for some rows. Fails if it finds none and a peer has not responded.
+   */
   public static Future<List<Edit>> of(NodeApi node, Selection rows) {
     return node.query(Query.of(rows).asVersions(VersionRead.UNFILTERED))
         .map(
             result -> {
               result.close();
               VersionRead.Context context = result.header().context();
-              return new Ledger(context == null ? List.of() : context.edits())
-                  .inForce().stream()
-                      .filter(
-                          edit ->
-                              edit.change() instanceof Change.Adjust
-                                  && !edit.stamp().cluster().isEmpty())
-                      .toList();
+              List<Edit> found =
+                  new Ledger(context == null ? List.of() : context.edits())
+                      .inForce().stream()
+                          .filter(
+                              edit ->
+                                  edit.change() instanceof Change.Adjust
+                                      && !edit.stamp().cluster().isEmpty())
+                          .toList();
+              for (PeerOutcome peer : result.peers()) {
+                if (found.isEmpty() && peer.isIncomplete()) {
+                  throw new ApiException(
+                      ApiException.Reason.UNAVAILABLE,
+                      "cluster " + peer.cluster() + " did not respond");
+                }
+              }
+              return found;
             });
   }
 

@@ -206,7 +206,9 @@ final class FederatedNode implements NodeApi {
   @Override
   public PutSession put(PutOptions options) {
     PutSession put = local.put(options);
-    return federation.hasPeers() ? new PeerCheckedPut(put, this) : put;
+    return federation.books().size() > federation.contractPeers().size()
+        ? new PeerCheckedPut(put, this)
+        : put;
   }
 
   @Override
@@ -286,6 +288,11 @@ final class FederatedNode implements NodeApi {
   @Override
   public Future<Set<String>> networks() {
     return local.networks();
+  }
+
+  @Override
+  public Future<Set<String>> networksListedAs(Set<String> names) {
+    return local.networksListedAs(names);
   }
 
   @Override

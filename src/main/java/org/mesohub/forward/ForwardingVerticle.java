@@ -624,7 +624,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     return books().stream().map(book -> book.state(now)).toList();
   }
 
-  private List<PeerTracker> books() {
+  List<PeerTracker> books() {
     PeerConnections met = peers.get();
     return met == null ? List.of() : met.books();
   }

@@ -78,6 +78,7 @@ record PeerCheckedPut(PutSession put, NodeApi node) implements PutSession {
                                 .anyMatch(Target.of((Change.Rule) edit.change())::covers))
                     .findFirst()
                     .map(Overlaps::putWarning))
+        .timeout(TIMEOUT_NANOS, TimeUnit.NANOSECONDS)
         .otherwise(failure -> Optional.of(PeerAdjustments.notCompared(failure)))
         .map(warning -> warning.map(done.findings()::withWarning).map(done::with).orElse(done));
   }

@@ -86,7 +86,7 @@ public final class Overlaps {
   /** For the sender of values that an adjustment covers, which may be a download. */
   public static String putWarning(Edit adjustment) {
     return name(adjustment)
-        + " applies to rows of this put; if they were downloaded without --raw (&.raw=true), they are now adjusted twice: revert the put, and get them raw";
+        + " applies in the period of this put; rows of that station that were downloaded without --raw (&.raw=true) would be adjusted twice: if so, revert the put, and get them raw";
   }
 
   /** A remark for an adjustment that repeats an earlier one of a list; otherwise empty. */

@@ -7,9 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -20,7 +24,7 @@ import org.mesohub.segment.Chunk;
  * position.
  */
 final class StationSummaryCollector {
-  private static final List<String> POSITION = List.of("latitude", "longitude", "surface_altitude");
+  static final List<String> POSITION = List.of("latitude", "longitude", "surface_altitude");
 
   private final Chunk chunk;
   private final BitSet[] columns;
@@ -88,30 +92,56 @@ final class StationSummaryCollector {
   void addPlaces(List<ColumnVector> coordinates, int[] station, long[] time) {
     ColumnVector.Decimals[] latitudes = inDegrees(coordinates, POSITION.get(0));
     ColumnVector.Decimals[] longitudes = inDegrees(coordinates, POSITION.get(1));
-    List<ColumnVector> elevations =
-        coordinates.stream()
-            .filter(
-                cells ->
-                    cells.column().variable().equals(POSITION.get(2))
-                        && cells.column().kind() != ValueKind.TEXT
-                        && Units.convertible(cells.column().unit(), "m"))
-            .toList();
+    List<ColumnVector> elevations = elevations(coordinates);
     for (int row = 0; row < station.length; row++) {
       if (row == 0
           || station[row] != station[row - 1]
           || changes(latitudes, row)
           || changes(longitudes, row)) {
-        double latitude = degrees(latitudes, row);
-        double longitude = degrees(longitudes, row);
-        // A GPS without a fix reports 0, 0.
-        if (!Double.isNaN(latitude)
-            && !Double.isNaN(longitude)
-            && (latitude != 0 || longitude != 0)) {
-          new StationPlace(time[row], latitude, longitude, metres(elevations, row))
-              .addTo(places.get(station[row]));
+        StationPlace place = place(latitudes, longitudes, elevations, time[row], row);
+        if (place != null) {
+          place.addTo(places.get(station[row]));
         }
       }
     }
+  }
+
+  /** The place of each row that has one. */
+  static List<StationPlace> placesOfRows(ObservationBatch rows) {
+    ColumnVector.Decimals[] latitudes = inDegrees(rows.columns(), POSITION.get(0));
+    ColumnVector.Decimals[] longitudes = inDegrees(rows.columns(), POSITION.get(1));
+    List<ColumnVector> elevations = elevations(rows.columns());
+    return IntStream.range(0, rows.rows())
+        .boxed()
+        .flatMap(
+            row ->
+                Stream.ofNullable(
+                    place(latitudes, longitudes, elevations, rows.timeMicros()[row], row)))
+        .toList();
+  }
+
+  private static @Nullable StationPlace place(
+      ColumnVector.Decimals[] latitudes,
+      ColumnVector.Decimals[] longitudes,
+      List<ColumnVector> elevations,
+      long time,
+      int row) {
+    double latitude = degrees(latitudes, row);
+    double longitude = degrees(longitudes, row);
+    // A GPS without a fix reports 0, 0.
+    return Double.isNaN(latitude) || Double.isNaN(longitude) || (latitude == 0 && longitude == 0)
+        ? null
+        : new StationPlace(time, latitude, longitude, metres(elevations, row));
+  }
+
+  private static List<ColumnVector> elevations(List<ColumnVector> coordinates) {
+    return coordinates.stream()
+        .filter(
+            cells ->
+                cells.column().variable().equals(POSITION.get(2))
+                    && cells.column().kind() != ValueKind.TEXT
+                    && Units.convertible(cells.column().unit(), "m"))
+        .toList();
   }
 
   /** Empty if a row has no elevation. */

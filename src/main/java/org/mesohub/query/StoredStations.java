@@ -181,14 +181,22 @@ public final class StoredStations {
     var merged = new HashMap<>(byId);
     merged.keySet().removeAll(renames.renamed());
     for (StationKey current : selection.renamed(renames)) {
+      var parts = new ArrayList<StationSummary>();
       for (StoredId id : renames.storedIds(current)) {
         StationSummary part =
             id.period().equals(TimeRange.ALL)
                 ? byId.get(id.id())
                 : of(state, commit, id, unreadable);
         if (part != null) {
+          parts.add(part);
           merged.merge(current, part, StoredStations::joined);
         }
+      }
+      try {
+        merged.computeIfPresent(
+            current, (id, sum) -> new OverlapPlaces(chunks, state, commit).resolve(id, sum, parts));
+      } catch (RuntimeException e) {
+        unreadable.accept(e, Set.of(Day.of(parts.get(0).firstMicros())));
       }
     }
     return merged;

@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.ObservationBatch;
@@ -29,6 +30,10 @@ final class PrefetchingResultStream implements AnswerStream {
   private static final int BATCHES_HELD = 3;
 
   private final HeapPool.Reservation heap = HeapPool.PROCESS.reservation();
+
+  /** The default 64 scans take at most half of the pool, so that they cannot block puts. */
+  private static final long CHARGE_MAX = HeapPlan.POOL.bytes() / 128;
+
   private final Answer answer;
   private final LongSupplier count;
   private final WorkerExecutor workers;
@@ -124,7 +129,8 @@ final class PrefetchingResultStream implements AnswerStream {
 
   private void charge(ObservationBatch batch) {
     long cells = (long) batch.rows() * (batch.columns().size() + 1);
-    if (!heap.growTo(BATCHES_HELD * cells * CellLimits.CELL_BYTES) && refusable) {
+    if (!heap.growTo(Math.min(CHARGE_MAX, BATCHES_HELD * cells * CellLimits.CELL_BYTES))
+        && refusable) {
       throw new ApiException(
           ApiException.Reason.OVERLOADED,
           "the work in progress leaves no heap for this query; try again later, or select fewer rows");

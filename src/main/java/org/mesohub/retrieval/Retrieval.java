@@ -352,7 +352,7 @@ public final class Retrieval {
                             : counting.open(pinned.state(), query)),
                 () -> engine.count(pinned.state(), query),
                 workers,
-                isClient(),
+                isClient() && !query.stamped(), // a refusal would end a subscription
                 () -> {
                   pinned.pin().close();
                   turns.leave(caller);

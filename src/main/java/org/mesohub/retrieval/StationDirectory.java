@@ -183,6 +183,20 @@ public final class StationDirectory {
     return register.heapBytes() + listBytes;
   }
 
+  /** The networks with a station whose network name is among {@code names}; blocks. */
+  @Internal(shared = true)
+  public Set<String> networksListedAs(CatalogueState state, Set<String> names) {
+    DescribedStations described = register.described(state);
+    return described.keys().stream()
+        .filter(
+            key ->
+                described.history(key).periods().stream()
+                    .map(Period::networkName)
+                    .anyMatch(names::contains))
+        .map(StationKey::network)
+        .collect(Collectors.toSet());
+  }
+
   /** The networks that have rows or records; blocks. */
   @Internal(shared = true)
   public Set<String> networks(CatalogueState state) {

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -146,7 +145,7 @@ public final class RenamedRows {
       for (int column = 0; column < byId.columns().size(); column++) {
         ColumnVector cells = byId.columns().get(column);
         for (int id = 0; id < byId.rows(); id++) {
-          if (cells.states()[id] != CellState.ABSENT && !matcher.isSame(column, id, 0)) {
+          if (cells.isPresent(id) && !matcher.isSame(column, id, 0)) {
             overridden
                 .computeIfAbsent(RowKey.of(byId, id), absent -> new HashSet<>())
                 .add(cells.column());

@@ -395,6 +395,13 @@ public final class LocalNode implements NodeApi {
     return translated(parts.retrieval.pinned(LocalNode::networksOf));
   }
 
+  @Override
+  @Internal(shared = true)
+  public Future<Set<String>> networksListedAs(Set<String> names) {
+    return translated(
+        parts.retrieval.pinned(state -> parts.stations.networksListedAs(state, names)));
+  }
+
   private static Set<String> networksOf(CatalogueState state) {
     var networks = new HashSet<String>();
     state.days().values().forEach(day -> networks.addAll(day.networks()));

@@ -47,11 +47,15 @@ public final class StationCalls {
 
   /** Warnings of the renames, among a request's stations, that 0.3.0 stored without their join. */
   public static List<String> unmarkedJoins(NodeClient client, ListEditsRequest request) {
-    return listing(client, request.toBuilder().clearKinds().addKinds("rename").build())
-        .getWarningsList()
-        .stream()
-        .map(warning -> "warning: " + warning)
-        .toList();
+    try {
+      return listing(client, request.toBuilder().clearKinds().addKinds("rename").build())
+          .getWarningsList()
+          .stream()
+          .map(warning -> "warning: " + warning)
+          .toList();
+    } catch (CallException e) {
+      return List.of("warning: the renames could not be checked for joins: " + e.getMessage());
+    }
   }
 
   private static ListEditsResponse listing(NodeClient client, ListEditsRequest request) {

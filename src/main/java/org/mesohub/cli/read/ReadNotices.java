@@ -56,6 +56,8 @@ public record ReadNotices(
     var renames =
         ListEditsRequest.newBuilder()
             .addKinds("rename")
+            // A listing of renames alone also scans the rows for unmarked joins.
+            .addKinds("withdraw")
             .addAllStations(request.getSelection().getStationsList())
             .addAllNetworks(request.getSelection().getNetworksList());
     try {
@@ -66,6 +68,7 @@ public record ReadNotices(
               ControlCodes.inLine(
                   "%s was joined with %s, and these rows do not show where a counter changes gauges; to copy them with the right totals, put each gauge's rows under its own id, and join those"
                       .formatted(edit.station(), rename.id())));
+          return;
         }
       }
     } catch (CallException | CliException e) {

@@ -78,7 +78,7 @@ final class CoveredDates {
     int afterTo = date.compareTo(to.toLocalDate().toString());
     boolean isPartial = (afterFrom == 0 && !isMidnight(from)) || (afterTo == 0 && !isMidnight(to));
     boolean escapes =
-        !isCovered && edit.change() instanceof Change.Flag && RulePeriod.isDates(edit.period());
+        !isCovered && edit.change() instanceof Change.Flag && !from.plusHours(23).isAfter(to);
     dates.differ |= isPartial ? escapes : isCovered != (afterFrom >= 0 && afterTo < 0);
   }
 

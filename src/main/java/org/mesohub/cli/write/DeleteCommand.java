@@ -164,7 +164,9 @@ public final class DeleteCommand implements Callable<Integer> {
 
   /** Rules outlast their rows, so one without an end would cover the next station with the id. */
   private void reportRules(NodeClient client, Selection deleted) {
-    if (deleted.getToUs() != 0 && deleted.getToUs() < SelectionOptions.nowMicros()) {
+    if (deleted.getToUs() != 0
+        && (deleted.getToUs() < SelectionOptions.nowMicros()
+            || deleted.getFromUs() > TimeRange.TIME_MIN_MICROS)) {
       return;
     }
     var request =

@@ -148,6 +148,9 @@ public final class MetadataCaches {
     if (named.networks().isEmpty()) {
       return networks(exchange, named, any -> true);
     }
+    if (named.networks().stream().allMatch(name -> name.matches("[0-9]+"))) {
+      return networks(exchange, named, found -> found.containsAll(named.networks()));
+    }
     Set<String> wanted = ignoringCase(named.networks());
     return exchange
         .node(exchange.scope())
@@ -160,11 +163,16 @@ public final class MetadataCaches {
                   .flatMap(day -> day.getValue().networks().stream())
                   .filter(wanted::contains)
                   .forEach(spellings::add);
-              return networks(
-                  exchange,
-                  keys(named, spellings),
-                  found -> ignoringCase(found).containsAll(wanted));
-            });
+              return exchange
+                  .local()
+                  .networksListedAs(wanted)
+                  .map(spellings::addAll)
+                  .map(spellings);
+            })
+        .compose(
+            all ->
+                networks(
+                    exchange, keys(named, all), found -> ignoringCase(found).containsAll(wanted)));
   }
 
   private static Set<String> ignoringCase(Set<String> names) {

@@ -2,6 +2,7 @@ package org.mesohub.ingest.commit;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +127,10 @@ final class AdjustedValueSearch {
    */
   private static Map<RowKey, Edit> coveredOldRows(
       Rules rules, ObservationBatch rows, long nowMicros) {
+    if (Arrays.stream(rows.timeMicros(), 0, rows.rows())
+        .allMatch(time -> time >= nowMicros - PutExtent.FRESH_MICROS)) {
+      return Map.of();
+    }
     var found = new HashMap<RowKey, Edit>();
     Coverage coverage = rules.coverStored(rows);
     for (ColumnVector cells : rows.columns()) {

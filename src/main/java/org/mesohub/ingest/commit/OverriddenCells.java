@@ -4,10 +4,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
 import org.mesohub.query.KeyFilter;
 import org.mesohub.query.StoredVersions;
 import org.mesohub.segment.Batches;
@@ -17,6 +19,8 @@ import org.mesohub.segment.PutDiff;
 import org.mesohub.segment.RenamedRows;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.segment.VersionCursor;
+import org.mesohub.station.Renames;
 
 /**
  * The stored cells in whose place reads show a later value of another id of their station. A put
@@ -45,7 +49,7 @@ final class OverriddenCells {
         own.counts().stream().anyMatch(put -> put.unchanged() + put.corrected() > 0)
             ? store.renamed()
             : null;
-    VersionBatch all = ids == null ? null : ids.versions(rows);
+    VersionBatch all = ids == null || !hasRivals(store, rows) ? null : ids.versions(rows);
     if (ids == null || all == null) {
       return own;
     }
@@ -69,6 +73,27 @@ final class OverriddenCells {
       }
     }
     return result;
+  }
+
+  /** Whether another id of their stations has any of these times. It looks up only those keys. */
+  private static boolean hasRivals(StoredVersions store, ObservationBatch rows) {
+    Renames renames = store.at().edits().ledger().renames();
+    var keys = new TreeSet<RowKey>();
+    for (int row = 0; row < rows.rows(); row++) {
+      StationKey own = rows.stationAt(row);
+      long time = rows.timeMicros()[row];
+      if (renames.renamed().contains(own)) {
+        renames.idsAt(own, time).stream()
+            .filter(id -> !id.equals(own))
+            .forEach(id -> keys.add(new RowKey(id, time)));
+      }
+    }
+    if (keys.isEmpty()) {
+      return false;
+    }
+    try (VersionCursor versions = store.of(keys)) {
+      return versions.next() != null;
+    }
   }
 
   /** Compares rows as if some cells were not stored. */

@@ -34,8 +34,12 @@ public final class PutOutcomes {
     PutFindings own = info.with(List.of(), tally.warnings(info.format())).findings();
     PutFindings all = ConflictReport.addTo(own, info.format(), conflicts);
     PutOutcome.Span days = info.span();
+    // A file that repeats stored rows is a growing one, not a peer's download.
     PutExtent extent =
-        days != null && tally.changes() && AdjustedValues.mayBeDownload(info.format())
+        days != null
+                && tally.changes()
+                && tally.unchanged() == 0
+                && AdjustedValues.mayBeDownload(info.format())
             ? job.rows().extent(days)
             : null;
     return of(

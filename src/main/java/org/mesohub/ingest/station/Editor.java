@@ -276,6 +276,9 @@ final class Editor {
       return false;
     }
     amended.add(stored);
+    warnings.add(
+        "the stored rename of %s becomes a join, which cannot be reverted: earlier edits now cover only the rows of their own id"
+            .formatted(stored.station()));
     return state.edits().ledger().withdrawalOf(stored) == null;
   }
 

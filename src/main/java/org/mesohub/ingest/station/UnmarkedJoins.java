@@ -57,8 +57,8 @@ record UnmarkedJoins(StoredVersions stored) {
   }
 
   /**
-   * The stored rename that a requested join repeats, with its join; null for none. A withdrawn one
-   * counts only if its new id had rows.
+   * The stored rename that a requested join repeats, with its join; null for none, or if its new id
+   * had no rows here.
    */
   @Nullable Edit amended(Edit asked) {
     Edit last =
@@ -74,7 +74,7 @@ record UnmarkedJoins(StoredVersions stored) {
       return null;
     }
     TimeRange target = period(target(last), last);
-    return target.isEmpty() && ledger().withdrawalOf(last) != null
+    return target.isEmpty()
         ? null
         : last.with(
             new Change.Rename(

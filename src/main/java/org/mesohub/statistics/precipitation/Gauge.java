@@ -20,7 +20,8 @@ import org.mesohub.statistics.time.Periods;
  * is flagged as bad: a report that reaches into one is dropped, and a counter starts again after
  * it. A counter is decoded as it was read, and its increments take the gain. It also starts again
  * where a joined station changes from one gauge to the other. Of two that run side by side, it
- * follows the first until only the other has reported for an hour.
+ * follows the one whose id sorts first, whatever range is read, until only the other has reported
+ * for an hour.
  */
 @Internal(shared = true)
 public final class Gauge {
@@ -91,7 +92,7 @@ public final class Gauge {
    */
   public boolean add(long rowTime, long time, double millimetres, String rowRules) {
     String from = counts && !gauge.isEmpty() ? GaugeRules.gauge(rowRules) : "";
-    if (from.isEmpty() || from.equals(gauge)) {
+    if (from.compareTo(gauge) <= 0) {
       return accept(rowTime, time, millimetres, rowRules);
     }
     waiting.add(new Reading(rowTime, time, millimetres, rowRules));

@@ -224,7 +224,7 @@ class RuleCoverageIT {
     rule("a", "adjust -v temperature --offset=2Cel");
 
     assertThat(hourly("a", "air_temperature[Cel]", "11").err)
-        .contains("if they were downloaded")
+        .contains("that were downloaded")
         .doesNotContain("of the values equal");
     assertThat(hourly("a", "air_temperature[Cel]", "11", "12", "10").err)
         .contains("of the values equal", "twice");

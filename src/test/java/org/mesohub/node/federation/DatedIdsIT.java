@@ -435,7 +435,7 @@ class DatedIdsIT {
     }
     put(counter, "NEW", 7, 91, 93);
     edit("OLD", "rename: 'NEW'");
-    assertRain("", 6 + 2);
+    assertRain("", 93 - 86);
   }
 
   @ParameterizedTest

@@ -160,6 +160,8 @@ class SmallHeapIT {
     assertSmallNetworkIsServed();
     put(ROWS + "Small,YARD," + now + ",5\nother,rOoF," + now + ",4\n");
     assertCaseIsIgnored(node.port());
+    put("network,station,network_name,latitude,longitude\n7,SHED,small,46,7\n");
+    assertThat(ok(get("/v2/stations/metadata?network=small").join())).contains("ROOF", "SHED");
     assertTooLarge(get("/v2/stations/metadata?stid=ROOF,r7").join(), LIMIT);
     assertTooLarge(get("/v2/stations/metadata?stid=ROOF,AnIdOfManyLetters").join(), LIMIT);
     String events = "/events?station,latitude&network=%22small%22&.since=0";

@@ -6,6 +6,7 @@ import static org.mesohub.node.model.oracle.Variable.TEMPERATURE;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,10 @@ public final class Formulas {
     return rain;
   }
 
-  /** Without the readings between two of one gauge, unless another gauge has several there. */
+  /**
+   * Without the readings between two of one gauge, unless another gauge sorts first or has several
+   * there.
+   */
   private static List<Row> followed(Station station, List<Row> readings) {
     List<Key> gauges =
         readings.stream().map(row -> station.instrument(row.sources().get(GAUGE).key())).toList();
@@ -65,7 +69,14 @@ public final class Formulas {
     for (int i = 0; i < readings.size(); i++) {
       followed.add(readings.get(i));
       int between = gauges.subList(i + 1, gauges.size()).indexOf(gauges.get(i));
-      if (between > 0 && Set.copyOf(gauges.subList(i + 1, i + 1 + between)).size() == between) {
+      Key own = gauges.get(i);
+      if (between > 0
+          && gauges.subList(i + 1, i + 1 + between).stream()
+              .allMatch(
+                  other ->
+                      Comparator.comparingInt(Key::slot).thenComparing(Key::id).compare(own, other)
+                          < 0)
+          && Set.copyOf(gauges.subList(i + 1, i + 1 + between)).size() == between) {
         i += between;
       }
     }
