@@ -40,7 +40,7 @@
     <!-- A process of the integration tests runs dozens of nodes. -->
     <it.jvm.heap.max>2g</it.jvm.heap.max>
 
-    <!-- Versions that work together. docs/design/016 says why those of Vert.x differ, and why H2 is not the newest. -->
+    <!-- Versions that work together. docs/development/design/016 says why those of Vert.x differ, and why H2 is not the newest. -->
     <vertx.version>5.0.12</vertx.version>
     <vertx.mongo.version>5.0.10</vertx.mongo.version>
     <vertx.hazelcast.version>5.0.10</vertx.hazelcast.version>

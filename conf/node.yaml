@@ -1,4 +1,4 @@
-# Configuration of a Mesohub node, with every key at its default (reference: docs/CONFIGURATION.md). Start with
+# Configuration of a Mesohub node, with every key at its default (reference: docs/reference/configuration.md). Start with
 #   java -jar mesohub.jar serve --config conf/node.yaml
 # and check with `serve --check`, which also prints the effective settings.
 # Sizes need a unit (B, KiB, MiB, GiB, TiB), durations too (ms, s, m, h, d). An unknown key is an error.
@@ -42,7 +42,7 @@ tls:
 # Folder for everything this node stores, relative to where it is started. One node per folder.
 data: ./data
 
-# Folder of your own format profiles (*.map; see docs/MAPPINGS.md), read at start. Empty: only the shipped ones.
+# Folder of your own format profiles (*.map; see docs/formats/mappings.md), read at start. Empty: only the shipped ones.
 profiles:
 
 # Address for clients: gRPC and HTTP on one port. Anything but a loopback address needs security.tokens.
@@ -51,7 +51,7 @@ listen: 127.0.0.1:8080
 # If listen uses TLS: an additional plaintext address that serves only the 2018 contract. Empty: none.
 plain:
 
-# Stations that send directly: docs/SENDERS.md.
+# Stations that send directly: docs/guides/senders.md.
 senders:
   # Plaintext address for weather consoles, such as 0.0.0.0:8090. Empty: none.
   listen:
@@ -212,14 +212,14 @@ http:
   # mapTiles: "https://tiles.example.org/{z}/{x}/{y}.png"
   # mapAttribution: "Example Maps"
 
-# Messages about stations, by webhook or mail: see docs/ALERTS.md.
+# Messages about stations, by webhook or mail: see docs/guides/alerts.md.
 alerts: []
 # alerts:
 #   - {name: frost, when: "air_temperature < 0 Cel", webhook: "https://chat.example.org/hooks/abc123"}
 #   - {name: outage, when: silent, for: 2h, networks: [uni], mail: [ops@example.org]}
 # mail: {host: smtp.example.org, from: mesohub@example.org, user: mesohub, passwordFile: smtp.password}
 
-# Subscriptions to MQTT brokers: see docs/MQTT.md. For example:
+# Subscriptions to MQTT brokers: see docs/guides/mqtt.md. For example:
 #   - {url: "mqtt://localhost", topic: "rtl_433/+/events", network: home}
 mqtt: []
 

@@ -78,7 +78,7 @@ tests:
         eval_time: 4m
         exp_alerts:
           - exp_labels: {severity: critical, job: mesohub, instance: a}
-            exp_annotations: {summary: "a has set commits aside. See RECOVERY.md."}
+            exp_annotations: {summary: "a has set commits aside. See docs/operations/recovery.md."}
   - interval: 1m
     input_series:
       - {series: 'mesohub_repair_under_replicated_chunks{job="mesohub", instance="a"}', values: 3+0x70}

@@ -55,7 +55,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has set commits aside. See RECOVERY.md."
+          summary: "{{ $labels.instance }} has set commits aside. See docs/operations/recovery.md."
       - alert: MesohubUnderReplicated
         expr: mesohub_repair_under_replicated_chunks > 0 and on (job, instance) mesohub_raft_is_leader == 1
         for: 30m

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.NodeApi;
 
-/** The package map of docs/ARCHITECTURE.md, as a test. */
+/** The package map of docs/development/architecture.md, as a test. */
 @Tag("long")
 class ArchitectureTest {
   private static final String ROOT = "org.mesohub.";
@@ -388,7 +388,7 @@ class ArchitectureTest {
 
   @Test
   void theArchitectureDocumentNamesEveryPackage() throws IOException {
-    List<String> lines = Files.readAllLines(Path.of("docs/ARCHITECTURE.md"));
+    List<String> lines = Files.readAllLines(Path.of("docs/development/architecture.md"));
     classes.stream()
         .filter(type -> !Set.of("", GENERATED).contains(packageOf(type)))
         .map(type -> type.getPackageName().substring(ROOT.length()))
@@ -397,7 +397,7 @@ class ArchitectureTest {
             name -> {
               String[] parts = name.split("\\.");
               assertThat(lines)
-                  .withFailMessage("docs/ARCHITECTURE.md lacks %s", name)
+                  .withFailMessage("docs/development/architecture.md lacks %s", name)
                   .anyMatch(
                       line ->
                           line.startsWith("| `" + parts[0] + "`")

@@ -61,7 +61,7 @@ class HouseRulesTest {
 
   /**
    * A listener that is added to a future just when it completes may run before one that was added
-   * earlier: see "Futures" in docs/HACKING.md.
+   * earlier: see "Futures" in docs/development/hacking.md.
    */
   @Test
   void noStepOfAFutureFollowsAMereListener() throws IOException {

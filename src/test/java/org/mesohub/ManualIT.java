@@ -53,12 +53,12 @@ class ManualIT {
 
     quickstart(scripts.get(0));
     run("readme", readme.subList(1, readme.size()));
-    run("tutorial", steps("docs/TUTORIAL.md"));
-    var formats = new ArrayList<>(steps("docs/FORMATS.md"));
+    run("tutorial", steps("docs/start/tutorial.md"));
+    var formats = new ArrayList<>(steps("docs/formats/files.md"));
     formats.add(0, new Step("export PATH=\"$PWD/deploy:$PATH\"", ""));
     run("formats", formats);
-    run("howto", steps("docs/HOWTO.md"));
-    run("maintain", steps("docs/MAINTAIN.md"));
+    run("howto", steps("docs/guides/questions.md"));
+    run("maintain", steps("docs/guides/maintenance.md"));
     ProcessHandle node =
         processes
             .get(0)
@@ -72,7 +72,7 @@ class ManualIT {
       Path plot =
           folders.map(f -> f.resolve("roof.png")).filter(Files::exists).findAny().orElseThrow();
       BufferedImage drawn = ImageIO.read(plot.toFile());
-      BufferedImage shown = ImageIO.read(Path.of("docs/tutorial.png").toFile());
+      BufferedImage shown = ImageIO.read(Path.of("docs/images/tutorial.png").toFile());
       // The height depends on the number of panels that have data.
       assertThat(drawn.getHeight()).isEqualTo(shown.getHeight());
       assertThat(drawn.getWidth()).isEqualTo(shown.getWidth());

@@ -88,7 +88,7 @@ final class StoreWitness implements LogWitness {
         String.format(
             Locale.ROOT,
             "%s. Its catalogue (commit %d, %,d rows) is set aside in %s, and its chunks are kept"
-                + " while that folder exists; see docs/RECOVERY.md, \"Commits set aside\"",
+                + " while that folder exists; see docs/operations/recovery.md, \"Commits set aside\"",
             reason,
             image.state().commit(),
             image.state().rows(),

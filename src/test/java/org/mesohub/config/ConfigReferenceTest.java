@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** Compares docs/CONFIGURATION.md with the keys and defaults of the parser. */
+/** Compares docs/reference/configuration.md with the keys and defaults of the parser. */
 class ConfigReferenceTest {
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\| ([^|]+) \\|");
   private static final String UNKNOWN_KEY = "zzzzzzzzzzzzzzzzzzzz";
@@ -55,7 +55,7 @@ class ConfigReferenceTest {
   }
 
   private static Map<String, String> documentedDefaults() throws IOException {
-    return ROW.matcher(Files.readString(Path.of("docs/CONFIGURATION.md")))
+    return ROW.matcher(Files.readString(Path.of("docs/reference/configuration.md")))
         .results()
         .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2)));
   }

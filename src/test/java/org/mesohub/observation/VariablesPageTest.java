@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the table of docs/VARIABLES.md with the dictionary. */
+/** Compares the table of docs/reference/variables.md with the dictionary. */
 class VariablesPageTest {
   private record Row(List<String> ids, String unit, List<String> aliases) {}
 
@@ -50,7 +50,7 @@ class VariablesPageTest {
   }
 
   private static List<Row> rows() throws IOException {
-    return Files.readAllLines(Path.of("docs/VARIABLES.md")).stream()
+    return Files.readAllLines(Path.of("docs/reference/variables.md")).stream()
         .filter(line -> line.startsWith("| `") && line.split("\\|", -1).length > 4)
         .map(line -> line.replace("`", "").split("\\|"))
         .map(cells -> new Row(items(cells[1]), cells[2].strip(), items(cells[3])))

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "recover",
     description = {
-      "Recover a stopped node whose log, store file or quorum is lost; see docs/RECOVERY.md.",
+      "Recover a stopped node whose log, store file or quorum is lost; see docs/operations/recovery.md.",
       "Reports what it found and what would be lost, and keeps every file that it replaces."
           + " Exits with 1 when chunks are still lost afterwards."
     })

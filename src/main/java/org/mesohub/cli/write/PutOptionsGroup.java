@@ -95,7 +95,7 @@ final class PutOptionsGroup {
   @Option(
       names = "--mapping",
       paramLabel = "FILE",
-      description = "Column mapping for an arbitrary table; see docs/MAPPINGS.md.")
+      description = "Column mapping for an arbitrary table; see docs/formats/mappings.md.")
   @Nullable Path mapping;
 
   @Option(

@@ -15,7 +15,7 @@ import org.mesohub.cluster.storage.BatchFrame;
 
 /**
  * Builds the configuration of Ratis. The reasons and the figures are in
- * docs/design/003-replicated-log.md.
+ * docs/development/design/003-replicated-log.md.
  */
 public final class RatisSettings {
 

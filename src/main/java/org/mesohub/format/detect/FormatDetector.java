@@ -31,7 +31,7 @@ final class FormatDetector {
   static final String ACCEPTED =
       "supported formats are CSV and other tables with a heading or a --mapping, station lists,"
           + " JSON rows, NCCSV, TOA5, METAR, SYNOP, BUFR, MADIS netCDF, Synoptic JSON and CSV, IEM, Oklahoma MDF"
-          + " and MTS, MesoWest .out and .dat, and the others in docs/FORMATS.md, plain or compressed";
+          + " and MTS, MesoWest .out and .dat, and the others in docs/formats/files.md, plain or compressed";
 
   private static final int LINES_MAX = 100;
   private static final int QUOTED_CHARS_MAX = 60;

@@ -11,7 +11,7 @@ import org.mesohub.format.text.LineRules;
 import org.mesohub.observation.Column;
 
 /**
- * A description of a table; docs/MAPPINGS.md has the syntax. Columns are named by their heading, or
+ * A description of a table; docs/formats/mappings.md has the syntax. Columns are named by their heading, or
  * as {@code $1}, {@code $2} and so on. A mapping with settings alone leaves the columns to be
  * detected.
  *

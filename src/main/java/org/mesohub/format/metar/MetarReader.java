@@ -120,7 +120,7 @@ public final class MetarReader implements FormatReader, LineSplitter.Lines {
     if (synops > 0) {
       sink.note(
           "SYNOP states no period for extreme temperatures and for the gust 911ff: they get the"
-              + " periods of WMO's regional practice, as listed in docs/SOURCES.md");
+              + " periods of WMO's regional practice, as listed in docs/formats/sources.md");
     }
     if (repeated > 0) {
       sink.note(

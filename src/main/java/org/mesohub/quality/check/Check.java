@@ -3,7 +3,7 @@ package org.mesohub.quality.check;
 import java.util.Locale;
 import org.mesohub.Internal;
 
-/** The checks, as docs/CHECKS.md describes them. */
+/** The checks, as docs/reference/checks.md describes them. */
 @Internal(shared = true)
 public enum Check {
   RANGE,

@@ -18,13 +18,13 @@ import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.node.NodeFixture;
 
-/** The mapping that docs/MAPPINGS.md shows, up to what clients ask for. */
+/** The mapping that docs/formats/mappings.md shows, up to what clients ask for. */
 class MappedTableIT {
   @TempDir Path folder;
 
   @Test
   void the_example_of_the_docs_fills_the_variables_that_everybody_asks_for() throws Exception {
-    String docs = Files.readString(Path.of("docs", "MAPPINGS.md"));
+    String docs = Files.readString(Path.of("docs/formats/mappings.md"));
     int from = docs.indexOf("# the logger on the roof");
     Path mapping =
         Files.writeString(

@@ -15,7 +15,7 @@ import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.node.NodeFixture;
 
-/** Rows that nobody places, as docs/FORMATS.md has it: told, listed, filled in, and there. */
+/** Rows that nobody places, as docs/formats/files.md has it: told, listed, filled in, and there. */
 class UnplacedIT {
   @TempDir Path folder;
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
