@@ -22,9 +22,9 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.check.Check;
-import org.mesohub.quality.check.Checks;
+import org.mesohub.quality.check.CheckSuite;
 import org.mesohub.quality.check.Observations;
-import org.mesohub.quality.check.Site;
+import org.mesohub.quality.check.CheckedSite;
 
 /**
  * Measures how many seeded errors the checks find in one year of INMET's hourly temperatures, and

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.object.ObjectDownload;
-import org.mesohub.cli.object.ObjectUpload;
+import org.mesohub.cli.object.UploadAttempt;
 import org.mesohub.config.HostPort;
 import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.Scope;

@@ -28,7 +28,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Ticket;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Stamp;
 
 /**
@@ -138,9 +138,9 @@ public record NetworkView(NetworkScope scope, SortedSet<String> restricted) {
   }
 
   /** Anonymous readers do not learn the authors of notes, who are principals. */
-  History history(History history) {
+  RecordHistory history(RecordHistory history) {
     return scope.publicOnly()
-        ? new History(
+        ? new RecordHistory(
             history.periods(),
             history.notes().stream().map(NetworkView::withoutAuthor).toList(),
             history.formerIds())

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 
 /** The edits of a token's networks. Anonymous readers see only histories, without authors. */
 record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits {
@@ -26,7 +26,7 @@ record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits
   }
 
   @Override
-  public Future<SortedMap<StationKey, History>> histories(Filter filter) {
+  public Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter) {
     return edits
         .histories(filter.withNetworks(view::shows))
         .map(

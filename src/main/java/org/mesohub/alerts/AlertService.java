@@ -238,7 +238,7 @@ public final class AlertService implements Alerts {
               parts.untracked(), () -> parts.catalogue().state().edits().ledger().renames());
       for (Rule rule : settings.rules()) {
         try {
-          Ledger ledger = store.load(rule.name());
+          AlertLedger ledger = store.load(rule.name());
           save(rule, ledger, evaluator.step(rule, ledger, round, time));
           errors.remove(rule.name());
         } catch (RuntimeException e) {
@@ -264,7 +264,7 @@ public final class AlertService implements Alerts {
     }
   }
 
-  private void save(Rule rule, Ledger before, Ledger next) {
+  private void save(Rule rule, AlertLedger before, AlertLedger next) {
     if (next.equals(before)) {
       return;
     }
@@ -280,13 +280,13 @@ public final class AlertService implements Alerts {
 
   /** Stores the outcomes of finished attempts, and starts the next ones. */
   private void deliver() {
-    var ledgers = new LinkedHashMap<Rule, Ledger>();
+    var ledgers = new LinkedHashMap<Rule, AlertLedger>();
     var unsaved = new HashSet<String>();
     for (Rule rule : settings.rules()) {
       try {
-        Ledger before = store.load(rule.name());
-        Ledger applied = outbox.apply(rule, before);
-        Ledger next = Outbox.bounded(applied, time.now());
+        AlertLedger before = store.load(rule.name());
+        AlertLedger applied = outbox.apply(rule, before);
+        AlertLedger next = Outbox.bounded(applied, time.now());
         save(rule, before, next);
         ledgers.put(rule, next);
         int lost = applied.outbox().size() - next.outbox().size();
@@ -358,7 +358,7 @@ public final class AlertService implements Alerts {
 
   private RuleState state(Rule rule) {
     String name = rule.name();
-    Ledger ledger = Ledger.EMPTY;
+    AlertLedger ledger = AlertLedger.EMPTY;
     try {
       ledger = store.load(name);
     } catch (RuntimeException e) {

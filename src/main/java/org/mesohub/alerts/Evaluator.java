@@ -73,7 +73,7 @@ final class Evaluator {
         calls.await(node::version), calls.await(health), untracked.get(), renames.get());
   }
 
-  Ledger step(Rule rule, Ledger ledger, Round round, Timeline time) {
+  AlertLedger step(Rule rule, AlertLedger ledger, Round round, Timeline time) {
     Selection asked = selection(rule);
     Selection selection = asked.withAllIds(round.renames());
     List<Health> covered =
@@ -105,9 +105,9 @@ final class Evaluator {
             values == null ? Map.of() : values.readings,
             values == null ? Set.of() : values.withdrawn,
             failures);
-    Ledger next = machine.step(rule, ledger, facts);
-    List<String> unmatched = Coverage.unmatched(asked, covered, round.renames()::idsOf);
-    evaluations.put(rule.name(), Coverage.of(rule, next.firing().keySet(), facts, unmatched));
+    AlertLedger next = machine.step(rule, ledger, facts);
+    List<String> unmatched = BlindSpots.unmatched(asked, covered, round.renames()::idsOf);
+    evaluations.put(rule.name(), BlindSpots.of(rule, next.firing().keySet(), facts, unmatched));
     return next;
   }
 
@@ -149,7 +149,7 @@ final class Evaluator {
    * The networks whose readers may see a rule; null for all. A bare id counts for the networks in
    * which it was found.
    */
-  @Nullable Set<String> networks(Rule rule, Ledger ledger) {
+  @Nullable Set<String> networks(Rule rule, AlertLedger ledger) {
     Selection selection = selection(rule);
     if (selection.stations().isEmpty() && selection.networks().isEmpty()) {
       return null;

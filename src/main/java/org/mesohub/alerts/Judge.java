@@ -172,6 +172,6 @@ final class Judge {
   }
 
   private static AlertStation.Builder entry(Health station) {
-    return Ledger.entry(station.station(), station.lastMicros()).setName(station.name());
+    return AlertLedger.entry(station.station(), station.lastMicros()).setName(station.name());
   }
 }

@@ -34,7 +34,7 @@ final class LedgerStore {
    * @param version of the head that it was read from, or that it should have replaced
    * @param stored false if it did not fit, and so exists only here
    */
-  private record Cached(long version, Ledger ledger, boolean stored) {}
+  private record Cached(long version, AlertLedger ledger, boolean stored) {}
 
   private final Supplier<Registers> registers;
   private final Function<Entry.Builder, Applied> log;
@@ -55,13 +55,13 @@ final class LedgerStore {
         .toList();
   }
 
-  Ledger load(String rule) {
+  AlertLedger load(String rule) {
     Registers now = registers.get();
     Registers.Value head = now.get(HEAD + rule);
     long version = head == null ? 0 : head.version();
     Cached cached = cache.get(rule);
     if (cached == null || cached.version() != version) {
-      cached = new Cached(version, head == null ? Ledger.EMPTY : decode(now, head(head)), true);
+      cached = new Cached(version, head == null ? AlertLedger.EMPTY : decode(now, head(head)), true);
       cache.put(rule, cached);
     }
     return cached.ledger();
@@ -74,7 +74,7 @@ final class LedgerStore {
   }
 
   /** Replaces the ledger that {@link #load} returned. Throws if the outcome is not that. */
-  void save(String rule, Ledger ledger) {
+  void save(String rule, AlertLedger ledger) {
     Cached before = cache.get(rule);
     long basis = before == null ? 0 : before.version();
     boolean stored = write(rule, basis, encode(ledger));
@@ -96,7 +96,7 @@ final class LedgerStore {
         AlertHead.newBuilder()
             .setStart(piece(bytes, 0))
             .setParts(parts)
-            .setHash(parts == 0 ? "" : Ledger.hash(bytes.toByteArray()))
+            .setHash(parts == 0 ? "" : AlertLedger.hash(bytes.toByteArray()))
             .build();
     if (parts > 0 && bytes(HEAD) + bytes(PART) + bytes.size() > BYTES_MAX) {
       return false;
@@ -161,7 +161,7 @@ final class LedgerStore {
     }
   }
 
-  private static ByteString encode(Ledger ledger) {
+  private static ByteString encode(AlertLedger ledger) {
     ByteString.Output bytes = ByteString.newOutput();
     try (var out = new DeflaterOutputStream(bytes)) {
       ledger.toProto().writeTo(out);
@@ -171,14 +171,14 @@ final class LedgerStore {
     return bytes.toByteString();
   }
 
-  private static Ledger decode(Registers registers, AlertHead head) {
+  private static AlertLedger decode(Registers registers, AlertHead head) {
     ByteString bytes = head.getStart();
     for (int i = 0; i < head.getParts(); i++) {
       Registers.Value part = registers.get(part(head, i));
       bytes = part == null ? bytes : bytes.concat(part.bytes());
     }
     try (var in = new InflaterInputStream(bytes.newInput())) {
-      return Ledger.of(AlertState.parseFrom(in));
+      return AlertLedger.of(AlertState.parseFrom(in));
     } catch (IOException e) {
       throw new UncheckedIOException("the stored state of an alert is damaged", e);
     }

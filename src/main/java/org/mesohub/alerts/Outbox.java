@@ -22,7 +22,7 @@ final class Outbox {
   static final int MESSAGES_MAX = 200;
   static final long AGE_MAX = DAYS.toMicros(3);
 
-  private static final int STATIONS_MAX = 4 * Ledger.LISTED_MAX;
+  private static final int STATIONS_MAX = 4 * AlertLedger.LISTED_MAX;
   private static final long BACK_OFF_MIN = SECONDS.toMicros(2);
   private static final long BACK_OFF_MAX = MINUTES.toMicros(1);
 
@@ -43,7 +43,7 @@ final class Outbox {
   private final Map<Destination, Outcome> outcomes = new HashMap<>();
 
   /** The attempts to start now, for stored ledgers. */
-  List<Attempt> start(Map<Rule, Ledger> ledgers, long elapsed) {
+  List<Attempt> start(Map<Rule, AlertLedger> ledgers, long elapsed) {
     var oldest = new LinkedHashMap<Destination, AlertMessage>();
     ledgers.forEach(
         (rule, ledger) -> {
@@ -88,7 +88,7 @@ final class Outbox {
   }
 
   /** A ledger with the outcomes, and without the messages that every destination has accepted. */
-  Ledger apply(Rule rule, Ledger ledger) {
+  AlertLedger apply(Rule rule, AlertLedger ledger) {
     List<Destination> destinations = Destination.of(rule);
     var left = new ArrayList<AlertMessage>();
     for (AlertMessage message : ledger.outbox()) {
@@ -121,7 +121,7 @@ final class Outbox {
   }
 
   /** A ledger without the oldest messages that exceed a limit. */
-  static Ledger bounded(Ledger ledger, long now) {
+  static AlertLedger bounded(AlertLedger ledger, long now) {
     List<AlertMessage> left = ledger.outbox();
     while (!left.isEmpty()
         && (left.size() > MESSAGES_MAX
@@ -132,7 +132,7 @@ final class Outbox {
     return ledger.withOutbox(left);
   }
 
-  static List<AlertMessage> pending(Ledger ledger, Destination to) {
+  static List<AlertMessage> pending(AlertLedger ledger, Destination to) {
     return ledger.outbox().stream()
         .filter(message -> !message.getAcceptedList().contains(to.key()))
         .toList();

@@ -35,7 +35,7 @@ import org.mesohub.query.ConditionProbe;
  * </pre>
  *
  * Candidates wait in memory for others to join their message. A transition and its message enter
- * the {@link Ledger} together, so a step whose ledger was not stored is simply taken again.
+ * the {@link AlertLedger} together, so a step whose ledger was not stored is simply taken again.
  */
 final class RuleMachine {
   static final String FIRING = "firing";
@@ -86,12 +86,12 @@ final class RuleMachine {
   }
 
   /** The next ledger, which is equal to {@code stored} unless something must be stored. */
-  Ledger step(Rule rule, Ledger stored, Facts facts) {
+  AlertLedger step(Rule rule, AlertLedger stored, Facts facts) {
     if (!judgedBy.equals(rule.when())) {
       judgedBy = rule.when();
       candidates.clear();
     }
-    Ledger ledger = renamed(stored, facts.currentId());
+    AlertLedger ledger = renamed(stored, facts.currentId());
     if (!ledger.firing().isEmpty() && !ledger.subject().equals(subject(rule))) {
       var ended = new TreeMap<StationKey, Candidate>();
       ledger
@@ -112,7 +112,7 @@ final class RuleMachine {
   }
 
   /** The start of each alert that is firing or waits for its message, by current id. */
-  Map<StationKey, Long> starts(Ledger ledger, UnaryOperator<StationKey> currentId) {
+  Map<StationKey, Long> starts(AlertLedger ledger, UnaryOperator<StationKey> currentId) {
     var starts = new HashMap<>(renamed(ledger, currentId).firing());
     candidates.forEach(
         (key, one) -> {
@@ -130,7 +130,7 @@ final class RuleMachine {
         : ConditionProbe.column(condition).map(Column::variable).orElse(condition.variable());
   }
 
-  private static Ledger renamed(Ledger ledger, UnaryOperator<StationKey> currentId) {
+  private static AlertLedger renamed(AlertLedger ledger, UnaryOperator<StationKey> currentId) {
     if (ledger.firing().keySet().stream().allMatch(key -> currentId.apply(key).equals(key))) {
       return ledger;
     }
@@ -180,12 +180,12 @@ final class RuleMachine {
 
   private static Candidate ended(StationKey key, long dueAt, String cause) {
     return new Candidate(
-        false, dueAt, new Change(0, 0, Ledger.entry(key, 0).setDetail(cause).build()));
+        false, dueAt, new Change(0, 0, AlertLedger.entry(key, 0).setDetail(cause).build()));
   }
 
   /** Whether no further station is expected to join a batch. */
   private static boolean isComplete(
-      Rule rule, boolean fires, Map<StationKey, Candidate> due, Ledger ledger, Facts facts) {
+      Rule rule, boolean fires, Map<StationKey, Candidate> due, AlertLedger ledger, Facts facts) {
     LongSummaryStatistics times =
         due.values().stream().mapToLong(Candidate::dueAt).summaryStatistics();
     long waited = facts.elapsed() - times.getMin();
@@ -221,8 +221,8 @@ final class RuleMachine {
                         && facts.covered().test(other.station()));
   }
 
-  private Ledger announce(
-      Rule rule, Ledger ledger, boolean fires, SortedMap<StationKey, Candidate> due, long now) {
+  private AlertLedger announce(
+      Rule rule, AlertLedger ledger, boolean fires, SortedMap<StationKey, Candidate> due, long now) {
     var firing = new TreeMap<>(ledger.firing());
     var stations = new ArrayList<AlertStation>();
     due.forEach(
@@ -234,7 +234,7 @@ final class RuleMachine {
             firing.remove(key);
           }
         });
-    return new Ledger(subject(rule), ledger.sequence(), firing, ledger.outbox())
+    return new AlertLedger(subject(rule), ledger.sequence(), firing, ledger.outbox())
         .adding(cluster, message(rule, fires ? FIRING : RESOLVED, now), stations);
   }
 

@@ -20,7 +20,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
 import org.mesohub.station.Description;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Located;
 import org.mesohub.station.StoredId;
 import org.mesohub.store.RejectStore.Rejected;
@@ -419,7 +419,7 @@ public interface NodeApi {
       List<String> variables,
       List<StationPlace> places,
       ListedPlace listed,
-      @Internal(shared = true) History history)
+      @Internal(shared = true) RecordHistory history)
       implements Located {
     @Internal(shared = true)
     public StationInfo {}
@@ -461,7 +461,7 @@ public interface NodeApi {
           variables,
           places,
           listed,
-          History.NONE);
+          RecordHistory.NONE);
     }
 
     public String elevationMetres() {

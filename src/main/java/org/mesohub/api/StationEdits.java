@@ -16,7 +16,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 
 /** The station records and rules of this cluster. Failures are {@link ApiException}s. */
 @Internal(shared = true)
@@ -35,7 +35,7 @@ public interface StationEdits {
         }
 
         @Override
-        public Future<SortedMap<StationKey, History>> histories(Filter filter) {
+        public Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter) {
           return unsupported();
         }
 
@@ -95,7 +95,7 @@ public interface StationEdits {
   }
 
   /** The histories of the selected stations, by current id. Ignores kinds and times. */
-  Future<SortedMap<StationKey, History>> histories(Filter filter);
+  Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter);
 
   /**
    * Edits to commit.

@@ -26,7 +26,7 @@ import org.mesohub.station.Change.Operation;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Join;
 import org.mesohub.station.Period;
 import org.mesohub.station.Stamp;
@@ -271,7 +271,7 @@ public final class EditCodec {
         adjust.getVariable(), operation, new BigDecimal(amount), adjust.getUnit());
   }
 
-  public static StationHistory write(History history) {
+  public static StationHistory write(RecordHistory history) {
     var message = StationHistory.newBuilder().addAllFormerIds(history.formerIds());
     for (Period period : history.periods()) {
       StationPeriod.Builder one = message.addPeriodsBuilder();
@@ -290,11 +290,11 @@ public final class EditCodec {
     return message.build();
   }
 
-  public static History read(StationHistory message) {
+  public static RecordHistory read(StationHistory message) {
     if (message.getPeriodsCount() == 0) {
       throw new IllegalArgumentException("a station's history has no period");
     }
-    return new History(
+    return new RecordHistory(
         message.getPeriodsList().stream().map(EditCodec::read).toList(),
         message.getNotesList().stream().map(EditCodec::read).toList(),
         List.copyOf(message.getFormerIdsList()));

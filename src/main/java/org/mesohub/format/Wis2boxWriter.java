@@ -30,7 +30,7 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.station.Change.Sensor;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Identifiers;
 import org.mesohub.station.Period;
 
@@ -84,7 +84,7 @@ public final class Wis2boxWriter implements BatchWriter {
   /** Stored cells that can fill a column of the template. */
   private record Feed(ColumnVector cells, Entry entry) {}
 
-  private final Function<StationKey, History> stations;
+  private final Function<StationKey, RecordHistory> stations;
   private final SortedSet<Column> omitted = new TreeSet<>();
   private final SortedSet<Column> means = new TreeSet<>();
   private final SortedSet<StationKey> unplaced = new TreeSet<>();
@@ -92,7 +92,7 @@ public final class Wis2boxWriter implements BatchWriter {
   private StationKey lastStation = new StationKey("", "");
   private long lastMinute;
 
-  public Wis2boxWriter(Function<StationKey, History> stations) {
+  public Wis2boxWriter(Function<StationKey, RecordHistory> stations) {
     this.stations = stations;
   }
 

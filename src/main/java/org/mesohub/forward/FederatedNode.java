@@ -48,7 +48,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.Change;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
@@ -411,7 +411,7 @@ final class FederatedNode implements NodeApi {
       }
 
       @Override
-      public Future<SortedMap<StationKey, History>> histories(Filter filter) {
+      public Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter) {
         return own.histories(filter);
       }
 

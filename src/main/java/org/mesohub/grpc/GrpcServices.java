@@ -27,7 +27,7 @@ import org.mesohub.grpc.peer.FederationService;
 import org.mesohub.grpc.service.AlertApi;
 import org.mesohub.grpc.service.BackupApi;
 import org.mesohub.grpc.service.ClusterService;
-import org.mesohub.grpc.service.Health;
+import org.mesohub.grpc.service.HealthService;
 import org.mesohub.grpc.service.ObjectCalls;
 import org.mesohub.grpc.service.ObservationApi;
 import org.mesohub.grpc.service.OverviewApi;
@@ -181,7 +181,7 @@ public record GrpcServices(
         services.stream()
             .map(service -> service.name().fullyQualifiedName())
             .collect(Collectors.toUnmodifiableSet());
-    services.add(Health.of(context, readiness, served));
+    services.add(HealthService.of(context, readiness, served));
     services.addAll(Reflection.of(context, List.copyOf(services)));
     return services;
   }

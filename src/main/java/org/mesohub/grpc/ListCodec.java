@@ -17,7 +17,7 @@ import org.mesohub.proto.v1.RecordedPosition;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.query.StationPlace;
 import org.mesohub.station.Description;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
 import org.pcollections.TreePVector;
 
@@ -71,7 +71,7 @@ public final class ListCodec {
         new NodeApi.ListedPlace(recorded.latitude(), recorded.longitude(), recorded.elevation()),
         station.hasHistory()
             ? PeerEditCodec.read(station.getHistory(), new StationKey(network, id))
-            : recorded.isBlank() ? History.NONE : History.of(recorded.description()));
+            : recorded.isBlank() ? RecordHistory.NONE : RecordHistory.of(recorded.description()));
   }
 
   /** Release 0.3.0 sends only one position, which must also stand for that of its station list. */

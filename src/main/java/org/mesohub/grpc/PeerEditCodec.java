@@ -19,7 +19,7 @@ import org.mesohub.quality.EditCheck;
 import org.mesohub.routing.Sharing;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
 import org.mesohub.station.Stamp;
 import org.slf4j.Logger;
@@ -127,9 +127,9 @@ public final class PeerEditCodec {
   }
 
   /** A history whose periods cover all times in order, with valid fields. */
-  static History read(StationHistory message, StationKey station) {
+  static RecordHistory read(StationHistory message, StationKey station) {
     try {
-      History history = EditCodec.read(message);
+      RecordHistory history = EditCodec.read(message);
       long end = TimeRange.ALL.fromMicros();
       for (Period period : history.periods()) {
         if (period.range().fromMicros() != end) {

@@ -54,7 +54,7 @@ final class Checker implements AutoCloseable {
 
   private record Waiter(List<Status> stations, CompletableFuture<Void> done) {}
 
-  private final Supplier<Snapshot> snapshots;
+  private final Supplier<PinnedReads> snapshots;
   private final ScheduledExecutorService thread = Threads.lowPriorityScheduler("mesohub-checks");
   private final Map<StationKey, Checked> results = new ConcurrentHashMap<>();
   private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
@@ -67,7 +67,7 @@ final class Checker implements AutoCloseable {
   private long tookNanos;
   private boolean failed;
 
-  Checker(Supplier<Snapshot> snapshots) {
+  Checker(Supplier<PinnedReads> snapshots) {
     this.snapshots = snapshots;
   }
 
@@ -103,7 +103,7 @@ final class Checker implements AutoCloseable {
               return last == null
                   || !last.includes(one)
                   || (last.hasFailed()
-                      && nowMicros - last.checkedMicros() >= Snapshot.RETRY_MICROS);
+                      && nowMicros - last.checkedMicros() >= PinnedReads.RETRY_MICROS);
             })
         .toList();
   }
@@ -187,7 +187,7 @@ final class Checker implements AutoCloseable {
 
   private void check(List<Status> part, Board current) {
     long begun = System.nanoTime();
-    try (Snapshot snapshot = snapshots.get()) {
+    try (PinnedReads snapshot = snapshots.get()) {
       var failures = new HashMap<StationKey, String>();
       List<StationKey> keys = part.stream().map(Status::key).toList();
       failures.putAll(
@@ -215,7 +215,7 @@ final class Checker implements AutoCloseable {
    *     that it finds
    */
   private void check(
-      Set<StationKey> keys, Board current, Snapshot snapshot, Map<StationKey, String> unreadable) {
+      Set<StationKey> keys, Board current, PinnedReads snapshot, Map<StationKey, String> unreadable) {
     while (true) {
       List<Status> all =
           current.stations().stream().filter(one -> !unreadable.containsKey(one.key())).toList();

@@ -61,7 +61,7 @@ final class Preparation {
   }
 
   /** Whether a heap has room for the state. The cheaper tests keep the later ones within it. */
-  static boolean fits(Snapshot snapshot, long nowMicros, long heapBytes) {
+  static boolean fits(PinnedReads snapshot, long nowMicros, long heapBytes) {
     long stationsMax = HeapPlan.PREPARED.of(heapBytes) / HEAP_BYTES_PER_STATION;
     return snapshot.state().rows() <= heapBytes / HEAP_BYTES_PER_ROW
         && snapshot.hasAtMost(stationsMax, recent(nowMicros))

@@ -17,10 +17,10 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.overview.Checked;
 import org.mesohub.overview.Status;
-import org.mesohub.quality.check.Checks;
+import org.mesohub.quality.check.CheckSuite;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.quality.check.Observations;
-import org.mesohub.quality.check.Site;
+import org.mesohub.quality.check.CheckedSite;
 import org.mesohub.query.Query;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
@@ -30,7 +30,7 @@ import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
 
 /** Runs the checks of {@code mesohub check} on the recent rows of a snapshot. */
-record SnapshotChecks(Snapshot snapshot, long nowMicros) implements Observations {
+record SnapshotChecks(PinnedReads snapshot, long nowMicros) implements Observations {
   /** The rows of history that a check of all stations reads, unless that is less than 4 days. */
   private static final double HISTORY_ROWS = 4e6;
 
@@ -46,7 +46,7 @@ record SnapshotChecks(Snapshot snapshot, long nowMicros) implements Observations
   }
 
   private Map<StationKey, Checked> check(List<Status> checked, List<Status> all) {
-    List<Site> sites =
+    List<CheckedSite> sites =
         all.stream()
             .filter(station -> station.lastMicros() >= nowMicros - Checked.RANGE_MICROS)
             .flatMap(station -> station.extendedListing().sites().stream())
@@ -60,14 +60,14 @@ record SnapshotChecks(Snapshot snapshot, long nowMicros) implements Observations
     // The same for every part of the stations, so that a finding does not depend on its part.
     double rowsPerDay = sites.stream().mapToDouble(site -> Math.max(48, site.rowsPerDay())).sum();
     var budget =
-        new Checks.Budget(
+        new CheckSuite.Budget(
             HeapPlan.CHECKS.bytes() / HEAP_BYTES_PER_HOUR, (long) (HISTORY_ROWS / rowsPerDay));
     Set<StationKey> keys = checked.stream().map(Status::key).collect(Collectors.toSet());
     var found = new HashMap<StationKey, List<Finding>>();
-    new Checks(this, sites, flags, budget)
+    new CheckSuite(this, sites, flags, budget)
         .run(
             keys::contains,
-            Set.copyOf(Checks.variables()),
+            Set.copyOf(CheckSuite.variables()),
             new TimeRange(nowMicros - Checked.RANGE_MICROS, Horizon.at(nowMicros)),
             one -> found.computeIfAbsent(one.station(), key -> new ArrayList<>()).add(one));
     return checked.stream()
@@ -84,7 +84,7 @@ record SnapshotChecks(Snapshot snapshot, long nowMicros) implements Observations
       TimeRange range,
       Consumer<ObservationBatch> rows) {
     snapshot.read(
-        Query.builder(Snapshot.selection(stations, range))
+        Query.builder(PinnedReads.selection(stations, range))
             .variables(List.copyOf(variables))
             .units("dictionary")
             .build(),
@@ -94,7 +94,7 @@ record SnapshotChecks(Snapshot snapshot, long nowMicros) implements Observations
   @Override
   public void readTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals) {
     var options = new StatisticsOptions();
-    options.selection = Snapshot.selection(stations, TimeRange.ALL);
+    options.selection = PinnedReads.selection(stations, TimeRange.ALL);
     options.from = range.firstDay().toString();
     options.to = Day.of(range.toMicros()).toString();
     options.variables = List.of(Subject.PRECIPITATION);

@@ -29,7 +29,7 @@ import org.mesohub.overview.Health;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.overview.OverviewTable;
-import org.mesohub.overview.Report;
+import org.mesohub.overview.StationStatus;
 import org.mesohub.overview.Status;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
@@ -59,7 +59,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     Future<?> confirm();
 
     /** Pins this node's state. */
-    Snapshot pin();
+    PinnedReads pin();
 
     /** Replaces network aliases. */
     Selection canonical(Selection selection);
@@ -142,7 +142,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     if (!idleLeader.getAsBoolean()) {
       return;
     }
-    try (Snapshot snapshot = store.pin()) {
+    try (PinnedReads snapshot = store.pin()) {
       long now = clockMicros.getAsLong();
       long rows = Preparation.recentRows(snapshot.state(), now);
       if (preparation.isDue(snapshot.state().commit(), rows, System.nanoTime())) {
@@ -177,7 +177,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                     board.stations().size(),
                     () ->
                         reports(board, visible(board, networks).filter(Status::hasRows), networks)
-                            .map(Report::health)
+                            .map(StationStatus::health)
                             .toList())));
   }
 
@@ -224,9 +224,9 @@ public final class StationMonitor implements Overviews, AutoCloseable {
         .filter(one -> !one.listing().isRetiredAt(board.timeMicros()));
   }
 
-  private Stream<Report> reports(Board board, Stream<Status> stations, Predicate<String> networks) {
+  private Stream<StationStatus> reports(Board board, Stream<Status> stations, Predicate<String> networks) {
     return stations.map(
-        one -> Report.of(one, checker.result(one.key()), networks, board.timeMicros()));
+        one -> StationStatus.of(one, checker.result(one.key()), networks, board.timeMicros()));
   }
 
   private Future<Update> board(boolean checks) {
@@ -235,7 +235,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
   private synchronized CompletableFuture<Update> enqueue(boolean checks) {
     if (thread.isShutdown()) {
-      throw Snapshot.shuttingDown();
+      throw PinnedReads.shuttingDown();
     }
     queuedChecks |= checks;
     if (queued == null) {
@@ -251,7 +251,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       queuedChecks = false;
       queued = null;
     }
-    try (Snapshot snapshot = store.pin()) {
+    try (PinnedReads snapshot = store.pin()) {
       Board board = update(snapshot);
       if (checks) {
         checker.follow(board);
@@ -260,7 +260,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     }
   }
 
-  private Board update(Snapshot snapshot) {
+  private Board update(PinnedReads snapshot) {
     usedNanos = System.nanoTime();
     if (!holdsState) {
       holdsState = true;
@@ -272,7 +272,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     }
     updatedCommit = at.commit();
     var limited =
-        new Snapshot(
+        new PinnedReads(
             snapshot.state(),
             snapshot.engine(),
             (state, some) ->
@@ -284,7 +284,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     return tracker.update(limited, clockMicros.getAsLong());
   }
 
-  private ReadableStations tracked(Snapshot snapshot) {
+  private ReadableStations tracked(PinnedReads snapshot) {
     var tracked = new TrackedNetworks(capacity, snapshot);
     if (!untracked.containsAll(tracked.omitted())) {
       LOG.warn(
@@ -360,7 +360,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     workers.shutdownNow();
     tables.shutdown();
     if (queued != null) {
-      queued.completeExceptionally(Snapshot.shuttingDown());
+      queued.completeExceptionally(PinnedReads.shuttingDown());
     }
     checker.close();
   }

@@ -43,22 +43,22 @@ final class TrackReads {
   private static final int WINDOW_GROWTH = 4;
 
   /** The rows of a station that are to be read: a window before the end of its record. */
-  private record Window(Track track, long endMicros, long lengthMicros) {
+  private record Window(TrackedStation track, long endMicros, long lengthMicros) {
     /** Windows of one group are read together. */
     List<Long> group() {
       return List.of(lengthMicros, Math.floorDiv(endMicros, lengthMicros));
     }
   }
 
-  private final Snapshot snapshot;
-  private final Collection<Track> all;
+  private final PinnedReads snapshot;
+  private final Collection<TrackedStation> all;
   private final ExecutorService workers;
   private final long nowMicros;
 
   /**
    * @param workers compute the statistics of several slices of the stations at a time
    */
-  TrackReads(Snapshot snapshot, Collection<Track> all, ExecutorService workers, long nowMicros) {
+  TrackReads(PinnedReads snapshot, Collection<TrackedStation> all, ExecutorService workers, long nowMicros) {
     this.snapshot = snapshot;
     this.all = all;
     this.workers = workers;
@@ -76,8 +76,8 @@ final class TrackReads {
   void refresh(Map<String, Long> lostUntil) {
     readRecent(all.stream().filter(track -> track.stale).toList(), lostUntil);
     for (Today.Part part : Today.Part.values()) {
-      var read = new ArrayList<Track>();
-      for (Track track : all) {
+      var read = new ArrayList<TrackedStation>();
+      for (TrackedStation track : all) {
         if (track.today.isStale(part)) {
           track.reset(part);
           if (track.recent.lastMicros() >= track.today.neededFromMicros()) {
@@ -90,7 +90,7 @@ final class TrackReads {
   }
 
   /** Reads for some tracks, and records the failures of stations in their tracks. */
-  private <T> void isolate(List<T> items, Function<T, Track> track, Consumer<List<T>> read) {
+  private <T> void isolate(List<T> items, Function<T, TrackedStation> track, Consumer<List<T>> read) {
     var byKey = new HashMap<StationKey, T>();
     items.forEach(item -> byKey.put(track.apply(item).key(), item));
     Function<StationKey, T> item = key -> Objects.requireNonNull(byKey.get(key));
@@ -99,7 +99,7 @@ final class TrackReads {
         .forEach((key, cause) -> track.apply(item.apply(key)).fail(cause));
   }
 
-  private void readTodayOrReset(List<Track> tracks, Today.Part part) {
+  private void readTodayOrReset(List<TrackedStation> tracks, Today.Part part) {
     try {
       readToday(tracks, part);
     } catch (RuntimeException e) {
@@ -109,10 +109,10 @@ final class TrackReads {
   }
 
   /** Returns once no slice is being read, also after a failure. */
-  private void inSlices(List<Track> tracks, Consumer<List<Track>> read) {
+  private void inSlices(List<TrackedStation> tracks, Consumer<List<TrackedStation>> read) {
     var tasks = new ArrayList<Callable<Object>>();
     for (int from = 0; from < tracks.size(); from += STATIONS_MAX) {
-      List<Track> slice = tracks.subList(from, Math.min(tracks.size(), from + STATIONS_MAX));
+      List<TrackedStation> slice = tracks.subList(from, Math.min(tracks.size(), from + STATIONS_MAX));
       tasks.add(Executors.callable(() -> read.accept(slice)));
     }
     try {
@@ -123,14 +123,14 @@ final class TrackReads {
       throw new CompletionException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw Snapshot.shuttingDown();
+      throw PinnedReads.shuttingDown();
     }
   }
 
   /** Widens each station's window until it has enough rows, or all. */
-  private void readRecent(List<Track> tracks, Map<String, Long> lostUntil) {
+  private void readRecent(List<TrackedStation> tracks, Map<String, Long> lostUntil) {
     List<Window> pending = new ArrayList<>();
-    for (Track track : tracks) {
+    for (TrackedStation track : tracks) {
       Listing listing = track.listing;
       long last = Math.max(listing.lastMicros(), track.recent.lastMicros());
       track.restart();
@@ -171,7 +171,7 @@ final class TrackReads {
     long start = ends.getMin() - length;
     var recent = new HashMap<StationKey, Recent>();
     windows.forEach(window -> recent.put(window.track.key(), new Recent()));
-    Snapshot.StationRows rows =
+    PinnedReads.StationRows rows =
         (station, batch, from, to) -> {
           Recent own = recent.get(station);
           if (own != null) {
@@ -181,7 +181,7 @@ final class TrackReads {
     // Naming most stations costs more than reading the others too.
     Set<StationKey> named = 4 * windows.size() > 3 * all.size() ? Set.of() : recent.keySet();
     snapshot.read(
-        values(Snapshot.selection(named, new TimeRange(start, ends.getMax()))),
+        values(PinnedReads.selection(named, new TimeRange(start, ends.getMax()))),
         batch -> rows.split(batch.rows()));
     windows.forEach(one -> one.track.recent = Objects.requireNonNull(recent.get(one.track.key())));
     return windows.stream()
@@ -199,12 +199,12 @@ final class TrackReads {
         .toList();
   }
 
-  private void readToday(List<Track> tracks, Today.Part part) {
+  private void readToday(List<TrackedStation> tracks, Today.Part part) {
     var days = new HashMap<StationKey, Today>();
     var facts = new ArrayList<StationFacts>();
     long start = Long.MAX_VALUE;
     long end = Long.MIN_VALUE;
-    for (Track track : tracks) {
+    for (TrackedStation track : tracks) {
       Listing listing = track.listing;
       days.put(track.key(), track.today);
       facts.add(
@@ -219,9 +219,9 @@ final class TrackReads {
       end = Math.max(end, track.today.range().toMicros());
     }
     Function<StationKey, Today> day = station -> Objects.requireNonNull(days.get(station));
-    Snapshot.StationRows rows =
+    PinnedReads.StationRows rows =
         (station, batch, from, to) -> day.apply(station).observe(part, batch, from, to);
-    Selection selection = Snapshot.selection(days.keySet(), new TimeRange(start, end));
+    Selection selection = PinnedReads.selection(days.keySet(), new TimeRange(start, end));
     snapshot.aggregate(
         new StatisticsRequest(part.options(selection), nowMicros),
         facts,

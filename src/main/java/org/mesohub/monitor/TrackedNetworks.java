@@ -52,7 +52,7 @@ final class TrackedNetworks {
   private long heapBytes;
 
   /** Lists the stations of a snapshot; blocks. */
-  TrackedNetworks(StationMonitor.Capacity capacity, Snapshot snapshot) {
+  TrackedNetworks(StationMonitor.Capacity capacity, PinnedReads snapshot) {
     this.capacity = capacity;
     Function<Selection, ReadableStations> list =
         some -> snapshot.directory().apply(snapshot.state(), some);

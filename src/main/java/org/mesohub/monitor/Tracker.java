@@ -37,7 +37,7 @@ final class Tracker {
   private static final int NAMED_MAX = 100;
 
   private final ExecutorService workers;
-  private final Map<StationKey, Track> tracks = new TreeMap<>();
+  private final Map<StationKey, TrackedStation> tracks = new TreeMap<>();
 
   /** The state that the tracks reflect; null if they reflect none. */
   private @Nullable CatalogueState basis;
@@ -54,7 +54,7 @@ final class Tracker {
     this.workers = workers;
   }
 
-  Board update(Snapshot snapshot, long nowMicros) {
+  Board update(PinnedReads snapshot, long nowMicros) {
     CatalogueState before = basis;
     CatalogueState state = snapshot.state();
     basis = null; // stays so after a failure
@@ -63,7 +63,7 @@ final class Tracker {
       tracks.clear();
       relist(snapshot, nowMicros);
       retriedMicros = nowMicros;
-    } else if (Math.abs(nowMicros - retriedMicros) >= Snapshot.RETRY_MICROS) {
+    } else if (Math.abs(nowMicros - retriedMicros) >= PinnedReads.RETRY_MICROS) {
       retry(snapshot, nowMicros);
     }
     tracks.values().forEach(track -> track.turnDay(nowMicros));
@@ -78,16 +78,16 @@ final class Tracker {
   }
 
   /** A repair or a restored chunk need not change the state. */
-  private void retry(Snapshot snapshot, long nowMicros) {
+  private void retry(PinnedReads snapshot, long nowMicros) {
     retriedMicros = nowMicros;
-    tracks.values().stream().filter(Track::hasFailed).forEach(track -> track.touch(version));
+    tracks.values().stream().filter(TrackedStation::hasFailed).forEach(track -> track.touch(version));
     if (!lostUntil.isEmpty()) {
       relist(snapshot, nowMicros);
     }
   }
 
   /** False if some new rows cannot be read; reading all stations again then finds theirs. */
-  private boolean tryFollow(CatalogueState before, Snapshot snapshot, long nowMicros) {
+  private boolean tryFollow(CatalogueState before, PinnedReads snapshot, long nowMicros) {
     try {
       follow(before, snapshot, nowMicros);
       return true;
@@ -136,7 +136,7 @@ final class Tracker {
   }
 
   /** Marks what has changed since a state as stale, and takes the appended rows. */
-  private void follow(CatalogueState before, Snapshot snapshot, long nowMicros) {
+  private void follow(CatalogueState before, PinnedReads snapshot, long nowMicros) {
     CatalogueState state = snapshot.state();
     boolean edited = before.edits().commit() != state.edits().commit();
     if (!before.stationPages().equals(state.stationPages())
@@ -178,7 +178,7 @@ final class Tracker {
     ToLongFunction<StationKey> deletedUntil = state.deletedUntil(after);
     Renames renames = state.edits().ledger().renames();
     var outdated = new HashSet<StationKey>();
-    for (Track track : tracks.values()) {
+    for (TrackedStation track : tracks.values()) {
       long end =
           renames.storedIds(track.key()).stream()
               .map(StoredId::id)
@@ -193,7 +193,7 @@ final class Tracker {
     return outdated;
   }
 
-  private void relist(Snapshot snapshot, Set<StationKey> keys, long nowMicros) {
+  private void relist(PinnedReads snapshot, Set<StationKey> keys, long nowMicros) {
     if (keys.isEmpty()) {
       return;
     }
@@ -202,7 +202,7 @@ final class Tracker {
         keys.size() <= NAMED_MAX
             && keys.stream().map(tracks::get).allMatch(one -> one != null && one.listing.hasRows());
     List<Listing> listed =
-        named ? snapshot.stations(Snapshot.selection(keys, TimeRange.ALL), lostUntil) : List.of();
+        named ? snapshot.stations(PinnedReads.selection(keys, TimeRange.ALL), lostUntil) : List.of();
     if (keys.equals(
         listed.stream().filter(Listing::hasRows).map(Listing::key).collect(Collectors.toSet()))) {
       listed.forEach(listing -> list(listing, nowMicros));
@@ -211,7 +211,7 @@ final class Tracker {
     }
   }
 
-  private void relist(Snapshot snapshot, long nowMicros) {
+  private void relist(PinnedReads snapshot, long nowMicros) {
     lostUntil.clear();
     List<Listing> listed = snapshot.stations(Selection.ALL, lostUntil);
     tracks.keySet().retainAll(listed.stream().map(Listing::key).collect(Collectors.toSet()));
@@ -220,9 +220,9 @@ final class Tracker {
   }
 
   private void list(Listing listing, long nowMicros) {
-    Track track = tracks.get(listing.key());
+    TrackedStation track = tracks.get(listing.key());
     if (track == null) {
-      tracks.put(listing.key(), new Track(listing, nowMicros, version));
+      tracks.put(listing.key(), new TrackedStation(listing, nowMicros, version));
     } else {
       track.relist(listing, version);
     }
@@ -234,7 +234,7 @@ final class Tracker {
         state.edits().rules().edits().stream()
             .flatMap(rule -> renames.byStation(rule).stream())
             .collect(Collectors.groupingBy(Edit::station));
-    for (Track track : tracks.values()) {
+    for (TrackedStation track : tracks.values()) {
       List<Edit> rules = byStation.getOrDefault(track.key(), List.of());
       if (!rules.equals(track.rules)) {
         track.rules = rules;
@@ -246,7 +246,7 @@ final class Tracker {
   /** Rows that were implausible may have become a station's latest, or the reverse. */
   private void crossHorizon(long horizon) {
     long earlier = Math.min(horizon, horizonMicros);
-    for (Track track : horizon == horizonMicros ? List.<Track>of() : tracks.values()) {
+    for (TrackedStation track : horizon == horizonMicros ? List.<TrackedStation>of() : tracks.values()) {
       if (Math.max(track.listing.lastMicros(), track.recent.lastMicros()) >= earlier) {
         track.touch(version);
       }
@@ -256,13 +256,13 @@ final class Tracker {
   /**
    * Returns the stations whose listing is missing or outdated, up to one more than can be named.
    */
-  private Set<StationKey> addRows(Snapshot snapshot, long after, long nowMicros) {
+  private Set<StationKey> addRows(PinnedReads snapshot, long after, long nowMicros) {
     long commit = snapshot.state().commit();
     long horizon = Horizon.at(nowMicros);
     var unlisted = new HashSet<StationKey>();
-    Snapshot.StationRows rows =
+    PinnedReads.StationRows rows =
         (station, batch, from, to) -> {
-          Track track = tracks.get(station);
+          TrackedStation track = tracks.get(station);
           if (track != null) {
             track.add(batch, from, to, horizon, version);
           }

@@ -14,7 +14,7 @@ import org.mesohub.observation.ObservationBatch;
 final class Decoded implements RowSink {
   private static final int REMARKS_MAX = 8;
 
-  final Message message;
+  final ReceivedMessage message;
 
   /** Null if none matches the topic. */
   final @Nullable Subscription subscription;
@@ -30,7 +30,7 @@ final class Decoded implements RowSink {
   /** Why rows were not stored; empty if all were. */
   String fault = "";
 
-  Decoded(Message message, @Nullable Subscription subscription) {
+  Decoded(ReceivedMessage message, @Nullable Subscription subscription) {
     this.message = message;
     this.subscription = subscription;
   }

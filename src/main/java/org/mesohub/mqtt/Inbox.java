@@ -29,11 +29,11 @@ final class Inbox {
   private final MessageWriter writer;
   private final BrokerMeters meters;
   private final BrokerLog log;
-  private final Deque<Message> queue = new ArrayDeque<>();
+  private final Deque<ReceivedMessage> queue = new ArrayDeque<>();
   private long queueBytes;
 
   /** Being written, or waiting for its repetition. */
-  private List<Message> batch = List.of();
+  private List<ReceivedMessage> batch = List.of();
 
   private Arrivals arrivals = new Arrivals(new byte[0]);
   private long lastArrivalMicros;
@@ -89,7 +89,7 @@ final class Inbox {
     boolean isSimultaneous = Math.abs(now - lastArrivalMicros) < 1_000;
     lastArrivalMicros = isSimultaneous ? lastArrivalMicros + 1 : now - now % 1_000;
     long arrival = isRedelivered ? arrivals.timeOf(key, lastArrivalMicros) : lastArrivalMicros;
-    var message = new Message(topic, payload, isRetained, isRedelivered, key, arrival, acknowledge);
+    var message = new ReceivedMessage(topic, payload, isRetained, isRedelivered, key, arrival, acknowledge);
     queue.add(message);
     queueBytes += message.weight();
     if (batch.isEmpty() && queue.size() == 1) {
@@ -115,10 +115,10 @@ final class Inbox {
     discard(message -> true);
   }
 
-  private void discard(Predicate<Message> which) {
-    List<Message> all = List.copyOf(queue);
+  private void discard(Predicate<ReceivedMessage> which) {
+    List<ReceivedMessage> all = List.copyOf(queue);
     queue.clear();
-    for (Message message : all) {
+    for (ReceivedMessage message : all) {
       if (which.test(message)) {
         queueBytes -= message.weight();
         countIfLost(message);
@@ -129,7 +129,7 @@ final class Inbox {
     measure();
   }
 
-  private void countIfLost(Message message) {
+  private void countIfLost(ReceivedMessage message) {
     if (!message.needsAcknowledgement()) {
       meters.count(Outcome.DROPPED);
     }
@@ -143,14 +143,14 @@ final class Inbox {
     if (!batch.isEmpty() || queue.isEmpty()) {
       return;
     }
-    List<Message> taken = new ArrayList<>();
+    List<ReceivedMessage> taken = new ArrayList<>();
     long bytes = 0;
     int acknowledged = 0;
     while (!queue.isEmpty()
         && taken.size() < BATCH_MESSAGES_MAX
         && bytes < BATCH_BYTES_MAX
         && acknowledged < BATCH_ACKNOWLEDGED_MAX) {
-      Message message = queue.remove();
+      ReceivedMessage message = queue.remove();
       taken.add(message);
       bytes += message.weight();
       acknowledged += message.needsAcknowledgement() ? 1 : 0;
@@ -161,7 +161,7 @@ final class Inbox {
   }
 
   private void write() {
-    List<Message> messages = batch;
+    List<ReceivedMessage> messages = batch;
     services
         .vertx()
         .executeBlocking(() -> messages.stream().map(decoder::decode).toList(), false)
@@ -178,16 +178,16 @@ final class Inbox {
   }
 
   private Future<Void> recordArrivals(List<Decoded> decoded) {
-    List<Message> untimed =
+    List<ReceivedMessage> untimed =
         decoded.stream()
             .filter(one -> one.usesArrival && !one.rows.isEmpty())
             .map(one -> one.message)
-            .filter(Message::needsAcknowledgement)
+            .filter(ReceivedMessage::needsAcknowledgement)
             .toList();
     if (untimed.isEmpty()) {
       return Future.succeededFuture();
     }
-    if (untimed.stream().noneMatch(Message::isRedelivered)) {
+    if (untimed.stream().noneMatch(ReceivedMessage::isRedelivered)) {
       arrivals.expire(untimed.get(0).arrivalMicros());
     }
     untimed.forEach(message -> arrivals.add(message.key(), message.arrivalMicros()));

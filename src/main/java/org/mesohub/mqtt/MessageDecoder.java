@@ -73,7 +73,7 @@ final class MessageDecoder {
   }
 
   /** Never throws: a failure is the message's fault. */
-  Decoded decode(Message message) {
+  Decoded decode(ReceivedMessage message) {
     Route route =
         routes.stream()
             .filter(one -> matches(one.subscription().topic(), message.topic()))
@@ -100,7 +100,7 @@ final class MessageDecoder {
   }
 
   private void read(Route route, Decoded decoded) {
-    Message message = decoded.message;
+    ReceivedMessage message = decoded.message;
     Subscription subscription = route.subscription();
     if (message.payload().length > PAYLOAD_BYTES_MAX) {
       throw new FormatException("the payload is longer than 1 MiB; send it with 'mesohub put'", 0);

@@ -6,7 +6,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.ingest.NetworkRules;
-import org.mesohub.monitor.Snapshot;
+import org.mesohub.monitor.PinnedReads;
 import org.mesohub.monitor.StationMonitor;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.Selection;
@@ -29,9 +29,9 @@ record MonitoredStore(
   }
 
   @Override
-  public Snapshot pin() {
+  public PinnedReads pin() {
     Pins.Pinned pinned = pins.pin(catalogue::rows);
-    return new Snapshot(pinned.state(), queries, this::list, ApiErrors::toApi, pinned::close);
+    return new PinnedReads(pinned.state(), queries, this::list, ApiErrors::toApi, pinned::close);
   }
 
   /** Tries the complete list first, because only that one is cached. */

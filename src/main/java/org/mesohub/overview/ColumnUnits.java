@@ -24,12 +24,12 @@ final class ColumnUnits {
   /**
    * @param current the names of the columns of current values
    */
-  ColumnUnits(UnitChoice requested, List<Report> stations, List<String> current) {
+  ColumnUnits(UnitChoice requested, List<StationStatus> stations, List<String> current) {
     this.requested = requested;
     Set<String> degrees = storedOf(Today.TEMPERATURE);
     Set<String> depths = storedOf(PlainNames.PRECIPITATION);
     List<Set<String>> columns = current.stream().map(name -> storedOf(variable(name))).toList();
-    for (Report report : stations) {
+    for (StationStatus report : stations) {
       Status station = report.status();
       degrees.add(station.today().temperatureUnit());
       depths.add(station.today().rainUnit());

@@ -10,12 +10,12 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.quality.check.Site;
+import org.mesohub.quality.check.CheckedSite;
 import org.mesohub.query.StationPlace;
 import org.mesohub.query.StationPositions;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Description;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Located;
 import org.mesohub.station.Period;
 import org.mesohub.statistics.StationZones;
@@ -36,7 +36,7 @@ public record Listing(
     long rows,
     List<String> variables,
     List<StationPlace> places,
-    History history)
+    RecordHistory history)
     implements Located {
 
   private record Position(long fromMicros, double latitude, double longitude, double elevation) {
@@ -72,8 +72,8 @@ public record Listing(
   }
 
   /** The sites at which it has stood; empty without rows. */
-  public List<Site> sites() {
-    var sites = new ArrayList<Site>();
+  public List<CheckedSite> sites() {
+    var sites = new ArrayList<CheckedSite>();
     if (!hasRows()) {
       return sites;
     }
@@ -89,7 +89,7 @@ public record Listing(
                   ? positions.get(i + 1).fromMicros
                   : TimeRange.TIME_END_MICROS);
       sites.add(
-          new Site(
+          new CheckedSite(
               key,
               period,
               stored.intersect(period),

@@ -52,12 +52,12 @@ public final class OverviewTable {
   /** The failed checks that notices name. All count as unchecked. */
   private static final int FAILURES_MAX = 10;
 
-  private record Field(Heading heading, Function<Report, @Nullable Object> cell) {}
+  private record Field(Heading heading, Function<StationStatus, @Nullable Object> cell) {}
 
-  private record Keyed(Report report, @Nullable Object key) {}
+  private record Keyed(StationStatus report, @Nullable Object key) {}
 
   private final OverviewRequest request;
-  private final List<Report> selected;
+  private final List<StationStatus> selected;
   private final long nowMicros;
   private final ColumnUnits units;
   private final List<Field> fields = new ArrayList<>();
@@ -70,12 +70,12 @@ public final class OverviewTable {
    * @param stored the variables that the caller may name beside those of the dictionary
    */
   public static Overview of(
-      OverviewRequest request, List<Report> selected, Predicate<String> stored, long nowMicros) {
+      OverviewRequest request, List<StationStatus> selected, Predicate<String> stored, long nowMicros) {
     return new OverviewTable(request, selected, stored, nowMicros).overview();
   }
 
   private OverviewTable(
-      OverviewRequest request, List<Report> selected, Predicate<String> stored, long nowMicros) {
+      OverviewRequest request, List<StationStatus> selected, Predicate<String> stored, long nowMicros) {
     this.request = request;
     this.selected = selected;
     this.nowMicros = nowMicros;
@@ -111,7 +111,7 @@ public final class OverviewTable {
   }
 
   /** An outdated check that found nothing must not look like a passed one. */
-  private static @Nullable List<String> findings(Report row) {
+  private static @Nullable List<String> findings(StationStatus row) {
     return row.unchecked() && List.of().equals(row.findings()) ? null : row.findings();
   }
 
@@ -120,15 +120,15 @@ public final class OverviewTable {
     return Math.max(0, nowMicros - station.lastMicros()) / 1_000_000;
   }
 
-  private void add(String name, Kind kind, String unit, Function<Report, @Nullable Object> cell) {
+  private void add(String name, Kind kind, String unit, Function<StationStatus, @Nullable Object> cell) {
     fields.add(new Field(new Heading(name, kind, unit), cell));
   }
 
-  private void text(String name, Function<Report, String> text) {
+  private void text(String name, Function<StationStatus, String> text) {
     add(name, Kind.TEXT, "", text::apply);
   }
 
-  private void number(String name, String unit, ToDoubleFunction<Report> number) {
+  private void number(String name, String unit, ToDoubleFunction<StationStatus> number) {
     add(name, Kind.NUMBER, unit, row -> known(number.applyAsDouble(row)));
   }
 
@@ -159,7 +159,7 @@ public final class OverviewTable {
     return (zone instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : zone).getId();
   }
 
-  private static double extreme(Report row, ToDoubleFunction<Today.Figures> which, String unit) {
+  private static double extreme(StationStatus row, ToDoubleFunction<Today.Figures> which, String unit) {
     Today.Figures today = row.status().today();
     return figure(which.applyAsDouble(today), today.temperatureUnit(), unit);
   }
@@ -186,7 +186,7 @@ public final class OverviewTable {
                 .orElse(null));
   }
 
-  private static Optional<Value> battery(Report row) {
+  private static Optional<Value> battery(StationStatus row) {
     return Optional.ofNullable(row.status().current().battery());
   }
 
@@ -246,13 +246,13 @@ public final class OverviewTable {
     var counts = new EnumMap<State, Integer>(State.class);
     Stream.of(State.values()).forEach(state -> counts.put(state, 0));
     selected.forEach(row -> counts.merge(row.state(), 1, Integer::sum));
-    int unchecked = (int) selected.stream().filter(Report::unchecked).count();
-    List<Report> matching =
+    int unchecked = (int) selected.stream().filter(StationStatus::unchecked).count();
+    List<StationStatus> matching =
         sorted(
             selected.stream()
                 .filter(
                     row -> request.states().isEmpty() || request.states().contains(row.state())));
-    List<Report> page =
+    List<StationStatus> page =
         matching.stream()
             .skip(request.offset())
             .limit(request.limit() < 0 ? Long.MAX_VALUE : request.limit())
@@ -297,7 +297,7 @@ public final class OverviewTable {
   }
 
   /** Cells are made on demand, so a response holds those of one page at a time. */
-  private List<List<@Nullable Object>> rows(List<Report> reports) {
+  private List<List<@Nullable Object>> rows(List<StationStatus> reports) {
     return new AbstractList<>() {
       @Override
       public List<@Nullable Object> get(int index) {
@@ -314,10 +314,10 @@ public final class OverviewTable {
   }
 
   /** Empty cells come last in either direction, and ties stay in key order. */
-  private List<Report> sorted(Stream<Report> rows) {
+  private List<StationStatus> sorted(Stream<StationStatus> rows) {
     boolean descending = request.sort().startsWith("-");
     String name = request.sort().substring(descending ? 1 : 0).strip().replaceFirst("\\[.*", "");
-    Function<Report, @Nullable Object> key = sortKey(name.isEmpty() ? "state" : name);
+    Function<StationStatus, @Nullable Object> key = sortKey(name.isEmpty() ? "state" : name);
     Comparator<Object> ascending = OverviewTable::compare;
     Comparator<@Nullable Object> order =
         Comparator.nullsLast(descending ? ascending.reversed() : ascending);
@@ -327,7 +327,7 @@ public final class OverviewTable {
         .toList();
   }
 
-  private Function<Report, @Nullable Object> sortKey(String name) {
+  private Function<StationStatus, @Nullable Object> sortKey(String name) {
     if (name.equals("state")) {
       return row -> row.status().hasRows() ? row : null;
     }
@@ -348,7 +348,7 @@ public final class OverviewTable {
   }
 
   private static int compare(Object a, Object b) {
-    if (a instanceof Report first && b instanceof Report second) {
+    if (a instanceof StationStatus first && b instanceof StationStatus second) {
       int urgency = URGENCY.indexOf(first.state()) - URGENCY.indexOf(second.state());
       // A station that has just stopped needs attention before one that is long dead.
       return urgency != 0 || first.state() != State.SILENT

@@ -116,7 +116,7 @@ public final class Rules {
 
   /**
    * The stored speeds that must be read with some columns, because a rule treats the direction of a
-   * calm differently. See {@link Coverage#withSpeeds}.
+   * calm differently. See {@link RuleCoverage#withSpeeds}.
    */
   public List<Column> speeds(Collection<Column> columns, Collection<Column> stored) {
     List<Column> speeds = isEmpty() ? List.of() : Calms.speedsOfAll(columns, stored);
@@ -239,7 +239,7 @@ public final class Rules {
   }
 
   /** Finds the rules of some rows, which may be in any order. */
-  public Coverage cover(int rows, IntFunction<StationKey> stations, IntToLongFunction times) {
+  public RuleCoverage cover(int rows, IntFunction<StationKey> stations, IntToLongFunction times) {
     var runs = new int[rows];
     for (int row = 1; row < rows; row++) {
       runs[row] = stations.apply(row).equals(stations.apply(row - 1)) ? runs[row - 1] : row;
@@ -253,8 +253,8 @@ public final class Rules {
    *
    * @param codes per row, equal only for the same station
    */
-  public Coverage cover(int rows, IntFunction<StationKey> stations, int[] codes, long[] times) {
-    var spans = new ArrayList<Coverage.Span>();
+  public RuleCoverage cover(int rows, IntFunction<StationKey> stations, int[] codes, long[] times) {
+    var spans = new ArrayList<RuleCoverage.Span>();
     for (int from = 0, to; from < rows; from = to) {
       for (to = from + 1; to < rows && codes[to] == codes[from]; ) {
         to++;
@@ -268,8 +268,8 @@ public final class Rules {
       }
     }
     return spans.isEmpty()
-        ? Coverage.NONE
-        : new Coverage(
+        ? RuleCoverage.NONE
+        : new RuleCoverage(
             rows,
             spans,
             column -> row -> index.renames.provenance(stations.apply(row), times[row]));
@@ -278,11 +278,11 @@ public final class Rules {
   /**
    * Finds the rules of rows under the ids that they are stored with, which may be released ones.
    */
-  public Coverage coverStored(ObservationBatch rows) {
+  public RuleCoverage coverStored(ObservationBatch rows) {
     long[] times = rows.timeMicros();
     Renames renames = index.renames;
     return isEmpty()
-        ? Coverage.NONE
+        ? RuleCoverage.NONE
         : cover(
                 rows.rows(),
                 row -> renames.current(rows.stationAt(row), times[row]),
@@ -291,15 +291,15 @@ public final class Rules {
   }
 
   /** Finds the rules of rows of one station whose times ascend. */
-  public Coverage cover(StationKey id, long[] times) {
+  public RuleCoverage cover(StationKey id, long[] times) {
     RuleIndex.Station station = isEmpty() ? null : index.station(id);
-    var spans = new ArrayList<Coverage.Span>();
+    var spans = new ArrayList<RuleCoverage.Span>();
     if (station != null) {
       addSpans(station, id, times, 0, times.length, spans);
     }
     return spans.isEmpty()
-        ? Coverage.NONE
-        : new Coverage(
+        ? RuleCoverage.NONE
+        : new RuleCoverage(
             times.length, spans, column -> row -> index.renames.provenance(id, times[row]));
   }
 
@@ -310,9 +310,9 @@ public final class Rules {
       long[] times,
       int from,
       int to,
-      List<Coverage.Span> spans) {
+      List<RuleCoverage.Span> spans) {
     for (Rule rule : overlapping(station, id, times[from], times[to - 1])) {
-      Coverage.addSpans(rule, times, from, to, spans);
+      RuleCoverage.addSpans(rule, times, from, to, spans);
     }
   }
 

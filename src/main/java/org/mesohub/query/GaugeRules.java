@@ -26,7 +26,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.Repeats;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Rules;
@@ -235,7 +235,7 @@ public final class GaugeRules {
    * @param stored the columns that are read
    */
   public static @Nullable ColumnVector cells(
-      Hits hits, Rules rules, Coverage coverage, Set<Column> stored) {
+      Hits hits, Rules rules, RuleCoverage coverage, Set<Column> stored) {
     int[] picks = hits.picks();
     int[] stations = hits.station();
     IntUnaryOperator provenance =
@@ -268,7 +268,7 @@ public final class GaugeRules {
   private record Source(StationKey station, int provenance) {}
 
   /** By row, the provenance of a report that it has; counters go before amounts. */
-  private static IntUnaryOperator provenance(Hits hits, Coverage coverage, Set<Column> stored) {
+  private static IntUnaryOperator provenance(Hits hits, RuleCoverage coverage, Set<Column> stored) {
     List<ColumnVector> reports =
         stored.stream()
             .filter(GAUGE::covers)

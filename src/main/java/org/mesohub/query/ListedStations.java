@@ -7,7 +7,7 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 
 /**
  * Where station lists say that stations are: it counts for rows without a position of their own.
@@ -52,7 +52,7 @@ public interface ListedStations {
 
   /** The records of a station, by its current id; may block on storage. */
   @Internal(shared = true)
-  default History history(CatalogueState at, StationKey station) {
-    return History.NONE;
+  default RecordHistory history(CatalogueState at, StationKey station) {
+    return RecordHistory.NONE;
   }
 }

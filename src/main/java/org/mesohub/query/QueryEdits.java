@@ -18,7 +18,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Rules;
 import org.mesohub.quality.Target;
@@ -133,7 +133,7 @@ public final class QueryEdits {
   /** The rows without a value that is adjusted or flagged as bad; null if there are none. */
   public static @Nullable AnswerBatch withoutChanged(AnswerBatch batch, Rules rules) {
     ObservationBatch rows = batch.rows();
-    Coverage coverage = rules.coverStored(rows);
+    RuleCoverage coverage = rules.coverStored(rows);
     if (coverage.isEmpty()) {
       return batch;
     }

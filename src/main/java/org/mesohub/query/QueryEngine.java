@@ -81,7 +81,7 @@ import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
 import org.mesohub.segment.VersionRank;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Renames;
 
 /**
@@ -511,7 +511,7 @@ public final class QueryEngine {
 
   /** As {@link ListedStations#history}. */
   @Internal(shared = true)
-  public History history(CatalogueState at, StationKey station) {
+  public RecordHistory history(CatalogueState at, StationKey station) {
     return listed.history(at, station);
   }
 

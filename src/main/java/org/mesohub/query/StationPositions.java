@@ -14,7 +14,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change.Describe;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
 
 /**
@@ -27,7 +27,7 @@ import org.mesohub.station.Period;
  * @param places the positions that rows have, in time order
  */
 @Internal(shared = true)
-public record StationPositions(History recorded, List<StationPlace> places) {
+public record StationPositions(RecordHistory recorded, List<StationPlace> places) {
   /**
    * A time with one record and one place.
    *

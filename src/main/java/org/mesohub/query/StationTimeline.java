@@ -19,7 +19,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Located;
 import org.mesohub.station.Period;
 
@@ -34,20 +34,20 @@ import org.mesohub.station.Period;
  * @param unplaced the positions of rows without coordinates: the recorded ones, else the station's
  */
 @Internal(shared = true)
-public record StationTimeline(History history, List<Period> selected, History unplaced) {
+public record StationTimeline(RecordHistory history, List<Period> selected, RecordHistory unplaced) {
   /** Of a station of which nothing is known. */
   public static final StationTimeline NONE = of(Description.NONE);
 
   private static final ValueRange POSSIBLE_METRES =
       VariableDictionary.range(Column.decimal("surface_altitude", 0, "m")).orElseThrow();
 
-  private StationTimeline(History history) {
+  private StationTimeline(RecordHistory history) {
     this(history, history.periods(), history);
   }
 
   /** Of a station that has always had one description. */
   public static StationTimeline of(Description description) {
-    return new StationTimeline(History.of(description));
+    return new StationTimeline(RecordHistory.of(description));
   }
 
   /**
@@ -55,7 +55,7 @@ public record StationTimeline(History history, List<Period> selected, History un
    * @param places the positions that rows have, in time order
    */
   public static StationTimeline of(
-      History recorded, Description listed, List<StationPlace> places) {
+      RecordHistory recorded, Description listed, List<StationPlace> places) {
     if (isPlain(recorded, listed, places)) {
       return of(listed);
     }
@@ -79,20 +79,20 @@ public record StationTimeline(History history, List<Period> selected, History un
       append(periods, stay, filled.withPositionOf(positions.isTruncated() ? listed : position));
       append(unplaced, stay, filled.withPositionOf(record.description().orElse(position)));
     }
-    var history = new History(List.copyOf(periods), List.of(), recorded.formerIds());
+    var history = new RecordHistory(List.copyOf(periods), List.of(), recorded.formerIds());
     return new StationTimeline(
         history,
         history.periods(),
         unplaced.equals(periods)
             ? history
-            : new History(List.copyOf(unplaced), List.of(), List.of()));
+            : new RecordHistory(List.copyOf(unplaced), List.of(), List.of()));
   }
 
   /**
    * Release 0.3.0 lists places without elevations; a listed one that no record has is of the last.
    */
   private static List<StationPlace> withLastElevation(
-      History recorded, Description listed, List<StationPlace> places) {
+      RecordHistory recorded, Description listed, List<StationPlace> places) {
     String metres = listed.get(Field.ELEVATION);
     if (places.isEmpty()
         || places.stream().anyMatch(place -> !place.elevation().isEmpty())
@@ -106,7 +106,7 @@ public record StationTimeline(History history, List<Period> selected, History un
   }
 
   /** Whether records and rows say no more than the listed description, apart from rounding. */
-  public static boolean isPlain(History recorded, Description listed, List<StationPlace> places) {
+  public static boolean isPlain(RecordHistory recorded, Description listed, List<StationPlace> places) {
     Period record = recorded.periods().get(0);
     return !recorded.isDetailed()
         && places.size() <= 1
@@ -133,7 +133,7 @@ public record StationTimeline(History history, List<Period> selected, History un
   }
 
   /** The former ids of a station, and its identifiers of other schemes at any time. */
-  public static Stream<String> otherIds(History history) {
+  public static Stream<String> otherIds(RecordHistory history) {
     return Stream.concat(
         history.formerIds().stream(),
         history.periods().stream().flatMap(period -> period.identifiers().values().stream()));

@@ -21,7 +21,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
 import org.mesohub.station.EditScope;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.HistoryBuilder;
 import org.mesohub.station.JoinedHistory;
 import org.mesohub.station.Ledger;
@@ -127,7 +127,7 @@ public final class DescribedStations {
       return false;
     }
     return removesAll(edits.get(edits.size() - 1), key)
-        || (wasRenamed(key) && history(key, edits).withFormerIds(List.of()).equals(History.NONE));
+        || (wasRenamed(key) && history(key, edits).withFormerIds(List.of()).equals(RecordHistory.NONE));
   }
 
   /** The stations with a description, as they are stored: by former ids too. */
@@ -202,13 +202,13 @@ public final class DescribedStations {
     return merged;
   }
 
-  /** {@link History#NONE} if nothing is recorded. */
-  public History history(StationKey key) {
+  /** {@link RecordHistory#NONE} if nothing is recorded. */
+  public RecordHistory history(StationKey key) {
     return history(key, entries(key));
   }
 
   /** The history that a station would have with other entries. */
-  public History history(StationKey key, List<Edit> edits) {
+  public RecordHistory history(StationKey key, List<Edit> edits) {
     StationDescription base = undated(key);
     if (!wasRenamed(key)) {
       return base(base).withAll(heeded(base, edits));
@@ -226,11 +226,11 @@ public final class DescribedStations {
    * What a station has under exactly this spelling of its network, less what later lines of the
    * others contradict; null if there are no others.
    */
-  public @Nullable History ownHistory(StationKey key) {
+  public @Nullable RecordHistory ownHistory(StationKey key) {
     if (networks.of(key.network()).stream().allMatch(key.network()::equals)) {
       return null;
     }
-    History history = base(undated.get(key));
+    RecordHistory history = base(undated.get(key));
     var pending = new ArrayList<Edit>();
     for (Edit edit : entries(key)) {
       if (edit.station().network().equals(key.network())) {
@@ -240,7 +240,7 @@ public final class DescribedStations {
         pending.clear();
         if (!history.isDetailed()) {
           history =
-              History.of(history.periods().get(0).description().withoutChangesOf(other.values()));
+              RecordHistory.of(history.periods().get(0).description().withoutChangesOf(other.values()));
         }
       }
     }
@@ -276,8 +276,8 @@ public final class DescribedStations {
     return heeded;
   }
 
-  private static History base(@Nullable StationDescription undated) {
-    return undated == null ? History.NONE : History.of(undated.description());
+  private static RecordHistory base(@Nullable StationDescription undated) {
+    return undated == null ? RecordHistory.NONE : RecordHistory.of(undated.description());
   }
 
   /** The source name of the last list that changed a station; empty without a description. */

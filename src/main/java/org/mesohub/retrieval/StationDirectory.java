@@ -42,7 +42,7 @@ import org.mesohub.query.StationSummary;
 import org.mesohub.query.StoredStations;
 import org.mesohub.query.SummaryStore;
 import org.mesohub.station.Description;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
 import org.mesohub.station.Renames;
 import org.mesohub.store.StoreException;
@@ -431,7 +431,7 @@ public final class StationDirectory {
       DescribedStations described,
       long nowMicros,
       Map<List<String>, List<String>> names) {
-    History history = described.history(key);
+    RecordHistory history = described.history(key);
     var list = new StationDescription(key, history.listedAt(nowMicros), described.source(key));
     boolean placed = !rows.latitude().isEmpty() && !rows.longitude().isEmpty();
     Description observed =

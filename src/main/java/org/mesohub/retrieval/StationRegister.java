@@ -33,7 +33,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.EditInterner;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Located;
 import org.mesohub.store.ChunkStore;
@@ -211,7 +211,7 @@ public final class StationRegister implements ListedStations {
 
   @Override
   @Internal(shared = true)
-  public History history(CatalogueState at, StationKey station) {
+  public RecordHistory history(CatalogueState at, StationKey station) {
     return described(at).history(station);
   }
 

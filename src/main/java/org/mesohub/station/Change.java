@@ -16,7 +16,7 @@ public sealed interface Change {
     return getClass().getSimpleName().toLowerCase(Locale.ROOT);
   }
 
-  /** A change of a station's {@link History}. */
+  /** A change of a station's {@link RecordHistory}. */
   @Internal(shared = true)
   sealed interface Entry extends Change {}
 

@@ -22,7 +22,7 @@ import org.mesohub.station.Change.Sensor;
 import org.mesohub.station.Description.Field;
 
 /**
- * Folds edits into a {@link History}. Each fact has its own {@link Steps}, so an edit merges the
+ * Folds edits into a {@link RecordHistory}. Each fact has its own {@link Steps}, so an edit merges the
  * steps that it overwrites, and takes amortized logarithmic time whatever the order of the periods.
  * Not thread-safe.
  */
@@ -41,7 +41,7 @@ public final class HistoryBuilder {
   private boolean changed;
   private long visits;
 
-  public HistoryBuilder(History base) {
+  public HistoryBuilder(RecordHistory base) {
     formerIds = base.formerIds();
     base.notes().forEach(this::add);
     if (base.periods().size() == 1) {
@@ -59,7 +59,7 @@ public final class HistoryBuilder {
     if (change instanceof Change.Note) {
       changed = notes.putIfAbsent(Map.entry(edit.period(), change), edit) == null;
     } else if (change instanceof Change.Remove) {
-      changed = !build().equals(History.NONE.withFormerIds(formerIds));
+      changed = !build().equals(RecordHistory.NONE.withFormerIds(formerIds));
       Stream.of(fields, identifiers, attributes, sensors, notes).forEach(Map::clear);
       undated = Period.always(Description.NONE);
     } else if (change instanceof Change.Entry && !range.isEmpty()) {
@@ -213,10 +213,10 @@ public final class HistoryBuilder {
   }
 
   /** The history so far. */
-  public History build() {
+  public RecordHistory build() {
     var sorted = new ArrayList<>(notes.values());
     sorted.sort(Comparator.comparingLong(note -> note.period().fromMicros()));
-    return new History(
+    return new RecordHistory(
         undated != null ? List.of(undated) : periods(), List.copyOf(sorted), formerIds);
   }
 

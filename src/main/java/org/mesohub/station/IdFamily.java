@@ -24,7 +24,7 @@ import org.mesohub.observation.TimeRange;
  * renames and releases into trees of {@link Lineage}. Thread-safe once built.
  */
 final class IdFamily {
-  /** A withdrawn rename, and its {@link Withdrawals#chain}. */
+  /** A withdrawn rename, and its {@link WithdrawalTimes#chain}. */
   private record Undone(Lineage source, Lineage target, boolean joined, List<Edit> chain) {}
 
   /** By {@link Lineage#number}. */
@@ -48,16 +48,16 @@ final class IdFamily {
   /**
    * @param edits renames and releases, in {@link Edit#ORDER}
    */
-  IdFamily(List<Edit> edits, Withdrawals withdrawals) {
+  IdFamily(List<Edit> edits, WithdrawalTimes withdrawals) {
     for (Edit edit : edits) {
       List<Edit> chain = withdrawals.chain(edit);
       events.addAll(chain);
-      boolean inForce = Withdrawals.wasInForce(chain, null);
+      boolean inForce = WithdrawalTimes.wasInForce(chain, null);
       Lineage source = latest(edit.station());
       if (edit.change() instanceof Change.Rename rename) {
         Lineage target = latest(new StationKey(edit.station().network(), rename.id()));
         if (inForce) {
-          rename(edit, source.root(), target, at -> Withdrawals.wasInForce(chain, at));
+          rename(edit, source.root(), target, at -> WithdrawalTimes.wasInForce(chain, at));
         } else if (!wasReleased(source.rows.id(), edit) && !wasReleased(target.rows.id(), edit)) {
           undone.add(new Undone(source, target, rename.join() != null, chain));
         }
@@ -72,7 +72,7 @@ final class IdFamily {
   /** Whether an id meant, at an edit, a station whose release has since been withdrawn. */
   boolean wasReleased(StationKey id, Edit at) {
     List<Edit> chain = undoneReleases.get(id);
-    return chain != null && Withdrawals.wasInForce(chain, at);
+    return chain != null && WithdrawalTimes.wasInForce(chain, at);
   }
 
   private Lineage add(StationKey id, TimeRange period) {
@@ -155,7 +155,7 @@ final class IdFamily {
     for (Undone rename : undone) {
       Lineage source = rename.source.rootAt(edit);
       Lineage target = rename.target.rootAt(edit);
-      if (source != target && Withdrawals.wasInForce(rename.chain, edit)) {
+      if (source != target && WithdrawalTimes.wasInForce(rename.chain, edit)) {
         if (!rename.joined && !neighbours.containsKey(target)) {
           aliases.add(target);
         }

@@ -24,7 +24,7 @@ public final class JoinedHistory {
    * @param id names the station, and has {@link Renames#events}
    * @param entries of its related ids, in order; those of other stations are ignored
    */
-  public static History of(Renames renames, StationKey id, List<Edit> entries) {
+  public static RecordHistory of(Renames renames, StationKey id, List<Edit> entries) {
     IdFamily family = renames.family(id);
     var byPart = new HashMap<Lineage, List<Scoped>>();
     Lineage root = family.at(id, Long.MAX_VALUE).root();
@@ -42,12 +42,12 @@ public final class JoinedHistory {
         }
       }
     }
-    var histories = new HashMap<Lineage, History>();
+    var histories = new HashMap<Lineage, RecordHistory>();
     for (Lineage node : family.nodes) {
       Lineage.Junction both = node.junction;
-      History base =
+      RecordHistory base =
           both == null
-              ? History.NONE
+              ? RecordHistory.NONE
               : joined(
                   both.join(),
                   Objects.requireNonNull(histories.remove(both.source())),
@@ -59,9 +59,9 @@ public final class JoinedHistory {
     return Objects.requireNonNull(histories.get(root));
   }
 
-  private static History joined(Join join, History source, History target) {
-    History predecessor = join.targetSucceeds() ? source : target;
-    History successor = join.targetSucceeds() ? target : source;
+  private static RecordHistory joined(Join join, RecordHistory source, RecordHistory target) {
+    RecordHistory predecessor = join.targetSucceeds() ? source : target;
+    RecordHistory successor = join.targetSucceeds() ? target : source;
     TimeRange earlier = join.predecessorPeriod();
     // A retired id must not give its status and its site to the later rows of a reporting one.
     long resumed =
@@ -85,7 +85,7 @@ public final class JoinedHistory {
       periods.add(facts.during(new TimeRange(from, to)));
       from = to;
     }
-    return new History(List.copyOf(periods), target.notes(), List.of()).withAll(source.notes());
+    return new RecordHistory(List.copyOf(periods), target.notes(), List.of()).withAll(source.notes());
   }
 
   /** Takes unknown facts from the other station, but no retirement or other site's elevation. */

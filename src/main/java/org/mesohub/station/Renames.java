@@ -45,7 +45,7 @@ public final class Renames {
    * @param edits in {@link Edit#ORDER}, with the withdrawn ones and their withdrawals
    */
   public Renames(List<Edit> edits) {
-    var withdrawals = new Withdrawals(edits);
+    var withdrawals = new WithdrawalTimes(edits);
     byFamily(edits).forEach(own -> add(new IdFamily(own, withdrawals)));
     for (Edit edit : edits) {
       EditScope scope = edit.change() instanceof Change.Rule ? scope(edit) : null;

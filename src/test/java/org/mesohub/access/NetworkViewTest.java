@@ -14,7 +14,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Stamp;
 
 class NetworkViewTest {
@@ -33,7 +33,7 @@ class NetworkViewTest {
         List.of(),
         List.of(),
         ListedPlace.NONE,
-        History.NONE.with(note));
+        RecordHistory.NONE.with(note));
   }
 
   @Test

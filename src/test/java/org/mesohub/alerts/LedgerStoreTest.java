@@ -30,7 +30,7 @@ class LedgerStoreTest {
   }
 
   /** Ids and times that compress no better than real ones. */
-  private static Ledger firing(int stations, int seed) {
+  private static AlertLedger firing(int stations, int seed) {
     var random = new Random(seed);
     var firing = new TreeMap<StationKey, Long>();
     while (firing.size() < stations) {
@@ -38,16 +38,16 @@ class LedgerStoreTest {
           new StationKey("net" + random.nextInt(50), Integer.toString(random.nextInt(1 << 25), 36)),
           (1_700_000_000L + random.nextInt(3_600)) * 1_000_000);
     }
-    return new Ledger("silent", 1, firing, List.of());
+    return new AlertLedger("silent", 1, firing, List.of());
   }
 
   @Test
   void five_rules_of_twenty_thousand_stations_fit_and_more_degrade_visibly() {
     LedgerStore store = store();
-    Ledger large = firing(20_000, 0);
+    AlertLedger large = firing(20_000, 0);
     var unstored = new ArrayList<Boolean>();
     for (int rule = 0; !unstored.contains(true); rule++) {
-      store.save("r" + rule, new Ledger("silent", rule, large.firing(), List.of()));
+      store.save("r" + rule, new AlertLedger("silent", rule, large.firing(), List.of()));
       unstored.add(store.isUnstored("r" + rule));
     }
     String last = "r" + (unstored.size() - 1);
@@ -55,7 +55,7 @@ class LedgerStoreTest {
     assertThat(unstored).hasSizeBetween(6, 15);
     assertThat(store().load("r4").firing().equals(large.firing())).isTrue();
     assertThat(store.load(last).firing().equals(large.firing())).isTrue();
-    assertThat(store().load(last)).isEqualTo(Ledger.EMPTY);
+    assertThat(store().load(last)).isEqualTo(AlertLedger.EMPTY);
 
     store.save(last, firing(3, 0));
     assertThat(store.isUnstored(last)).isFalse();
@@ -65,8 +65,8 @@ class LedgerStoreTest {
 
   @Test
   void an_interrupted_write_leaves_the_old_ledger_or_the_new_one() {
-    Ledger before = firing(9_000, 1);
-    Ledger after = firing(9_000, 2);
+    AlertLedger before = firing(9_000, 1);
+    AlertLedger after = firing(9_000, 2);
     var outcomes = new ArrayList<Boolean>();
     for (int writes = 0; writes < 3; writes++) {
       writesLeft = Integer.MAX_VALUE;
@@ -76,7 +76,7 @@ class LedgerStoreTest {
       assertThat(state.registers().byName()).hasSize(2);
       writesLeft = writes;
       assertThatThrownBy(() -> store.save("r", after)).hasMessage("no leader");
-      Ledger read = store().load("r");
+      AlertLedger read = store().load("r");
       assertThat(read.equals(before) || read.equals(after)).isTrue();
       outcomes.add(read.equals(after));
     }

@@ -17,10 +17,10 @@ class OutboxTest {
 
   private final Outbox outbox = new Outbox();
   private Rule rule = Rules.of("when: silent, mail: [a@x, b@x]");
-  private Ledger ledger = messages(2);
+  private AlertLedger ledger = messages(2);
 
-  private Ledger messages(int count) {
-    Ledger all = Ledger.EMPTY;
+  private AlertLedger messages(int count) {
+    AlertLedger all = AlertLedger.EMPTY;
     for (int i = 0; i < count; i++) {
       all = all.adding("c", RuleMachine.message(rule, "m" + i, i), List.of());
     }

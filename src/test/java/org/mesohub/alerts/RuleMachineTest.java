@@ -43,7 +43,7 @@ class RuleMachineTest {
     final List<AlertMessage> messages = new ArrayList<>();
     Rule rule;
     RuleMachine machine = new RuleMachine("c");
-    Ledger ledger = Ledger.EMPTY;
+    AlertLedger ledger = AlertLedger.EMPTY;
     Judge.Outage outage = Judge.Outage.NONE;
     Predicate<StationKey> covered = key -> true;
     UnaryOperator<StationKey> currentId = key -> key;
@@ -59,15 +59,15 @@ class RuleMachineTest {
 
     void restart() {
       machine = new RuleMachine("c");
-      ledger = Ledger.of(ledger.toProto());
+      ledger = AlertLedger.of(ledger.toProto());
     }
 
-    Ledger next() {
+    AlertLedger next() {
       return machine.step(rule, ledger, facts());
     }
 
     Evaluation evaluation() {
-      return Coverage.of(rule, ledger.firing().keySet(), facts(), List.of());
+      return BlindSpots.of(rule, ledger.firing().keySet(), facts(), List.of());
     }
 
     RuleMachine.Facts facts() {

@@ -15,12 +15,12 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 
 class Wis2boxWriterTest {
   private static final String KEY = "0-840-0-A,2024-05-01T12:00:00Z,";
 
-  private History history = History.of(Description.of("40", "-111"));
+  private RecordHistory history = RecordHistory.of(Description.of("40", "-111"));
   private final Wis2boxWriter writer = new Wis2boxWriter(key -> history);
 
   private String written(String... lines) {

@@ -23,7 +23,7 @@ class MessageDecoderTest {
     long arrival = Instant.parse(ARRIVAL).toEpochMilli() * 1_000;
     byte[] bytes = payload.replace('\'', '"').getBytes(UTF_8);
     return new MessageDecoder(Brokers.with(keys).subscriptions(), Profiles.SHIPPED)
-        .decode(new Message("wx/shed/up", bytes, isRetained, false, 0, arrival, null));
+        .decode(new ReceivedMessage("wx/shed/up", bytes, isRetained, false, 0, arrival, null));
   }
 
   private static List<String> rows(String keys, String payload) {

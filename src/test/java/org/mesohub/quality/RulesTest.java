@@ -134,7 +134,7 @@ class RulesTest {
       for (int row = 0; row < rows; row++) {
         states[row] = random.nextInt(6) == 0 ? CellState.MISSING : 1;
       }
-      Coverage coverage =
+      RuleCoverage coverage =
           Rules.of(new Ledger(edits))
               .cover(rows, row -> new StationKey("n", "s" + station[row]), row -> time[row]);
       var result =

@@ -32,7 +32,7 @@ import org.mesohub.segment.VersionRank;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
 import org.mesohub.web.Site;
 import org.mesohub.web.erddap.Dataset;
@@ -222,7 +222,7 @@ class PrunedTablesTest {
                 world.pick(List.of("37", "40", "40.5")), "10", world.pick(List.of("", "50")));
         periods.add(new Period(range, place, Map.of(), Map.of(), List.of()));
       }
-      var history = new History(periods, List.of(), List.of());
+      var history = new RecordHistory(periods, List.of(), List.of());
       var timeline = new StationTimeline(history, periods, history);
       sites.add(new Site(World.STATIONS.get(i), Description.NONE, 0, 0, 0, List.of(), timeline));
     }

@@ -13,14 +13,14 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 
 class StationPositionsTest {
-  private static final History MOVED = movedOnDay10("48", "9", "900");
+  private static final RecordHistory MOVED = movedOnDay10("48", "9", "900");
 
-  private static History movedOnDay10(String... position) {
+  private static RecordHistory movedOnDay10(String... position) {
     var fields = new Change.Describe(Description.of(position), Set.of(), Map.of(), Map.of(), false);
-    return History.NONE.with(
+    return RecordHistory.NONE.with(
         new Edit(
             new StationKey("n", "S"),
             new TimeRange(10 * Day.MICROS, TimeRange.TIME_END_MICROS),
@@ -33,7 +33,7 @@ class StationPositionsTest {
   }
 
   /** The latitude and elevation on days 5, 15, 25 and 35. */
-  private static List<String> sites(History records, StationPlace... places) {
+  private static List<String> sites(RecordHistory records, StationPlace... places) {
     StationTimeline timeline = StationTimeline.of(records, Description.NONE, List.of(places));
     return IntStream.of(5, 15, 25, 35)
         .mapToObj(day -> timeline.at(day * Day.MICROS))

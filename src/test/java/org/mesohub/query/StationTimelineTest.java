@@ -11,7 +11,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 
 class StationTimelineTest {
   private static final StationKey ROOF = new StationKey("lab", "ROOF");
@@ -19,8 +19,8 @@ class StationTimelineTest {
       Description.of("51", "9", "200", "Roof", "", "", "", "ACTIVE", "Europe/Berlin");
 
   /** Nothing is recorded before time 10. */
-  private static final History OPENED =
-      History.NONE.with(
+  private static final RecordHistory OPENED =
+      RecordHistory.NONE.with(
           new Edit(
               ROOF,
               new TimeRange(10, TimeRange.TIME_END_MICROS),

@@ -13,7 +13,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Stamp;
 
@@ -52,7 +52,7 @@ class DescribedStationsTest {
             line("peer", 3, Description.of("41", "-112", "", "Theirs", "UT")));
 
     assertThat(new DescribedStations(base, new Ledger(edits), Set.of()).history(LOWER))
-        .isEqualTo(History.of(Description.of("40.25", "-111.25", "", "Own", "UT")));
+        .isEqualTo(RecordHistory.of(Description.of("40.25", "-111.25", "", "Own", "UT")));
   }
 
   @Test
@@ -60,7 +60,7 @@ class DescribedStationsTest {
     var listed = new TreeMap<>(Map.of(LOWER, description(LOWER, "Private", "UT")));
     DescribedStations described = new DescribedStations(listed, Ledger.EMPTY, Set.of("raws"));
 
-    assertThat(described.history(UPPER)).isEqualTo(History.NONE);
+    assertThat(described.history(UPPER)).isEqualTo(RecordHistory.NONE);
     assertThat(described.matches("raws", ROWS)).isEmpty();
     assertThat(described.listedAs(LOWER, ROWS)).isEqualTo(LOWER);
     assertThat(

@@ -18,17 +18,17 @@ class HistoryBuilderTest {
   void agrees_with_rewriting_every_period() {
     for (int seed = 0; seed < 400; seed++) {
       var random = new Random(seed);
-      var builder = new HistoryBuilder(History.NONE);
+      var builder = new HistoryBuilder(RecordHistory.NONE);
       PlainHistory plain = PlainHistory.NONE;
       for (int i = 0; i < 20; i++) {
         var edit = new Edit(KEY, range(random), change(random), "");
         PlainHistory next = plain.with(edit);
-        History resumed = builder.build().with(edit);
+        RecordHistory resumed = builder.build().with(edit);
 
         assertThat(builder.add(edit)).as("seed %d", seed).isEqualTo(!next.equals(plain));
         assertThat(builder.build())
             .as("seed %d", seed)
-            .isEqualTo(new History(next.periods(), next.notes(), List.of()))
+            .isEqualTo(new RecordHistory(next.periods(), next.notes(), List.of()))
             .isEqualTo(resumed);
         plain = next;
       }
@@ -38,7 +38,7 @@ class HistoryBuilderTest {
   @Test
   void open_ended_edits_of_one_field_do_not_visit_the_periods_of_another() {
     int count = 2_000;
-    var builder = new HistoryBuilder(History.NONE);
+    var builder = new HistoryBuilder(RecordHistory.NONE);
 
     for (Field field : List.of(Field.LATITUDE, Field.ELEVATION, Field.LATITUDE)) {
       for (int i = 0; i < count; i++) {

@@ -15,7 +15,7 @@ import org.mesohub.station.Description.Field;
 
 /** The oracle of {@link HistoryBuilder}: every edit rewrites every period. */
 record PlainHistory(List<Period> periods, List<Edit> notes) {
-  static final PlainHistory NONE = new PlainHistory(History.NONE.periods(), List.of());
+  static final PlainHistory NONE = new PlainHistory(RecordHistory.NONE.periods(), List.of());
 
   /** Whether a field has several values over time, counting an unknown one. */
   boolean varies(Field field) {

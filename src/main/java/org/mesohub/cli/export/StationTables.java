@@ -38,7 +38,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Identifiers;
 import org.mesohub.station.Period;
 
@@ -78,11 +78,11 @@ final class StationTables {
   void fill(Map<PackageTable, Csv> tables, ExportContents contents) {
     Csv stations = PackageTable.stations.empty();
     Csv records = PackageTable.station_history.empty();
-    Map<StationKey, History> histories = histories(List.copyOf(contents.stations.keySet()));
+    Map<StationKey, RecordHistory> histories = histories(List.copyOf(contents.stations.keySet()));
     Map<StationKey, Description> positions = positionsInRows(contents, histories);
     contents.stations.forEach(
         (key, times) -> {
-          History history = histories.getOrDefault(key, History.NONE);
+          RecordHistory history = histories.getOrDefault(key, RecordHistory.NONE);
           station(stations, key, times, history, positions.getOrDefault(key, Description.NONE));
           history(records, key, history);
         });
@@ -127,7 +127,7 @@ final class StationTables {
   }
 
   private static void station(
-      Csv table, StationKey key, LongSummaryStatistics times, History history, Description ofRows) {
+      Csv table, StationKey key, LongSummaryStatistics times, RecordHistory history, Description ofRows) {
     Period last = history.at(times.getMax());
     Description listed = history.listedAt(times.getMax());
     Description position = ofRows.orElse(last.description());
@@ -145,7 +145,7 @@ final class StationTables {
             Timestamps.format(times.getMax())));
   }
 
-  private void history(Csv table, StationKey key, History history) {
+  private void history(Csv table, StationKey key, RecordHistory history) {
     var facts = new ArrayList<>(Fact.of(history));
     for (Edit note : history.notes()) {
       facts.add(new Fact("note", "", ((Change.Note) note.change()).text(), note.period()));
@@ -177,8 +177,8 @@ final class StationTables {
     return micros < TimeRange.TIME_END_MICROS ? Timestamps.format(micros) : "";
   }
 
-  private Map<StationKey, History> histories(List<StationKey> keys) {
-    Map<StationKey, History> histories = new HashMap<>();
+  private Map<StationKey, RecordHistory> histories(List<StationKey> keys) {
+    Map<StationKey, RecordHistory> histories = new HashMap<>();
     for (int i = 0; i < keys.size(); i += SHOWN_MAX) {
       var request = ShowRequest.newBuilder().setAsOfCommit(query.getAsOfCommit());
       for (StationKey key : keys.subList(i, Math.min(keys.size(), i + SHOWN_MAX))) {
@@ -198,7 +198,7 @@ final class StationTables {
 
   /** The last coordinates in each station's rows, which need not be among the exported columns. */
   private Map<StationKey, Description> positionsInRows(
-      ExportContents contents, Map<StationKey, History> histories) {
+      ExportContents contents, Map<StationKey, RecordHistory> histories) {
     var request =
         QueryRequest.newBuilder()
             .setSelection(query.getSelection().toBuilder().clearWhere())
@@ -225,7 +225,7 @@ final class StationTables {
   private static void addPositions(
       ObservationBatch rows,
       ExportContents contents,
-      Map<StationKey, History> histories,
+      Map<StationKey, RecordHistory> histories,
       Map<StationKey, String[]> found) {
     for (int i = 0; i < POSITION.size(); i++) {
       var cells = (ColumnVector.Decimals) rows.columns().get(i);
@@ -237,7 +237,7 @@ final class StationTables {
         LongSummaryStatistics times = contents.stations.get(rows.stationAt(row));
         if (times != null && rows.timeMicros()[row] <= times.getMax()) {
           done[rows.station()[row]] = true;
-          History history = histories.getOrDefault(rows.stationAt(row), History.NONE);
+          RecordHistory history = histories.getOrDefault(rows.stationAt(row), RecordHistory.NONE);
           Period last = history.at(times.getMax());
           if (last.hasPosition()
               && StationPositions.isMove(history.at(rows.timeMicros()[row]), last)) {

@@ -19,14 +19,14 @@ record Checkpoint(
     String path,
     String origin,
     String source,
-    Stamp stamp,
+    FileStat stamp,
     Position position,
     List<Step> steps) {
 
   /**
    * A position to which the file can be rewound.
    *
-   * @param receipt the {@link Destination#receipt} that covers it
+   * @param receipt the {@link FeedTarget#receipt} that covers it
    */
   record Step(long receipt, Prefix stored, long lines, long tableStart) {}
 
@@ -34,11 +34,11 @@ record Checkpoint(
     steps = Objects.requireNonNullElse(steps, List.of());
   }
 
-  Checkpoint with(Stamp newStamp, Position next, long receipt) {
+  Checkpoint with(FileStat newStamp, Position next, long receipt) {
     var all = new ArrayList<>(steps);
     all.add(new Step(receipt, next.stored(), next.lines(), next.tableStart()));
     return new Checkpoint(
-        id, path, origin, source, newStamp, next, Thinning.of(all, Step::receipt));
+        id, path, origin, source, newStamp, next, HistoryThinning.of(all, Step::receipt));
   }
 
   /** Whether an earlier release stored its lines, without a receipt. */

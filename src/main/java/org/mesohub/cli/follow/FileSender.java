@@ -11,24 +11,24 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.mesohub.cli.follow.Destination.Outcome;
-import org.mesohub.cli.follow.Destination.Status;
-import org.mesohub.cli.follow.Destination.Upload;
+import org.mesohub.cli.follow.FeedTarget.Outcome;
+import org.mesohub.cli.follow.FeedTarget.Status;
+import org.mesohub.cli.follow.FeedTarget.Upload;
 
 /** Puts the next piece of a file, and advances its checkpoint after the node has stored it. */
 final class FileSender {
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final FollowedPaths paths;
-  private final CheckpointStore store;
-  private final Destination destination;
+  private final CheckpointFolder store;
+  private final FeedTarget destination;
   private final long settleNanos;
   private final Consumer<String> messages;
 
   FileSender(
       FollowedPaths paths,
-      CheckpointStore store,
-      Destination destination,
+      CheckpointFolder store,
+      FeedTarget destination,
       long settleNanos,
       Consumer<String> messages) {
     this.paths = paths;
@@ -164,7 +164,7 @@ final class FileSender {
   }
 
   private Upload upload(
-      FollowedFile file, Destination.Content content, int contextBytes, long lineShift) {
+      FollowedFile file, FeedTarget.Content content, int contextBytes, long lineShift) {
     return new Upload(
         paths.name(file.path()), file.checkpoint().source(), content, contextBytes, lineShift);
   }

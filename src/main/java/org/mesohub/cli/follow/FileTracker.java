@@ -22,14 +22,14 @@ import java.util.stream.Stream;
  */
 final class FileTracker {
   private final FollowedPaths paths;
-  private final CheckpointStore store;
+  private final CheckpointFolder store;
   private final Consumer<String> messages;
   private final long sinceMicros;
   private final Map<Path, FollowedFile> placed = new HashMap<>();
   private final List<FollowedFile> lost = new ArrayList<>();
-  private Map<Path, Stamp> listed = Map.of();
+  private Map<Path, FileStat> listed = Map.of();
 
-  FileTracker(FollowedPaths paths, CheckpointStore store, Consumer<String> messages, long now)
+  FileTracker(FollowedPaths paths, CheckpointFolder store, Consumer<String> messages, long now)
       throws IOException {
     this.paths = paths;
     this.store = store;
@@ -76,7 +76,7 @@ final class FileTracker {
     lost.forEach(file -> file.pollOpenFile(now));
     var missing = new ArrayList<FollowedFile>();
     for (FollowedFile file : placed.values()) {
-      Optional<Stamp> stamp =
+      Optional<FileStat> stamp =
           Optional.ofNullable(listed.get(file.path())).or(() -> FollowedPaths.stamp(file.path()));
       try {
         if (stamp.isEmpty() || !file.isStillAt(stamp.get(), now)) {
@@ -90,7 +90,7 @@ final class FileTracker {
       placed.remove(file.path());
       file.lose(now);
     }
-    Map<Path, Stamp> unknown = new HashMap<>(listed);
+    Map<Path, FileStat> unknown = new HashMap<>(listed);
     unknown.keySet().removeAll(placed.keySet());
     List<FollowedFile> lostBefore = List.copyOf(lost);
     lost.addAll(missing);
@@ -111,7 +111,7 @@ final class FileTracker {
   }
 
   /** Looks for files that were just lost, among new files and in their own folders. */
-  private void search(List<FollowedFile> missing, Map<Path, Stamp> unknown, long now) {
+  private void search(List<FollowedFile> missing, Map<Path, FileStat> unknown, long now) {
     if (missing.isEmpty()) {
       return;
     }
@@ -134,17 +134,17 @@ final class FileTracker {
     }
   }
 
-  private boolean findByInode(FollowedFile file, Map<Path, Stamp> candidates, long now) {
-    Stamp known = file.stamp();
+  private boolean findByInode(FollowedFile file, Map<Path, FileStat> candidates, long now) {
+    FileStat known = file.stamp();
     return find(
         file,
         candidates,
-        path -> known.isSameFile(candidates.getOrDefault(path, Stamp.NONE)) && isFree(path),
+        path -> known.isSameFile(candidates.getOrDefault(path, FileStat.NONE)) && isFree(path),
         now);
   }
 
   /** A copy may have been taken for a new file while the original was still there. */
-  private void findCopy(FollowedFile file, Map<Path, Stamp> candidates, long now) {
+  private void findCopy(FollowedFile file, Map<Path, FileStat> candidates, long now) {
     find(
         file,
         candidates,
@@ -167,8 +167,8 @@ final class FileTracker {
 
   /** Relocates a file to the longest eligible candidate that starts with its stored prefix. */
   private boolean find(
-      FollowedFile file, Map<Path, Stamp> candidates, Predicate<Path> eligible, long now) {
-    Optional<Map.Entry<Path, Stamp>> found =
+      FollowedFile file, Map<Path, FileStat> candidates, Predicate<Path> eligible, long now) {
+    Optional<Map.Entry<Path, FileStat>> found =
         candidates.entrySet().stream()
             .filter(candidate -> eligible.test(candidate.getKey()))
             .sorted(Comparator.comparingLong(candidate -> -candidate.getValue().size()))
@@ -186,7 +186,7 @@ final class FileTracker {
     }
   }
 
-  private void relocate(FollowedFile file, Path path, Stamp stamp, long now) {
+  private void relocate(FollowedFile file, Path path, FileStat stamp, long now) {
     Checkpoint before = file.checkpoint();
     // Inodes are reused, and a source name can carry a date or a station.
     boolean renamed = !FollowedPaths.isRelated(file.origin(), path) && paths.covers(path);
@@ -212,7 +212,7 @@ final class FileTracker {
     }
   }
 
-  private void add(Path path, Stamp stamp, long now) {
+  private void add(Path path, FileStat stamp, long now) {
     for (FollowedFile before : lost) {
       if (before.path().equals(path) && before.position().offset() > 0) {
         messages.accept(paths.name(path) + ": was replaced or truncated; reading from its start");

@@ -18,7 +18,7 @@ final class FollowedFile {
   private static final long VERIFY_NANOS_PER_BYTE = 250;
 
   private Checkpoint checkpoint;
-  private Stamp stamp;
+  private FileStat stamp;
   private @Nullable FileChannel channel;
   private boolean lost;
   private boolean unverified;
@@ -26,7 +26,7 @@ final class FollowedFile {
   private long verifyNanos;
 
   /** The state at the last attempt that failed or found nothing new. */
-  private Stamp handled = Stamp.NONE;
+  private FileStat handled = FileStat.NONE;
 
   private boolean retries;
   private long retryNanos;
@@ -56,7 +56,7 @@ final class FollowedFile {
     return Path.of(checkpoint.origin());
   }
 
-  Stamp stamp() {
+  FileStat stamp() {
     return stamp;
   }
 
@@ -95,7 +95,7 @@ final class FollowedFile {
   }
 
   /** Takes the current stamp of its path; returns whether that is still this file. */
-  boolean isStillAt(Stamp current, long now) throws IOException {
+  boolean isStillAt(FileStat current, long now) throws IOException {
     if (!current.key().equals(stamp.key())) {
       return false;
     }
@@ -115,7 +115,7 @@ final class FollowedFile {
     return true;
   }
 
-  private void changeTo(Stamp current, long now) {
+  private void changeTo(FileStat current, long now) {
     if (!current.equals(stamp)) {
       stamp = current;
       changedNanos = now;
@@ -127,7 +127,7 @@ final class FollowedFile {
   void lose(long now) {
     lost = true;
     changedNanos = now;
-    handled = Stamp.NONE;
+    handled = FileStat.NONE;
     pollOpenFile(now);
   }
 
@@ -135,9 +135,9 @@ final class FollowedFile {
   void pollOpenFile(long now) {
     FileChannel open = channel;
     try {
-      if (open != null && (handled.equals(Stamp.NONE) || open.size() != stamp.size())) {
+      if (open != null && (handled.equals(FileStat.NONE) || open.size() != stamp.size())) {
         if (position().stored().starts(open)) {
-          changeTo(new Stamp(open.size(), stamp.modifiedMicros(), stamp.key()), now);
+          changeTo(new FileStat(open.size(), stamp.modifiedMicros(), stamp.key()), now);
         } else {
           close();
         }
@@ -152,7 +152,7 @@ final class FollowedFile {
     close();
     lost = false;
     checkpoint = found;
-    handled = Stamp.NONE;
+    handled = FileStat.NONE;
     changeTo(found.stamp(), now);
   }
 
@@ -172,7 +172,7 @@ final class FollowedFile {
   boolean rewind(long receipt) {
     long before = position().offset();
     checkpoint = checkpoint.rewound(receipt);
-    handled = Stamp.NONE;
+    handled = FileStat.NONE;
     return position().offset() < before;
   }
 

@@ -93,15 +93,15 @@ public final class FollowedPaths {
    * @param sinceMicros rotated copies of named files count if they were modified after this time
    * @throws IOException when one of the folders is missing or unreadable
    */
-  Map<Path, Stamp> list(long sinceMicros) throws IOException {
-    var found = new HashMap<Path, Stamp>();
+  Map<Path, FileStat> list(long sinceMicros) throws IOException {
+    var found = new HashMap<Path, FileStat>();
     for (Path folder : folders) {
       FolderListing.of(folder, skipped, true, this::reportUnreadable)
-          .forEach((file, attributes) -> found.put(file, Stamp.of(attributes)));
+          .forEach((file, attributes) -> found.put(file, FileStat.of(attributes)));
     }
     found
         .keySet()
-        .removeIf(file -> FolderListing.isLeftover(file) || CheckpointStore.isCheckpoint(file));
+        .removeIf(file -> FolderListing.isLeftover(file) || CheckpointFolder.isCheckpoint(file));
     for (Path folder : files.stream().map(FollowedPaths::folderOf).distinct().toList()) {
       filesIn(folder, file -> files.stream().anyMatch(named -> isRotated(named, file)))
           .forEach(
@@ -129,12 +129,12 @@ public final class FollowedPaths {
   }
 
   /** The regular files beside a file, hidden ones too. */
-  static Map<Path, Stamp> siblings(Path file) {
+  static Map<Path, FileStat> siblings(Path file) {
     return filesIn(folderOf(file), any -> true);
   }
 
-  private static Map<Path, Stamp> filesIn(Path folder, Predicate<Path> wanted) {
-    var found = new HashMap<Path, Stamp>();
+  private static Map<Path, FileStat> filesIn(Path folder, Predicate<Path> wanted) {
+    var found = new HashMap<Path, FileStat>();
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, wanted::test)) {
       for (Path entry : entries) {
         stamp(entry).ifPresent(stamp -> found.put(entry, stamp));
@@ -146,11 +146,11 @@ public final class FollowedPaths {
   }
 
   /** Empty when no regular file is there. */
-  static Optional<Stamp> stamp(Path file) {
+  static Optional<FileStat> stamp(Path file) {
     try {
       return Optional.of(Files.readAttributes(file, BasicFileAttributes.class))
           .filter(BasicFileAttributes::isRegularFile)
-          .map(Stamp::of);
+          .map(FileStat::of);
     } catch (IOException e) {
       return Optional.empty();
     }

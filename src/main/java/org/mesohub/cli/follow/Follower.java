@@ -30,7 +30,7 @@ public final class Follower implements AutoCloseable {
   }
 
   private final FollowedPaths paths;
-  private final CheckpointStore store;
+  private final CheckpointFolder store;
   private final FileTracker tracker;
   private final FileSender sender;
   private final LongSupplier nanos;
@@ -42,8 +42,8 @@ public final class Follower implements AutoCloseable {
    */
   public Follower(
       FollowedPaths paths,
-      CheckpointStore store,
-      Destination destination,
+      CheckpointFolder store,
+      FeedTarget destination,
       Duration settle,
       LongSupplier nanos,
       Consumer<String> messages)
@@ -92,7 +92,7 @@ public final class Follower implements AutoCloseable {
     return backlog ? Work.BACKLOG : unfinished.isEmpty() ? Work.NONE : Work.WAITING;
   }
 
-  /** Moves each file back to the last position that a {@link Destination#receipt} covers. */
+  /** Moves each file back to the last position that a {@link FeedTarget#receipt} covers. */
   public void rewind(long receipt) {
     for (FollowedFile file : tracker.files()) {
       if (file.rewind(receipt)) {
@@ -108,7 +108,7 @@ public final class Follower implements AutoCloseable {
   }
 
   /** What an earlier release stored, without receipts, of the files that are still there. */
-  public List<Destination.Upload> withoutReceipt() {
+  public List<FeedTarget.Upload> withoutReceipt() {
     return tracker.files().stream()
         .filter(file -> file.checkpoint().lacksReceipt() && !file.isLost())
         .map(sender::storedPart)

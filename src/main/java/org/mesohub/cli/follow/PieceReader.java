@@ -60,7 +60,7 @@ final class PieceReader {
       return Optional.empty();
     }
     var table = new Table(at, atStart ? inherits(at.sample(), lines) : at.inherited());
-    Heading.Cut cut = table.cut(lines, pastFirstHeading);
+    HeaderLines.Cut cut = table.cut(lines, pastFirstHeading);
     if (cut.line() == 0 && cut.atHeading()) {
       return read(at.atNewTable(), false);
     }
@@ -83,10 +83,10 @@ final class PieceReader {
       return false;
     }
     var earlier = new Lines(sample.getBytes(StandardCharsets.ISO_8859_1), encoding, true);
-    Heading heading = Heading.of(earlier);
+    HeaderLines heading = HeaderLines.of(earlier);
     int width = LineShape.of(earlier.text(heading.firstRow())).cells().size();
     // The first line may be the rest of one that the rotation tore.
-    return IntStream.range(0, Math.min(lines.count(), Heading.of(lines).exists() ? 1 : 2))
+    return IntStream.range(0, Math.min(lines.count(), HeaderLines.of(lines).exists() ? 1 : 2))
         .mapToObj(lines::text)
         .anyMatch(line -> LineShape.isRow(line) && LineShape.of(line).cells().size() == width);
   }
@@ -133,7 +133,7 @@ final class PieceReader {
     final int headOffset;
 
     private final Lines lines;
-    private final Heading heading;
+    private final HeaderLines heading;
 
     Table(Position at, boolean inherited) throws IOException {
       this.at = at;
@@ -146,7 +146,7 @@ final class PieceReader {
       this.head =
           FileBytes.concat(before, FileBytes.read(file, at.tableStart(), wanted() + SLACK_BYTES));
       this.lines = new Lines(head, encoding, complete);
-      this.heading = Heading.of(lines);
+      this.heading = HeaderLines.of(lines);
     }
 
     private byte[] missingMark() throws IOException {
@@ -170,8 +170,8 @@ final class PieceReader {
       return offsetOf(Math.max(lines.firstFrom(wanted()), sampleEnd()));
     }
 
-    Heading.Cut cut(Lines fresh, boolean pastFirstHeading) {
-      Heading.Cut cut = heading.cut(fresh, firstBelowHeading(fresh));
+    HeaderLines.Cut cut(Lines fresh, boolean pastFirstHeading) {
+      HeaderLines.Cut cut = heading.cut(fresh, firstBelowHeading(fresh));
       return pastFirstHeading && cut.atHeading()
           ? heading.cut(fresh, nextRow(fresh, cut.line()))
           : cut;

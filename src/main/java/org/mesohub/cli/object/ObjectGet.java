@@ -10,7 +10,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.OutputFile;
-import org.mesohub.cli.terminal.Progress;
+import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.proto.v1.Scope;
 import picocli.CommandLine.Option;
@@ -52,7 +52,7 @@ public final class ObjectGet {
             console,
             progress,
             seconds ->
-                Progress.upload(
+                ProgressText.upload(
                     read.get(), range == null ? download.size() : 0, 0, seconds, 0, 1))) {
       if (output == null) {
         read(download, object, bounds, console.out());

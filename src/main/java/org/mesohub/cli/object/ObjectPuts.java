@@ -11,7 +11,7 @@ import org.mesohub.cli.client.Retries;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
-import org.mesohub.cli.terminal.Progress;
+import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.proto.v1.ObjectInfo;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
@@ -39,7 +39,7 @@ public final class ObjectPuts {
 
   /** The line of progress. */
   public String progress(long totalBytes, int files, double seconds) {
-    return Progress.upload(bytesDone.get(), totalBytes, 0, seconds, filesDone.get(), files);
+    return ProgressText.upload(bytesDone.get(), totalBytes, 0, seconds, filesDone.get(), files);
   }
 
   /** Exit code of one file, after its result was printed. */
@@ -85,7 +85,7 @@ public final class ObjectPuts {
         () -> {
           var now = new AtomicLong();
           var upload =
-              new ObjectUpload(
+              new UploadAttempt(
                   client,
                   n -> {
                     now.addAndGet(n);

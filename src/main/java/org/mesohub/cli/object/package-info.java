@@ -1,4 +1,4 @@
-/** The commands that upload, download and list objects. See {@link ObjectUpload}. */
+/** The commands that upload, download and list objects. See {@link UploadAttempt}. */
 @NullMarked
 package org.mesohub.cli.object;
 

@@ -21,9 +21,9 @@ import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationInfo;
-import org.mesohub.quality.check.Checks;
+import org.mesohub.quality.check.CheckSuite;
 import org.mesohub.quality.check.FailedRead;
-import org.mesohub.quality.check.Site;
+import org.mesohub.quality.check.CheckedSite;
 import org.mesohub.query.VariableNames;
 import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
@@ -124,7 +124,7 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
     } else if (selection.getStationsCount() + selection.getNetworksCount() > 0) {
       selected = node.stations(selection).keySet();
     }
-    List<Site> sites = all.values().stream().flatMap(one -> StationSites.of(one).stream()).toList();
+    List<CheckedSite> sites = all.values().stream().flatMap(one -> StationSites.of(one).stream()).toList();
     TimeRange range =
         selection.getFromUs() == 0 && selection.getToUs() == 0
             ? TimeRange.ALL
@@ -132,9 +132,9 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
     List<Edit> flags = flags(node);
     while (true) {
       var outcomes = new CheckOutcomes();
-      List<Site> readable = sites.stream().filter(site -> !node.hasFailed(site.station())).toList();
+      List<CheckedSite> readable = sites.stream().filter(site -> !node.hasFailed(site.station())).toList();
       try {
-        new Checks(node, readable, flags).run(selected::contains, variables, range, outcomes);
+        new CheckSuite(node, readable, flags).run(selected::contains, variables, range, outcomes);
         return outcomes;
       } catch (FailedRead e) {
         node.isolate(e);
@@ -174,7 +174,7 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
 
   /** The dictionary ids of {@code --var}; all that have checks without it. */
   private Set<String> variables() {
-    List<String> checked = Checks.variables();
+    List<String> checked = CheckSuite.variables();
     var ids = new TreeSet<>(read.filter.variables.isEmpty() ? checked : List.of());
     for (String name : read.filter.variables) {
       String id = VariableNames.find(name).map(named -> named.variable().id()).orElse(name);

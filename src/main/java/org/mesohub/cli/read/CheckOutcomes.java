@@ -9,12 +9,12 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.observation.StationKey;
 import org.mesohub.quality.check.Check;
-import org.mesohub.quality.check.Checks;
+import org.mesohub.quality.check.CheckSuite;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.quality.check.Unchecked;
 
 /** Collects the outcomes of {@code check}, and summarizes them. */
-final class CheckOutcomes implements Checks.Outcomes {
+final class CheckOutcomes implements CheckSuite.Outcomes {
   /** Bounds the heap. */
   private static final int SPANS_MAX = 100_000;
 

@@ -15,7 +15,7 @@ import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.Progress;
+import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.format.RowStyle;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -191,7 +191,7 @@ public final class GetCommand implements Callable<Integer> {
     try (QueryResultReader answer = open(client, query);
         var meter =
             new ProgressMeter(
-                console, showProgress, seconds -> Progress.download(contents.rows(), seconds))) {
+                console, showProgress, seconds -> ProgressText.download(contents.rows(), seconds))) {
       if (deletions && !answer.columns().contains(HistoryColumns.DELETED)) {
         throw new CliException(
             ExitCode.REFUSED, "--deletions: the node's release cannot show them; upgrade it");
@@ -199,7 +199,7 @@ public final class GetCommand implements Callable<Integer> {
       writer.write(answer, principal ? principals() : null);
       if (showProgress && console.errTerminal()) {
         double seconds = meter.seconds();
-        meter.aside(() -> console.message(Progress.download(contents.rows(), seconds)));
+        meter.aside(() -> console.message(ProgressText.download(contents.rows(), seconds)));
       }
       meter.aside(() -> explain.print(console, answer.serverTiming()));
       return answer.end();

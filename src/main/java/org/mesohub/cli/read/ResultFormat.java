@@ -18,7 +18,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.Channels;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 
 /** The output formats of query results, named as on the command line. */
 public enum ResultFormat {
@@ -61,7 +61,7 @@ public enum ResultFormat {
       List<Column> columns,
       FormulaGuard guard,
       RowStyle style,
-      Function<StationKey, History> stations) {
+      Function<StationKey, RecordHistory> stations) {
     return switch (this) {
       case table -> new ResultTableWriter(columns, style);
       case csv -> new CsvWriter(columns, guard, style, ',');

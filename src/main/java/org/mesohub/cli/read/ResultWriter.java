@@ -33,7 +33,7 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.HistoryColumns;
 import org.mesohub.query.Quality;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 
 /**
  * Writes a query result in an output format. Decoding and formatting run on the calling thread
@@ -50,7 +50,7 @@ public final class ResultWriter {
   private final ByteBuilder buffer = new ByteBuilder(BUFFER_BYTES);
   private final RowStyle style;
   private final ResultContents contents;
-  private final Function<StationKey, History> stations;
+  private final Function<StationKey, RecordHistory> stations;
 
   /** With the default headings, in UTC. */
   public ResultWriter(ResultFormat format, FormulaGuard guard, boolean history, OutputStream out) {
@@ -60,7 +60,7 @@ public final class ResultWriter {
         RowStyle.DEFAULT,
         history,
         new ResultContents(QueryRequest.getDefaultInstance()),
-        key -> History.NONE,
+        key -> RecordHistory.NONE,
         out);
   }
 
@@ -74,7 +74,7 @@ public final class ResultWriter {
       RowStyle style,
       boolean history,
       ResultContents contents,
-      Function<StationKey, History> stations,
+      Function<StationKey, RecordHistory> stations,
       OutputStream out) {
     this.format = format;
     this.guard = guard;

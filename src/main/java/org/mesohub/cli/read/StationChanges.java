@@ -8,7 +8,7 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
 
 /** Names the stations whose history one line of a listing does not show. */
@@ -23,7 +23,7 @@ final class StationChanges {
     if (!station.hasHistory()) {
       return;
     }
-    History history = EditCodec.read(station.getHistory());
+    RecordHistory history = EditCodec.read(station.getHistory());
     String id = station.getStation().getNetwork() + "/" + station.getStation().getId();
     long sites =
         history.periods().stream()

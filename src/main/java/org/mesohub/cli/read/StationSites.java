@@ -5,7 +5,7 @@ import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.overview.Listing;
 import org.mesohub.proto.v1.StationInfo;
-import org.mesohub.quality.check.Site;
+import org.mesohub.quality.check.CheckedSite;
 
 /** Divides a listed station into the sites at which it has stood. */
 final class StationSites {
@@ -31,7 +31,7 @@ final class StationSites {
   }
 
   /** Empty for a station without rows. */
-  static List<Site> of(StationInfo station) {
+  static List<CheckedSite> of(StationInfo station) {
     var info = ListCodec.station(station);
     return new Listing(
             info.key(),

@@ -13,17 +13,17 @@ import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.StationTimeline;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 
 /** Looks up the positions, identifiers and sensors that an output format adds to rows. */
 final class StationTimelines {
   private StationTimelines() {}
 
   /** The current records of a query's stations; nothing is read unless the format needs them. */
-  static Function<StationKey, History> of(
+  static Function<StationKey, RecordHistory> of(
       ResultFormat format, NodeClient client, QueryRequest query) {
     if (format != ResultFormat.wis2box) {
-      return key -> History.NONE;
+      return key -> RecordHistory.NONE;
     }
     var request =
         StationsRequest.newBuilder()
@@ -32,16 +32,16 @@ final class StationTimelines {
             .setMaxStalenessMs(query.getMaxStalenessMs())
             .setScope(query.getScope())
             .build();
-    Map<StationKey, History> timelines = new HashMap<>();
+    Map<StationKey, RecordHistory> timelines = new HashMap<>();
     try (var pages = ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request)) {
       for (StationsResponse page = pages.next(); page != null; page = pages.next()) {
         page.getStationsList().forEach(one -> timelines.put(StationSites.key(one), timeline(one)));
       }
     }
-    return key -> timelines.getOrDefault(key, History.NONE);
+    return key -> timelines.getOrDefault(key, RecordHistory.NONE);
   }
 
-  static History timeline(StationInfo station) {
+  static RecordHistory timeline(StationInfo station) {
     var info = ListCodec.station(station);
     return StationTimeline.of(info.history(), info.description(), info.places()).history();
   }

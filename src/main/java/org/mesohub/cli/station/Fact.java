@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
 
 /**
@@ -28,7 +28,7 @@ public record Fact(String kind, String name, String value, TimeRange period) {
   private static final List<String> FIELDS = Stream.of(Field.values()).map(EditText::name).toList();
 
   /** By kind, name and time. */
-  public static List<Fact> of(History history) {
+  public static List<Fact> of(RecordHistory history) {
     var facts = new ArrayList<Fact>();
     Map<Fact, Integer> open = Map.of();
     for (Period period : history.periods()) {
@@ -73,7 +73,7 @@ public record Fact(String kind, String name, String value, TimeRange period) {
   }
 
   /** The facts of one history that another lacks at some time of their periods. */
-  static List<Fact> lost(History before, History after) {
+  static List<Fact> lost(RecordHistory before, RecordHistory after) {
     List<Fact> remaining = of(after);
     return of(before).stream()
         .filter(fact -> remaining.stream().noneMatch(other -> other.includes(fact)))

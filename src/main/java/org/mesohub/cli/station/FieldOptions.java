@@ -16,7 +16,7 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Identifiers;
 import org.mesohub.station.Period;
 import picocli.CommandLine.Mixin;
@@ -121,7 +121,7 @@ final class FieldOptions {
    *
    * @param history has the identifiers and attributes that can be cleared
    */
-  List<Change> changes(History history) {
+  List<Change> changes(RecordHistory history) {
     Map<Field, String> fields = position.fields();
     putGiven(fields, Field.NAME, name);
     putGiven(fields, Field.STATE, state);
@@ -204,11 +204,11 @@ final class FieldOptions {
         Stream.of(Field.values()).filter(field -> EditText.name(field).equals(name)).toList());
   }
 
-  private static List<String> names(History history, Function<Period, Map<String, String>> part) {
+  private static List<String> names(RecordHistory history, Function<Period, Map<String, String>> part) {
     return history.periods().stream().flatMap(one -> part.apply(one).keySet().stream()).toList();
   }
 
-  private static CliException unknown(String word, History history) {
+  private static CliException unknown(String word, RecordHistory history) {
     if (word.equals(SENSOR)) {
       return CliException.usage("--clear sensor needs its variable; add --sensor VARIABLE");
     }

@@ -21,7 +21,7 @@ import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.StationPositions;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.index.IndexRequest;
 
@@ -30,12 +30,12 @@ import org.mesohub.statistics.index.IndexRequest;
  *
  * @param listed the default instance if it is not listed
  */
-record KnownStation(StationKey key, History history, StationInfo listed) {
+record KnownStation(StationKey key, RecordHistory history, StationInfo listed) {
   /** The stations that some ids name, and the outcomes of the peers that were queried. */
   record Found(List<KnownStation> stations, List<PeerOutcome> peers) {}
 
   static KnownStation unknown(StationKey key) {
-    return new KnownStation(key, History.NONE, StationInfo.getDefaultInstance());
+    return new KnownStation(key, RecordHistory.NONE, StationInfo.getDefaultInstance());
   }
 
   /** The records that this cluster had at a commit; 0 for the latest. */
@@ -45,7 +45,7 @@ record KnownStation(StationKey key, History history, StationInfo listed) {
     var stations = new LinkedHashMap<StationKey, KnownStation>();
     for (var entry : StationCalls.show(client, request.build()).getStationsList()) {
       var key = new StationKey(entry.getNetwork(), entry.getStation());
-      History history = EditCodec.read(entry.getHistory());
+      RecordHistory history = EditCodec.read(entry.getHistory());
       stations.put(key, new KnownStation(key, history, StationInfo.getDefaultInstance()));
     }
     return stations;
@@ -63,7 +63,7 @@ record KnownStation(StationKey key, History history, StationInfo listed) {
         for (StationInfo info : page.getStationsList()) {
           var key = new StationKey(info.getStation().getNetwork(), info.getStation().getId());
           KnownStation local = stations.get(key);
-          History history = info.hasHistory() || local == null ? history(info) : local.history;
+          RecordHistory history = info.hasHistory() || local == null ? history(info) : local.history;
           stations.put(key, new KnownStation(key, history, info));
         }
         peers = page.getPeersList();
@@ -72,7 +72,7 @@ record KnownStation(StationKey key, History history, StationInfo listed) {
     return new Found(new ArrayList<>(stations.values()), peers);
   }
 
-  private static History history(StationInfo info) {
+  private static RecordHistory history(StationInfo info) {
     return ListCodec.station(info).history();
   }
 

@@ -20,7 +20,7 @@ import org.mesohub.proto.v1.Scope;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Join;
 import org.mesohub.station.Period;
 import picocli.CommandLine.Command;
@@ -165,7 +165,7 @@ public final class StationCommand implements Runnable {
   }
 
   /** A move that is entered late must not undo the moves after it. */
-  private static TimeRange untilNextMove(History history, TimeRange asked) {
+  private static TimeRange untilNextMove(RecordHistory history, TimeRange asked) {
     List<Double> site = site(history.at(asked.fromMicros()));
     return history.periods().stream()
         .filter(period -> period.range().fromMicros() > asked.fromMicros())

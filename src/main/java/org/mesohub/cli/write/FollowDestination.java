@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.follow.Destination;
+import org.mesohub.cli.follow.FeedTarget;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.StopSignal;
@@ -16,7 +16,7 @@ import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
 
 /** Puts a follower's pieces to a node and prints the results. */
-final class FollowDestination implements Destination {
+final class FollowDestination implements FeedTarget {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
   /** Ends a poll because the store has lost earlier puts. */

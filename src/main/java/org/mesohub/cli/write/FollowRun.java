@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.follow.CheckpointStore;
+import org.mesohub.cli.follow.CheckpointFolder;
 import org.mesohub.cli.follow.FollowedPaths;
 import org.mesohub.cli.follow.Follower;
 import org.mesohub.cli.option.ConnectionOptions;
@@ -47,7 +47,7 @@ record FollowRun(
     }
     Path folder = state != null ? state : defaultState(client, paths);
     try (var stop = new StopSignal();
-        CheckpointStore store = CheckpointStore.open(folder)) {
+        CheckpointFolder store = CheckpointFolder.open(folder)) {
       var receipts = new Receipts(client, folder.resolve(Receipts.FILE), console::message);
       var destination = new FollowDestination(console, client, options, stop, receipts);
       Duration settle = pause.multipliedBy(SETTLE_POLLS);

@@ -31,7 +31,7 @@ import org.mesohub.cli.option.IdempotencyOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Globs;
-import org.mesohub.cli.terminal.Progress;
+import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.cli.terminal.QuietOption;
 import org.mesohub.config.Units;
@@ -154,7 +154,7 @@ public final class PutCommand implements Callable<Integer> {
                 console,
                 !quiet.quiet,
                 seconds ->
-                    Progress.upload(
+                    ProgressText.upload(
                         bytesSent.get(),
                         total,
                         rows.get(),

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.follow.Thinning;
+import org.mesohub.cli.follow.HistoryThinning;
 import org.mesohub.proto.v1.ColumnBatch;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PutHeader;
@@ -110,7 +110,7 @@ final class Receipts {
   /** Records acknowledged puts, oldest first. */
   void addAll(List<Receipt> later) {
     receipts.addAll(later);
-    receipts = Thinning.of(receipts, Receipt::micros);
+    receipts = HistoryThinning.of(receipts, Receipt::micros);
     save();
   }
 

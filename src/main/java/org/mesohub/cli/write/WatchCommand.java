@@ -23,7 +23,7 @@ import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.Retries;
 import org.mesohub.cli.object.MediaTypes;
-import org.mesohub.cli.object.ObjectUpload;
+import org.mesohub.cli.object.UploadAttempt;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
@@ -416,7 +416,7 @@ public final class WatchCommand implements Callable<Integer> {
       replace(client, id);
     }
     try (InputStream in = open(at)) {
-      PutObjectResponse done = new ObjectUpload(client, sent -> {}).send(header, in);
+      PutObjectResponse done = new UploadAttempt(client, sent -> {}).send(header, in);
       console.report(
           "%s %s  %s"
               .formatted(

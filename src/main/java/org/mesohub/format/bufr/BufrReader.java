@@ -126,12 +126,12 @@ public final class BufrReader implements FormatReader {
 
   /** Reads the messages that have arrived completely. */
   private void scan(boolean atEnd) {
-    while (end - start >= (atEnd ? 1 : Message.INDICATOR_BYTES)) {
+    while (end - start >= (atEnd ? 1 : BufrMessage.INDICATOR_BYTES)) {
       if (!beginsMessage()) {
         passOver();
         continue;
       }
-      int length = Message.unsigned(held, start + 4, 3);
+      int length = BufrMessage.unsigned(held, start + 4, 3);
       if (length > end - start && !atEnd) {
         return;
       }
@@ -139,16 +139,16 @@ public final class BufrReader implements FormatReader {
       Matcher heading = HEADING.matcher(endGap());
       String name = heading.find() ? heading.group() : "";
       boolean isWhole =
-          length > Message.INDICATOR_BYTES
+          length > BufrMessage.INDICATOR_BYTES
               && length <= end - start
-              && Message.unsigned(held, start + length - 4, 4) == END;
+              && BufrMessage.unsigned(held, start + length - 4, 4) == END;
       try {
         if (!isWhole) {
           throw UnreadableMessage.damaged("it does not end in 7777 at its stated length");
         }
         int correction =
             name.isEmpty() || heading.group(1) == null ? 0 : heading.group(1).charAt(0) - 'A' + 1;
-        read(new Message(held, start, start + length), name, correction);
+        read(new BufrMessage(held, start, start + length), name, correction);
       } catch (UnreadableMessage e) {
         String reason = String.valueOf(e.getMessage());
         reject("BUFR message " + messages + ": " + reason, name);
@@ -157,14 +157,14 @@ public final class BufrReader implements FormatReader {
         }
       }
       // The next message may begin within the stated length of one that was cut off.
-      start += isWhole ? length : Message.INDICATOR_BYTES;
+      start += isWhole ? length : BufrMessage.INDICATOR_BYTES;
     }
   }
 
   private boolean beginsMessage() {
-    return end - start >= Message.INDICATOR_BYTES
-        && Message.unsigned(held, start, 4) == SIGNATURE
-        && Message.unsigned(held, start + 7, 1) < '\t';
+    return end - start >= BufrMessage.INDICATOR_BYTES
+        && BufrMessage.unsigned(held, start, 4) == SIGNATURE
+        && BufrMessage.unsigned(held, start + 7, 1) < '\t';
   }
 
   private void passOver() {
@@ -184,7 +184,7 @@ public final class BufrReader implements FormatReader {
     return text;
   }
 
-  private void read(Message message, String heading, int bulletinCorrection) {
+  private void read(BufrMessage message, String heading, int bulletinCorrection) {
     Runnable checkpoint = () -> sink.checkpoint(0);
     new DataSection(message, checkpoint).validate();
     readable++;

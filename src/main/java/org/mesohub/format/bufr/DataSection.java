@@ -29,12 +29,12 @@ final class DataSection {
   /** Replication factors and the like, which operators do not affect. */
   private static final int QUALIFIER_CLASS = 31;
 
-  private final Message message;
+  private final BufrMessage message;
   private final Runnable checkpoint;
   private long stepsLeft;
   private int position;
   private int subset;
-  private List<Field> fields = List.of();
+  private List<BitField> fields = List.of();
   private Operators operators = new Operators();
 
   /** What the operators of table C have set; each subset begins without any. */
@@ -52,7 +52,7 @@ final class DataSection {
     boolean inAppendix;
   }
 
-  DataSection(Message message, Runnable checkpoint) {
+  DataSection(BufrMessage message, Runnable checkpoint) {
     this.message = message;
     this.checkpoint = checkpoint;
     this.stepsLeft = 256 + (long) STEPS_PER_BIT * message.dataBits;
@@ -72,7 +72,7 @@ final class DataSection {
   }
 
   /** The fields of the next subset. */
-  List<Field> next() {
+  List<BitField> next() {
     if (subset++ == 0 || !message.isCompressed) {
       fields = new ArrayList<>();
       operators = new Operators();
@@ -129,14 +129,14 @@ final class DataSection {
     if (descriptor < 31_000 || descriptor > 31_002) {
       throw unsupported(descriptor);
     }
-    Field factor = locate(descriptor, (Element) Tables.of(descriptor, message.tableVersion));
+    BitField factor = locate(descriptor, (Element) Tables.of(descriptor, message.tableVersion));
     keep(factor);
     return common(factor);
   }
 
   /** A value that all subsets must share. */
-  private long common(Field field) {
-    int increments = field.position() + field.element().bits() + Field.WIDTH_BITS;
+  private long common(BitField field) {
+    int increments = field.position() + field.element().bits() + BitField.WIDTH_BITS;
     for (int i = 0; field.incrementBits() > 0 && i < message.subsets; i++) {
       if (message.bits(increments + i * field.incrementBits(), field.incrementBits()) != 0) {
         throw UnreadableMessage.damaged("its compressed subsets differ in structure");
@@ -220,7 +220,7 @@ final class DataSection {
     }
   }
 
-  private void keep(Field field) {
+  private void keep(BitField field) {
     if (fields.size() == FIELDS_MAX) {
       throw new UnreadableMessage(
           "a report has more than " + FIELDS_MAX + " values" + UnreadableMessage.CONVERT);
@@ -231,12 +231,12 @@ final class DataSection {
   }
 
   /** Passes over a field. */
-  private Field locate(int descriptor, Element element) {
+  private BitField locate(int descriptor, Element element) {
     boolean text = element.kind() == Kind.TEXT;
     int start = advance(element.bits());
     int incrementBits = 0;
     if (message.isCompressed) {
-      incrementBits = (int) message.bits(advance(Field.WIDTH_BITS), Field.WIDTH_BITS);
+      incrementBits = (int) message.bits(advance(BitField.WIDTH_BITS), BitField.WIDTH_BITS);
       incrementBits *= text ? 8 : 1;
       advance(incrementBits * message.subsets);
     }
@@ -245,7 +245,7 @@ final class DataSection {
       throw UnreadableMessage.damaged(
           "descriptor %06d has an impossible width".formatted(descriptor));
     }
-    return new Field(descriptor, element, start, incrementBits);
+    return new BitField(descriptor, element, start, incrementBits);
   }
 
   /** Returns the position before the move. */

@@ -37,7 +37,7 @@ final class SurfaceReport {
   private static final int TIME_AVERAGED = 2;
   private static final int LAST_KNOWN_POSITION = 26;
 
-  private final Message message;
+  private final BufrMessage message;
   private final Map<Integer, String> identifiers = new HashMap<>();
   private final Map<Integer, BigDecimal> qualifiers = new HashMap<>();
   private final Map<Integer, Integer> time = new HashMap<>();
@@ -52,10 +52,10 @@ final class SurfaceReport {
   private boolean hasObservations;
   private boolean isOtherTime;
 
-  SurfaceReport(Message message, List<Field> fields, int subset) {
+  SurfaceReport(BufrMessage message, List<BitField> fields, int subset) {
     this.message = message;
     int previous = 0;
-    for (Field field : fields) {
+    for (BitField field : fields) {
       int descriptor = field.descriptor();
       if (field.element().kind() == Tables.Kind.TEXT) {
         identify(descriptor, field.text(message, subset));

@@ -30,7 +30,7 @@ public final class CompressedReader extends SpoolingReader {
   }
 
   @Override
-  protected void read(Spool input) {
+  protected void read(InputSpool input) {
     FormatReader content = layer.openContent();
     try {
       // Any block may ask for a larger window. Decoding then starts again with more memory.
@@ -46,7 +46,7 @@ public final class CompressedReader extends SpoolingReader {
   }
 
   /** Returns 0 at the end of the input, or the memory that is needed to get further. */
-  private long decompress(Spool input, long memory, FormatReader content) {
+  private long decompress(InputSpool input, long memory, FormatReader content) {
     var output = new byte[OUTPUT_BYTES];
     try (InputStream in = compression.open(input.stream(0), memory)) {
       long position = 0;

@@ -3,17 +3,17 @@ package org.mesohub.format.container;
 import org.mesohub.format.FormatReader;
 
 /**
- * The base of readers that write their input to a {@link Spool} and read it when it is complete.
+ * The base of readers that write their input to a {@link InputSpool} and read it when it is complete.
  */
 public abstract class SpoolingReader implements FormatReader {
-  private final Spool spool;
+  private final InputSpool spool;
 
   protected SpoolingReader(Layer layer) {
-    this.spool = new Spool(layer.options().temporary());
+    this.spool = new InputSpool(layer.options().temporary());
   }
 
   /** Reads the complete input. */
-  protected abstract void read(Spool input);
+  protected abstract void read(InputSpool input);
 
   @Override
   public final void feed(byte[] buf, int off, int len) {

@@ -37,7 +37,7 @@ public final class TarReader implements FormatReader {
   private final ZipEncoding names = ZipEncodingHelper.getZipEncoding(StandardCharsets.UTF_8);
   private final Decoding decoding = new Decoding("the tar archive");
   private final Layer layer;
-  private final Members members;
+  private final ArchiveMembers members;
   private final byte[] header = new byte[BLOCK_BYTES];
 
   /** What extension entries have said about the next file, by pax keyword. */
@@ -53,7 +53,7 @@ public final class TarReader implements FormatReader {
 
   public TarReader(Layer layer) {
     this.layer = layer;
-    this.members = new Members(layer);
+    this.members = new ArchiveMembers(layer);
   }
 
   /** Whether a block of {@link #BLOCK_BYTES} is a header with the right checksum. */
@@ -162,7 +162,7 @@ public final class TarReader implements FormatReader {
             || type == TarConstants.LF_CONTIG;
     if (!regular || overrides.containsKey("sparse")) {
       throw new FormatException(
-          Members.label(path)
+          ArchiveMembers.label(path)
               + ": sparse and multi-volume tar entries are not supported; unpack the archive first",
           0);
     }

@@ -30,7 +30,7 @@ public final class ZipArchive {
   private final List<ZipArchiveEntry> entries;
 
   /** The archive is usable until the spool is closed. */
-  ZipArchive(Layer layer, Spool input) {
+  ZipArchive(Layer layer, InputSpool input) {
     this.layer = layer;
     ZipDirectory directory = decoding.call(() -> ZipDirectory.read(input));
     layer.reserve(
@@ -63,7 +63,7 @@ public final class ZipArchive {
 
   /** The content of an entry. Reading it throws {@link FormatException} if it is damaged. */
   public InputStream open(ZipArchiveEntry entry) {
-    String label = Members.label(entry.getName());
+    String label = ArchiveMembers.label(entry.getName());
     if (entry.getGeneralPurposeBit().usesEncryption()) {
       throw new FormatException(label + ": the file is encrypted; unpack the archive first", 0);
     }

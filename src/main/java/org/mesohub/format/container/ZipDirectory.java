@@ -20,7 +20,7 @@ record ZipDirectory(long entries, long bytes) {
   private static final int LOCATOR_BYTES = 20;
   private static final int END64_BYTES = 56;
 
-  static ZipDirectory read(Spool input) throws IOException {
+  static ZipDirectory read(InputSpool input) throws IOException {
     int length = (int) Math.min(input.length(), LOCATOR_BYTES + END_BYTES + COMMENT_BYTES_MAX);
     long tailOffset = input.length() - length;
     ByteBuffer tail = input.read(tailOffset, length).order(ByteOrder.LITTLE_ENDIAN);

@@ -31,7 +31,7 @@ public final class ZipReader extends SpoolingReader {
   }
 
   @Override
-  protected void read(Spool input) {
+  protected void read(InputSpool input) {
     var archive = new ZipArchive(layer, input);
     try {
       refuseDocuments(archive);
@@ -58,7 +58,7 @@ public final class ZipReader extends SpoolingReader {
   }
 
   private String files(ZipArchive archive) {
-    var members = new Members(layer);
+    var members = new ArchiveMembers(layer);
     var output = new byte[OUTPUT_BYTES];
     for (ZipArchiveEntry entry : archive.entries()) {
       if (entry.isUnixSymlink() || (entry.isDirectory() && entry.getSize() == 0)) {

@@ -50,8 +50,8 @@ final class FieldColumns {
    *
    * @param stationTags the tags that name the station rather than describe the sensor
    */
-  static Map<String, Column> of(Point point, List<String> stationTags, RowSink sink)
-      throws Point.Invalid {
+  static Map<String, Column> of(LinePoint point, List<String> stationTags, RowSink sink)
+      throws LinePoint.Invalid {
     String sender = isRtl433(point) ? SenderNames.RTL_433 : SenderNames.WEEWX;
     Map<String, LoneHeading> headings = new LinkedHashMap<>();
     for (String field : point.fields().keySet()) {
@@ -85,11 +85,11 @@ final class FieldColumns {
   }
 
   /** All that {@link #of} takes from the tags of a point. */
-  static List<Object> meaningOfTags(Point point, List<String> stationTags) {
+  static List<Object> meaningOfTags(LinePoint point, List<String> stationTags) {
     return List.of(isRtl433(point), enclosure(point, stationTags));
   }
 
-  private static boolean isRtl433(Point point) {
+  private static boolean isRtl433(LinePoint point) {
     Map<String, String> tags = point.tags();
     String model = tags.getOrDefault("model", point.measurement());
     return tags.containsKey("mic")
@@ -98,7 +98,7 @@ final class FieldColumns {
         || point.fields().keySet().stream().anyMatch(RTL_433_FIELD.asMatchPredicate());
   }
 
-  private static LoneHeading heading(Point point, String field, String name, String sender) {
+  private static LoneHeading heading(LinePoint point, String field, String name, String sender) {
     LoneHeading alone = LoneHeading.of(name);
     // The measurement may be a part of the name: "soil temperature_C=8".
     LoneHeading qualified = LoneHeading.of(point.measurement() + " " + name);
@@ -108,7 +108,7 @@ final class FieldColumns {
             : SenderNames.column(sender, name)
                 .map(column -> new LoneHeading(column, alone.own(), true, !isVariable(column)))
                 .orElse(alone);
-    Point.Value value = point.fields().get(field);
+    LinePoint.Value value = point.fields().get(field);
     if (value != null && value.isString() && (!heading.isKnown() || lacksUnit(heading))) {
       var text = new Column(alone.own().variable(), "", 0, 0, "", ValueKind.TEXT);
       return new LoneHeading(text, text, false, false);
@@ -117,7 +117,7 @@ final class FieldColumns {
   }
 
   /** As in a table, variables without a unit must be fewer than those with one. */
-  private static void requireUnits(Map<String, LoneHeading> headings) throws Point.Invalid {
+  private static void requireUnits(Map<String, LoneHeading> headings) throws LinePoint.Invalid {
     List<String> unclear = new ArrayList<>();
     int clear = 0;
     for (Map.Entry<String, LoneHeading> field : headings.entrySet()) {
@@ -131,7 +131,7 @@ final class FieldColumns {
       }
     }
     if (!unclear.isEmpty() && unclear.size() >= clear) {
-      throw new Point.Invalid(
+      throw new LinePoint.Invalid(
           "field %s has no unit: add it to the name, as in temperature_C, wind_speed_mph, pressure_hPa or rain_mm"
               .formatted(String.join(", ", unclear)));
     }
@@ -145,7 +145,7 @@ final class FieldColumns {
     return VariableDictionary.variable(column.variable()).isPresent();
   }
 
-  private static Optional<String> enclosure(Point point, List<String> stationTags) {
+  private static Optional<String> enclosure(LinePoint point, List<String> stationTags) {
     return Stream.concat(
             Stream.of(point.measurement()),
             point.tags().entrySet().stream()

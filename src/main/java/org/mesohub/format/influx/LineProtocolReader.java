@@ -118,8 +118,8 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
 
   private static boolean isPoint(String line) {
     try {
-      return !Point.parse(line.strip()).measurement().contains("=");
-    } catch (Point.Invalid e) {
+      return !LinePoint.parse(line.strip()).measurement().contains("=");
+    } catch (LinePoint.Invalid e) {
       return false;
     }
   }
@@ -152,8 +152,8 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
       comment(text);
     } else if (!text.isEmpty() && !(inDefinitions && text.startsWith("CREATE "))) {
       try {
-        add(Point.parse(text)).forEach(reason -> rejects.addCell(line, reason, b, off, len));
-      } catch (Point.Invalid e) {
+        add(LinePoint.parse(text)).forEach(reason -> rejects.addCell(line, reason, b, off, len));
+      } catch (LinePoint.Invalid e) {
         rejects.add(line, String.valueOf(e.getMessage()), b, off, len);
       }
     }
@@ -167,7 +167,7 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
   }
 
   /** Adds a row, and returns why cells of it were rejected. */
-  private List<String> add(Point point) throws Point.Invalid {
+  private List<String> add(LinePoint point) throws LinePoint.Invalid {
     long micros = micros(point);
     Shape shape = shape(point);
     // Columns first: a new one may end the batch, and with it the station's index.
@@ -177,7 +177,7 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
     filler.startRow();
     int station = filler.stations.intern(ids, 0, cut, cut, ids.length);
     if (station < 0) {
-      throw new Point.Invalid(filler.stations.error());
+      throw new LinePoint.Invalid(filler.stations.error());
     }
     List<Series> earlier = remember(new Row(network, shape.station, micros), shape.series);
     List<String> reasons = new ArrayList<>();
@@ -196,7 +196,7 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
     return reasons;
   }
 
-  private long micros(Point point) throws Point.Invalid {
+  private long micros(LinePoint point) throws LinePoint.Invalid {
     if (!point.time().isEmpty()) {
       return precision.micros(point.time());
     }
@@ -204,7 +204,7 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
     return hints.arrivalMicros();
   }
 
-  private Shape shape(Point point) throws Point.Invalid {
+  private Shape shape(LinePoint point) throws LinePoint.Invalid {
     List<Object> key = new ArrayList<>(List.of(point.measurement(), point.tags()));
     point.fields().forEach((field, value) -> key.add((value.isString() ? '"' : '=') + field));
     Shape shape = shapes.get(key);
@@ -224,12 +224,12 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
     return shape;
   }
 
-  private Shape newShape(Point point, List<Object> key) throws Point.Invalid {
+  private Shape newShape(LinePoint point, List<Object> key) throws LinePoint.Invalid {
     List<String> naming = stationTags.in(point);
     String given = hints.settings().station();
     String station = naming.isEmpty() ? given : StationTags.station(point, naming);
     if (station.isEmpty()) {
-      throw new Point.Invalid(
+      throw new LinePoint.Invalid(
           "the line has no tag '%s': add it, or name the station with station=ID in the URL or with --station, or its tag with senders.influx.stationTag"
               .formatted(stationTags));
     }
@@ -260,8 +260,8 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
   /**
    * Interpreting names is slow, so shapes that differ only in meaningless tags share the result.
    */
-  private Fields fields(Point point, List<String> naming, List<Object> shapeKey)
-      throws Point.Invalid {
+  private Fields fields(LinePoint point, List<String> naming, List<Object> shapeKey)
+      throws LinePoint.Invalid {
     var key = new ArrayList<>(shapeKey);
     key.set(key.indexOf(point.tags()), FieldColumns.meaningOfTags(point, naming));
     Fields fields = meanings.get(key);
@@ -327,7 +327,7 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
                 RejectReporter.quote(first.name));
   }
 
-  private static byte[] cell(Point.Value value, Column column) {
+  private static byte[] cell(LinePoint.Value value, Column column) {
     String text = value.text();
     if (!value.isString()
         && column.kind() != ValueKind.TEXT

@@ -39,7 +39,7 @@ record Precision(String name, long nanos) {
   }
 
   /** A timestamp, rounded down to microseconds. */
-  long micros(String time) throws Point.Invalid {
+  long micros(String time) throws LinePoint.Invalid {
     long micros;
     try {
       micros = Math.floorDiv(Math.multiplyExact(Long.parseLong(time), nanos), 1_000);
@@ -52,8 +52,8 @@ record Precision(String name, long nanos) {
     return micros;
   }
 
-  private Point.Invalid misread(String time, String when) {
-    return new Point.Invalid(
+  private LinePoint.Invalid misread(String time, String when) {
+    return new LinePoint.Invalid(
         "timestamp %s in %s is %s: state its unit, as in precision=s or --time-format s"
             .formatted(RejectReporter.quote(time), name, when));
   }

@@ -39,7 +39,7 @@ final class StationTags {
   }
 
   /** The first alternative whose first tag a point has, without absent tags; empty for none. */
-  List<String> in(Point point) {
+  List<String> in(LinePoint point) {
     for (List<String> names : alternatives) {
       if (names.stream()
           .filter(name -> !name.equals(MEASUREMENT))
@@ -54,7 +54,7 @@ final class StationTags {
   }
 
   /** The station that some names of {@link #in} give. */
-  static String station(Point point, List<String> names) {
+  static String station(LinePoint point, List<String> names) {
     return names.stream()
         .map(name -> point.tags().getOrDefault(name, point.measurement()))
         .collect(Collectors.joining("-"))

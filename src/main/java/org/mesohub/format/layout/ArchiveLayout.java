@@ -13,7 +13,7 @@ import org.mesohub.format.noaa.DryHours;
 import org.mesohub.format.noaa.Positions;
 import org.mesohub.format.noaa.ReportWriter;
 import org.mesohub.format.table.CellKinds;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
@@ -48,7 +48,7 @@ abstract class ArchiveLayout implements TableLayout {
    *
    * @param keys the columns of station and time
    */
-  final List<Field> fields(Table table, int... keys) {
+  final List<FieldReader> fields(Table table, int... keys) {
     var report = new ColumnReport(table);
     Function<Integer, @Nullable Decoder> known = decoders(table);
     List<Decoder> decoders = new ArrayList<>();
@@ -78,7 +78,7 @@ abstract class ArchiveLayout implements TableLayout {
         writer(table, decoders, column -> column));
   }
 
-  private Field writer(
+  private FieldReader writer(
       Table table, List<Decoder> decoders, Function<Column, @Nullable Column> stored) {
     int[] key = Arrays.stream(reportKey(table)).filter(index -> index >= 0).toArray();
     return new ReportWriter(table, key, decoders, stored);
@@ -86,7 +86,7 @@ abstract class ArchiveLayout implements TableLayout {
 
   /** The mapping names the variable. The format's unit, and a cell's own period, prevail. */
   @Override
-  public @Nullable Field mappedField(Table table, int index, Column mapped) {
+  public @Nullable FieldReader mappedField(Table table, int index, Column mapped) {
     Table own = withOwnNames(table);
     Decoder decoder = decoders(own).apply(index);
     Column meant = decoder == null ? null : meant(decoder, mapped);

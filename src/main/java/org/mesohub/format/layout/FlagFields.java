@@ -16,7 +16,7 @@ import org.mesohub.format.heading.CfFlags;
 import org.mesohub.format.mapping.FlagCodes;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellWriter;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
@@ -85,7 +85,7 @@ final class FlagFields {
   /**
    * @param isExported whether the flags may be Mesohub's own output, whose verdicts must stay
    */
-  Field field(int index, TextField texts, boolean isExported) {
+  FieldReader field(int index, TextField texts, boolean isExported) {
     String name =
         declared.byColumn().keySet().stream()
             .filter(one -> position.applyAsInt(one) == index)
@@ -121,7 +121,7 @@ final class FlagFields {
   /** What the stored form of a flag depends on. */
   private record Cell(String text, boolean atSynoptic, boolean isExported) {}
 
-  private final class Flags implements Field {
+  private final class Flags implements FieldReader {
     private final int index;
     private final TextField texts;
     private final Map<String, Verdict> codes;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.mapping.Glob;
 import org.mesohub.format.table.CellWriter;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
@@ -19,7 +19,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
 
 /** A mapped value with the flags that the lines {@code flag} and {@code traceFlag} locate. */
-final class FlaggedField implements Field {
+final class FlaggedField implements FieldReader {
   private static final Pattern PART = Pattern.compile("(.+) part ([1-9])");
   private static final String ANY = "*";
 

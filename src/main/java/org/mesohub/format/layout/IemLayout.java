@@ -17,7 +17,7 @@ import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.KeyHeadings;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LocalTimeResolver;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
@@ -101,7 +101,7 @@ final class IemLayout implements TableLayout {
     boolean oneMinute =
         table.indexOf("station_name") >= 0 || !table.heading(valid).unit().isEmpty();
     var report = new ColumnReport(table);
-    List<Field> fields = new ArrayList<>();
+    List<FieldReader> fields = new ArrayList<>();
     for (int i = 0; i < table.width(); i++) {
       if (i != station && i != valid) {
         field(table, i, oneMinute, report).ifPresent(fields::add);
@@ -137,7 +137,7 @@ final class IemLayout implements TableLayout {
     return ofHeading == null ? table.context().declaredZone : ofHeading;
   }
 
-  private static Optional<Field> field(
+  private static Optional<FieldReader> field(
       Table table, int index, boolean oneMinute, ColumnReport report) {
     String name = table.name(index).toLowerCase(Locale.ROOT);
     Optional<Column> own = VariableDictionary.named("iem", name).map(Named::column);
@@ -174,7 +174,7 @@ final class IemLayout implements TableLayout {
   }
 
   /** The field of a column that release 0.1.0 stored as text under its own name. */
-  private static Field moved(Table table, int index, Column column, ColumnReport report) {
+  private static FieldReader moved(Table table, int index, Column column, ColumnReport report) {
     Column former = ColumnNames.custom(table.name(index), "", ValueKind.TEXT);
     if (!former.equals(column)) {
       table.context().sink().moved(former, column);

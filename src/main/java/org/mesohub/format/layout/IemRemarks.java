@@ -4,14 +4,14 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.mesohub.format.metar.PeriodGroups;
 import org.mesohub.format.table.CellWriter;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 
 /** The amounts and extremes of an IEM download that only its {@code metar} column has. */
-record IemRemarks(int index, boolean hasHourlyAmounts, boolean inFahrenheit) implements Field {
+record IemRemarks(int index, boolean hasHourlyAmounts, boolean inFahrenheit) implements FieldReader {
   private static final String FAHRENHEIT = "[degF]";
 
   IemRemarks(Table table) {

@@ -16,7 +16,7 @@ import org.mesohub.format.noaa.Decoder;
 import org.mesohub.format.noaa.LcdColumns;
 import org.mesohub.format.noaa.LcdVersion;
 import org.mesohub.format.noaa.ReportKind;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TablePlan;
 import org.mesohub.format.table.TableRow;
@@ -73,7 +73,7 @@ final class LcdLayout extends ArchiveLayout {
             "LCD %s, with %s units"
                 .formatted(
                     version.description(), version == LcdVersion.METRIC ? "metric" : "English"));
-    List<Field> fields = new ArrayList<>(List.of(version.guard(table)));
+    List<FieldReader> fields = new ArrayList<>(List.of(version.guard(table)));
     fields.addAll(fields(table, station, date));
     return new TablePlan("lcd", table, time)
         .joinReports()
@@ -107,7 +107,7 @@ final class LcdLayout extends ArchiveLayout {
 
   /** A mapping's times are read as any table's, so their pitfalls are refused or reported here. */
   @Override
-  public @Nullable Field mappedField(Table table, int index, Column mapped) {
+  public @Nullable FieldReader mappedField(Table table, int index, Column mapped) {
     ZoneId zone = table.context().settings().zone();
     if (zone != null && !zone.getRules().isFixedOffset()) {
       var now = Instant.EPOCH.plusMillis(table.context().options().hints().arrivalMicros() / 1_000);

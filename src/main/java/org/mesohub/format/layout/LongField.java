@@ -10,22 +10,22 @@ import org.mesohub.format.heading.Heading;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.CellWriter;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 
 /** The value of a long table, whose rows each name their variable and perhaps its unit. */
-final class LongField implements Field {
+final class LongField implements FieldReader {
   private final Table table;
   private final int variableIndex;
   private final int valueIndex;
   private final int unitIndex;
   private final Function<Heading, ColumnGuess> meaning;
-  private final BiFunction<String, Column, Field> field;
-  private final Map<List<String>, Field> fields = new HashMap<>();
-  private final Map<String, Field> byName = new HashMap<>();
+  private final BiFunction<String, Column, FieldReader> field;
+  private final Map<List<String>, FieldReader> fields = new HashMap<>();
+  private final Map<String, FieldReader> byName = new HashMap<>();
   private final Map<String, Integer> sensors = new HashMap<>();
   private final SensorNumbers numbers = new SensorNumbers();
 
@@ -40,7 +40,7 @@ final class LongField implements Field {
       int valueIndex,
       int unitIndex,
       Function<Heading, ColumnGuess> meaning,
-      BiFunction<String, Column, Field> field) {
+      BiFunction<String, Column, FieldReader> field) {
     this.table = table;
     this.variableIndex = variableIndex;
     this.valueIndex = valueIndex;
@@ -56,7 +56,7 @@ final class LongField implements Field {
       out.reject(table.name(variableIndex) + " is empty");
       return;
     }
-    Field known = byName.get(name);
+    FieldReader known = byName.get(name);
     if (known == null) {
       known = field(name, row);
       if (unitIndex < 0) {
@@ -66,9 +66,9 @@ final class LongField implements Field {
     known.read(row, out);
   }
 
-  private Field field(String name, TableRow row) {
+  private FieldReader field(String name, TableRow row) {
     List<String> key = List.of(name, row.cell(unitIndex));
-    Field known = fields.get(key);
+    FieldReader known = fields.get(key);
     if (known == null) {
       BatchFiller.checkColumns(fields.size() + 1);
       ColumnGuess guess = meaning.apply(Heading.of(name, key.get(1)));
@@ -92,6 +92,6 @@ final class LongField implements Field {
 
   @Override
   public void finish() {
-    fields.values().forEach(Field::finish);
+    fields.values().forEach(FieldReader::finish);
   }
 }

@@ -36,7 +36,7 @@ import org.mesohub.format.mapping.Glob;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.CellWriter;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.NumberField;
@@ -392,7 +392,7 @@ final class MappedPlanner {
     if (mapping.isWide()) {
       planStationColumns(plan);
     } else {
-      List<Field> fields = constants();
+      List<FieldReader> fields = constants();
       if (mapping.isLong()) {
         fields.add(longField());
         plan.variableColumn(indexes(Role.VARIABLE)[0]);
@@ -450,7 +450,7 @@ final class MappedPlanner {
   }
 
   /** A pattern takes the columns that no earlier line has taken, as successive sensors. */
-  private void addValues(List<Field> fields) {
+  private void addValues(List<FieldReader> fields) {
     indexes(Role.STATION);
     var sensors = new SensorNumbers();
     List<Integer> mapped = new ArrayList<>();
@@ -511,7 +511,7 @@ final class MappedPlanner {
     return isPeriodic ? ColumnNames.withInterval(column, interval) : column;
   }
 
-  private Field value(int index, String reference, Column column) {
+  private FieldReader value(int index, String reference, Column column) {
     report.column(index, column);
     String hours = mapping.timing().hoursColumn();
     return hours.isEmpty() || !mapping.timing().periodic().contains(reference)
@@ -544,8 +544,8 @@ final class MappedPlanner {
             });
   }
 
-  private List<Field> constants() {
-    List<Field> fields = new ArrayList<>();
+  private List<FieldReader> constants() {
+    List<FieldReader> fields = new ArrayList<>();
     mapping
         .constants()
         .forEach(
@@ -575,7 +575,7 @@ final class MappedPlanner {
             .orElse(null);
   }
 
-  private Field field(int index, String reference, Column column) {
+  private FieldReader field(int index, String reference, Column column) {
     UnitNames.code(table.heading(index).unit(), column.unit())
         .filter(unit -> !Units.conversion(unit, column.unit()).isIdentity())
         .filter(unit -> profile.isEmpty() && setting(mapping.scales(), index, reference) == null)
@@ -591,7 +591,7 @@ final class MappedPlanner {
             || setting(mapping.columnMissing(), index, reference) != null
             || setting(mapping.codes().traces(), index, reference) != null
             || setting(mapping.codes().zeros(), index, reference) != null;
-    Field ofLayout =
+    FieldReader ofLayout =
         layout == null || isCustomized ? null : layout.mappedField(table, index, column);
     if (ofLayout != null) {
       return ofLayout;
@@ -610,12 +610,12 @@ final class MappedPlanner {
         : configured(table.name(index), index, reference, column);
   }
 
-  private Field configured(String name, int index, String reference, Column column) {
+  private FieldReader configured(String name, int index, String reference, Column column) {
     if (FlagFields.holdsFlags(column)) {
       Column aligned = FlagFields.aligned(column, mapping.values().values());
       return flags.field(index, new TextField(context, name, index, aligned), false);
     }
-    Field field = Fields.named(context, name, index, column);
+    FieldReader field = Fields.named(context, name, index, column);
     if (field instanceof NumberField numbers) {
       List<String> missing = setting(mapping.columnMissing(), index, reference);
       BigDecimal scale = setting(mapping.scales(), index, reference);
@@ -647,7 +647,7 @@ final class MappedPlanner {
 
   private void planStationColumns(TablePlan plan) {
     int[] times = indexes(Role.TIME);
-    Map<String, Map<Integer, Field>> byStation = new LinkedHashMap<>();
+    Map<String, Map<Integer, FieldReader>> byStation = new LinkedHashMap<>();
     List<Integer> taken = new ArrayList<>();
     Stream.of(times, indexes(Role.NETWORK))
         .forEach(indexes -> Arrays.stream(indexes).forEach(taken::add));
@@ -675,7 +675,7 @@ final class MappedPlanner {
     checkColumnSettings(taken);
     byStation.forEach(
         (id, columns) -> {
-          List<Field> fields = constants();
+          List<FieldReader> fields = constants();
           fields.addAll(columns.values());
           plan.stationColumns(KeyField.station(context, id), fields, List.copyOf(columns.keySet()));
         });
@@ -696,7 +696,7 @@ final class MappedPlanner {
         Pattern.CASE_INSENSITIVE);
   }
 
-  private Field longField() {
+  private FieldReader longField() {
     int value = indexes(Role.VALUE)[0];
     int[] unit = indexes(Role.UNIT);
     checkColumnSettings(List.of(value));
@@ -714,9 +714,9 @@ final class MappedPlanner {
   }
 
   /** A profile stores only the variables that it names, because the units of others are unknown. */
-  private Field onlyMapped(Field all, int variable) {
+  private FieldReader onlyMapped(FieldReader all, int variable) {
     Set<String> skipped = new TreeSet<>();
-    return new Field() {
+    return new FieldReader() {
       @Override
       public void read(TableRow row, CellWriter out) {
         String name = row.cell(variable);

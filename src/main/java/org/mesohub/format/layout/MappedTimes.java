@@ -17,10 +17,10 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.campbell.TableInterval;
-import org.mesohub.format.mapping.Timing;
+import org.mesohub.format.mapping.TimeConvention;
 import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.table.CellWriter;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableRow;
@@ -38,13 +38,13 @@ final class MappedTimes {
   private static final int SPARSE_ROWS_MAX = 5;
 
   private final Table table;
-  private final Timing timing;
+  private final TimeConvention timing;
   final TimeField field;
 
   /**
    * @param defined the zone that a profile or a title line states
    */
-  MappedTimes(Table table, Timing timing, @Nullable ZoneId defined, int[] indexes) {
+  MappedTimes(Table table, TimeConvention timing, @Nullable ZoneId defined, int[] indexes) {
     this.table = table;
     this.timing = timing;
     TableContext context = table.context();
@@ -159,10 +159,10 @@ final class MappedTimes {
    * A value whose interval is in another column of its row: in hours, or in a daily table in days,
    * where an empty cell is one day.
    */
-  static Field byInterval(
-      String heading, boolean isDaily, int index, int value, IntFunction<Field> ofSeconds) {
-    Map<String, Field> fields = new HashMap<>();
-    return new Field() {
+  static FieldReader byInterval(
+      String heading, boolean isDaily, int index, int value, IntFunction<FieldReader> ofSeconds) {
+    Map<String, FieldReader> fields = new HashMap<>();
+    return new FieldReader() {
       @Override
       public void read(TableRow row, CellWriter out) {
         if (row.fields().isEmpty(value)) {
@@ -170,7 +170,7 @@ final class MappedTimes {
         }
         String cell = row.cell(index);
         String count = isDaily && cell.isEmpty() ? "1" : cell;
-        Field known = fields.get(count);
+        FieldReader known = fields.get(count);
         if (known == null && !count.matches(isDaily ? "[1-9][0-9]{0,2}" : "[0-9]{1,3}")) {
           out.reject(heading + " is not a number of " + (isDaily ? "days" : "hours"));
           return;
@@ -184,7 +184,7 @@ final class MappedTimes {
 
       @Override
       public void finish() {
-        fields.values().forEach(Field::finish);
+        fields.values().forEach(FieldReader::finish);
       }
     };
   }

@@ -25,7 +25,7 @@ import org.mesohub.format.heading.UnitNames;
 import org.mesohub.format.layout.ColumnGuess.Basis;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
 import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.SuspectCodes;
@@ -45,7 +45,7 @@ final class PlainColumns {
   private final MappingDraft draft;
   private final ColumnReport report;
   private final FlagFields flags;
-  private final Corrections corrections;
+  private final MappingOverrides corrections;
   private final boolean hasCodes;
 
   /** Whether the table has Mesohub's key columns. */
@@ -83,7 +83,7 @@ final class PlainColumns {
       MappingDraft draft,
       ColumnReport report,
       FlagFields flags,
-      Corrections corrections) {
+      MappingOverrides corrections) {
     this.corrections = corrections;
     this.table = table;
     this.draft = draft;
@@ -545,17 +545,17 @@ final class PlainColumns {
     }
   }
 
-  List<Field> fields(Map<Integer, ColumnGuess> guesses) {
+  List<FieldReader> fields(Map<Integer, ColumnGuess> guesses) {
     warnings.forEach(table.context().sink()::warn);
-    List<Field> fields = new ArrayList<>();
-    var derived = new DerivedColumns(hasOwnKeys && !isOwn ? guesses : Map.of());
+    List<FieldReader> fields = new ArrayList<>();
+    var derived = new AliasColumns(hasOwnKeys && !isOwn ? guesses : Map.of());
     guesses.forEach(
         (index, guess) ->
             fields.add(derived.withoutCopies(index, guess.column(), field(index, guess))));
     return fields;
   }
 
-  private Field field(int index, ColumnGuess guess) {
+  private FieldReader field(int index, ColumnGuess guess) {
     Column column = guess.column();
     if (guess.basis() == Basis.NONE) {
       return Fields.inferred(
@@ -587,7 +587,7 @@ final class PlainColumns {
     return knownField(index, column, verbatim, isScaled(index, guess));
   }
 
-  private Field knownField(int index, Column column, boolean verbatim, boolean isScaled) {
+  private FieldReader knownField(int index, Column column, boolean verbatim, boolean isScaled) {
     if (column.kind() == ValueKind.TEXT) {
       TextField texts = TextField.of(table, index, column);
       boolean mayBeExported = verbatim || (hasOwnKeys && !isOwn);

@@ -22,7 +22,7 @@ import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.mapping.ColumnMapping.Role;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.table.CellKinds;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.SummaryDate;
@@ -56,14 +56,14 @@ final class PlainPlanner {
   private final ColumnReport report;
   private final Set<Integer> used = new HashSet<>();
   private final ColumnMapping mapping;
-  private final Corrections corrections;
+  private final MappingOverrides corrections;
   private final int networkIndex;
   private final KeyField network;
   private final FlagFields flags;
   private final PlainColumns columns;
 
   private int stationIndex = -1;
-  private @Nullable Field summaryDate;
+  private @Nullable FieldReader summaryDate;
 
   PlainPlanner(Table table, ColumnMapping mapping) {
     BatchFiller.checkColumns(table.width() - 3);
@@ -72,7 +72,7 @@ final class PlainPlanner {
     this.draft = new MappingDraft(table);
     this.report = new ColumnReport(table);
     this.mapping = mapping;
-    this.corrections = new Corrections(table, mapping);
+    this.corrections = new MappingOverrides(table, mapping);
     this.networkIndex = corrections.column(Role.NETWORK, table.indexOfKey(KeyHeadings.NETWORK));
     this.network =
         networkIndex < 0 ? KeyField.network(context) : KeyField.network(context, networkIndex);
@@ -209,8 +209,8 @@ final class PlainPlanner {
   }
 
   /** The fields of the columns, with the date of a summary and the mapping's constants. */
-  private List<Field> completed(List<Field> fields) {
-    List<Field> all = new ArrayList<>(fields);
+  private List<FieldReader> completed(List<FieldReader> fields) {
+    List<FieldReader> all = new ArrayList<>(fields);
     if (summaryDate != null) {
       all.add(summaryDate);
     }

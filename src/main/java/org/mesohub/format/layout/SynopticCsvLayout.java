@@ -15,7 +15,7 @@ import org.mesohub.format.heading.UnitNames;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
@@ -77,13 +77,13 @@ final class SynopticCsvLayout implements TableLayout {
           0);
     }
     Table table = headed.takeUnitRow();
-    List<Field> fields = position(table);
-    List<Field> measured = new ArrayList<>();
+    List<FieldReader> fields = position(table);
+    List<FieldReader> measured = new ArrayList<>();
     for (int i = 0; i < table.width(); i++) {
       if (i != station && i != time && !table.name(i).isEmpty()) {
         Matcher name = SENSOR.matcher(table.name(i).toLowerCase(Locale.ROOT));
         boolean numbered = name.matches();
-        Field field =
+        FieldReader field =
             numbered
                 ? field(table, i, name.group(1), Math.max(0, Integer.parseInt(name.group(2)) - 1))
                 : field(table, i, table.name(i), 0);
@@ -98,8 +98,8 @@ final class SynopticCsvLayout implements TableLayout {
         .open();
   }
 
-  private static List<Field> position(Table table) {
-    List<Field> fields = new ArrayList<>();
+  private static List<FieldReader> position(Table table) {
+    List<FieldReader> fields = new ArrayList<>();
     for (TableRow row : table.preamble()) {
       Matcher fact = FACT.matcher(row.firstCell());
       if (fact.matches() && CellKinds.isNumber(fact.group(3).strip())) {
@@ -122,7 +122,7 @@ final class SynopticCsvLayout implements TableLayout {
     return fields;
   }
 
-  private static Field field(Table table, int index, String name, int sensor) {
+  private static FieldReader field(Table table, int index, String name, int sensor) {
     String unit = table.unit(index);
     Column usual =
         VariableDictionary.named(SOURCE, name.toLowerCase(Locale.ROOT))

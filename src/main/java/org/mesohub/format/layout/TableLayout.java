@@ -3,7 +3,7 @@ package org.mesohub.format.layout;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.mapping.ColumnMapping;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
@@ -34,7 +34,7 @@ public interface TableLayout {
    * The field for a column that a user's mapping assigns, if this format has its own way of writing
    * these cells, such as scaled integers, flags or missing codes; else null.
    */
-  default @Nullable Field mappedField(Table table, int index, Column column) {
+  default @Nullable FieldReader mappedField(Table table, int index, Column column) {
     return null;
   }
 }

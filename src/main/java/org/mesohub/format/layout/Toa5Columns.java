@@ -12,7 +12,7 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.campbell.LoggerColumns;
 import org.mesohub.format.campbell.TableInterval;
 import org.mesohub.format.heading.ColumnNames;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
 import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.NumberSyntax;
@@ -74,7 +74,7 @@ final class Toa5Columns {
     return processing == null ? "" : processing.cell(index);
   }
 
-  List<Field> fields(int timeIndex, Corrections corrections) {
+  List<FieldReader> fields(int timeIndex, MappingOverrides corrections) {
     corrections.requireColumns();
     corrections.requireOnlyTime(timeIndex);
     report.uses.setting(ColumnUses.DETECTED);
@@ -90,7 +90,7 @@ final class Toa5Columns {
                         && !table.name(i).isEmpty())
             .boxed()
             .toList();
-    List<Field> fields = new ArrayList<>();
+    List<FieldReader> fields = new ArrayList<>();
     List<Integer> unusual = new ArrayList<>();
     for (int index : indexes) {
       Column former = former(index);
@@ -181,7 +181,7 @@ final class Toa5Columns {
     return former;
   }
 
-  private Field field(int index, Column meant, @Nullable Column former) {
+  private FieldReader field(int index, Column meant, @Nullable Column former) {
     boolean takesInterval =
         LoggerColumns.isAggregate(processing(index)) && meant.intervalSeconds() == 0;
     Column column =
@@ -196,7 +196,7 @@ final class Toa5Columns {
     if (former != null && !former.equals(column)) {
       sink.moved(former, column);
     }
-    Field field = Fields.of(table, index, column);
+    FieldReader field = Fields.of(table, index, column);
     boolean cannotReachOverflow =
         List.of("K", "%", "m/s", "deg", "V", "W/m2").stream()
             .anyMatch(unit -> Units.convertible(column.unit(), unit));

@@ -87,7 +87,7 @@ final class Toa5Layout implements TableLayout {
     KeyField station = station(table, logger);
     var columns = new Toa5Columns(table, processing, item(logger, TABLE), time.sampledClockTimes());
     return new TablePlan("toa5", table, time)
-        .rows(station, columns.fields(timeIndex, new Corrections(table, mapping)))
+        .rows(station, columns.fields(timeIndex, new MappingOverrides(table, mapping)))
         .open();
   }
 

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Wis2boxTemplate;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.NumberField;
@@ -35,7 +35,7 @@ final class Wis2boxLayout implements TableLayout {
   @Override
   public TableSection open(Table table) {
     List<Integer> keys = Stream.of(STATION, TIME).flatMap(Stream::of).map(table::indexOf).toList();
-    List<Field> fields = new ArrayList<>();
+    List<FieldReader> fields = new ArrayList<>();
     for (int i = 0; i < table.width(); i++) {
       if (!keys.contains(i)) {
         fields.add(field(table, i));
@@ -51,7 +51,7 @@ final class Wis2boxLayout implements TableLayout {
     return Stream.of(names).mapToInt(table::indexOf).toArray();
   }
 
-  private static Field field(Table table, int index) {
+  private static FieldReader field(Table table, int index) {
     String name = table.name(index).toLowerCase(Locale.ROOT);
     Wis2boxTemplate.Entry entry = Wis2boxTemplate.BY_HEADING.get(name);
     // Identifiers and codes have no unit, and files may have words for them.

@@ -18,7 +18,7 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.container.Layer;
-import org.mesohub.format.container.Spool;
+import org.mesohub.format.container.InputSpool;
 import org.mesohub.format.container.TextReaders;
 import org.mesohub.format.netcdf.Hdf5Storage;
 import org.mesohub.format.read.BatchFiller;
@@ -40,7 +40,7 @@ public final class Netcdf4Reader implements FormatReader {
   private final RowSink sink;
   private final BatchFiller filler;
   private final long unpackedBytesMax;
-  private final Spool spool;
+  private final InputSpool spool;
   private String format = "";
 
   public Netcdf4Reader(Layer layer, TextReaders texts) {
@@ -50,7 +50,7 @@ public final class Netcdf4Reader implements FormatReader {
     this.sink = layer.sink();
     this.filler = new BatchFiller(options, sink);
     this.unpackedBytesMax = options.unpackedBytesMax();
-    this.spool = new Spool(options.temporary());
+    this.spool = new InputSpool(options.temporary());
   }
 
   @Override

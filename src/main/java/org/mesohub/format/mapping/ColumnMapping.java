@@ -43,7 +43,7 @@ public record ColumnMapping(
     SourceRules source,
     Titles titles,
     LineRules lines,
-    Timing timing,
+    TimeConvention timing,
     CellCodes codes,
     List<String> warnings) {
   /** Stands for the station's name in the headings of a table with one column per station. */

@@ -241,8 +241,8 @@ final class RuleParser {
     return new LineRules(skippedFirst, skipped, patterns("only"), widths, repeats, groupWidths);
   }
 
-  Timing timing() {
-    return new Timing(
+  TimeConvention timing() {
+    return new TimeConvention(
         seconds,
         hoursColumn,
         periodic,

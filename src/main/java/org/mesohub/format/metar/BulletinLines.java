@@ -99,7 +99,7 @@ final class BulletinLines {
   }
 
   private static boolean isCoded(String line) {
-    return Report.BEGINNING.matcher(line).lookingAt()
+    return CodedReport.BEGINNING.matcher(line).lookingAt()
         || TAF.matcher(line).lookingAt()
         || SYNOP.matcher(line).lookingAt();
   }

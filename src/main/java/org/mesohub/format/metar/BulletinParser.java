@@ -41,7 +41,7 @@ final class BulletinParser {
     SHIP
   }
 
-  private final Consumer<Report> reports;
+  private final Consumer<CodedReport> reports;
   private final RejectReporter rejects;
   private final StringBuilder text = new StringBuilder();
   private Content bulletin = Content.METAR;
@@ -61,7 +61,7 @@ final class BulletinParser {
   /** The section 0 that the SYNOP reports of the bulletin share; empty before it. */
   private String section0 = "";
 
-  BulletinParser(Consumer<Report> reports, RejectReporter rejects) {
+  BulletinParser(Consumer<CodedReport> reports, RejectReporter rejects) {
     this.reports = reports;
     this.rejects = rejects;
   }
@@ -114,7 +114,7 @@ final class BulletinParser {
       bulletin = line.startsWith("TAF") ? Content.TAF : Content.METAR;
     } else if (BulletinLines.CSV_HEADING.matcher(line).matches()) {
       return;
-    } else if (Report.BEGINNING.matcher(line).lookingAt()
+    } else if (CodedReport.BEGINNING.matcher(line).lookingAt()
         || DAMAGED_BEGINNING.matcher(line).lookingAt()
         || BulletinLines.TAF.matcher(line).lookingAt()
         || BulletinLines.SYNOP.matcher(line).lookingAt()
@@ -211,7 +211,7 @@ final class BulletinParser {
         startSynops(rest);
         return;
       }
-      Report report = Report.parse(rest, firstLine, stamp, bulletinCorrection);
+      CodedReport report = CodedReport.parse(rest, firstLine, stamp, bulletinCorrection);
       if (report != null) {
         accept(report, rest);
         return;
@@ -251,7 +251,7 @@ final class BulletinParser {
     }
     // The mark stays with the report, so that it outranks an original that is put later.
     String mark = bulletinCorrection > 0 ? "CC" + (char) ('A' + bulletinCorrection - 1) + " " : "";
-    Report report = Report.parseSynop(mark + section0 + " " + written, firstLine, stamp);
+    CodedReport report = CodedReport.parseSynop(mark + section0 + " " + written, firstLine, stamp);
     if (report == null) {
       reject(
           firstLine,
@@ -262,7 +262,7 @@ final class BulletinParser {
     }
   }
 
-  private void accept(Report report, String written) {
+  private void accept(CodedReport report, String written) {
     boolean labelled = written.startsWith("METAR ") || written.startsWith("SPECI ");
     if (bulletin == Content.TAF && !labelled && !TEMPERATURE.matcher(written).find()) {
       forecasts++;
@@ -271,7 +271,7 @@ final class BulletinParser {
     }
   }
 
-  private void acceptIfDated(Report report, String written) {
+  private void acceptIfDated(CodedReport report, String written) {
     if (report.hasValidTime()) {
       reports.accept(report);
     } else {

@@ -41,7 +41,7 @@ public final class MetarReader implements FormatReader, LineSplitter.Lines {
   private final RejectReporter rejects;
   private final BulletinParser parser;
   private final ReportDates dates;
-  private final List<Report> block = new ArrayList<>();
+  private final List<CodedReport> block = new ArrayList<>();
   private long blockBytes;
   private long reservedBytes;
   private long reports;
@@ -136,7 +136,7 @@ public final class MetarReader implements FormatReader, LineSplitter.Lines {
     }
   }
 
-  private void hold(Report report) {
+  private void hold(CodedReport report) {
     reports++;
     synops += report.isSynop() ? 1 : 0;
     block.add(report);
@@ -152,9 +152,9 @@ public final class MetarReader implements FormatReader, LineSplitter.Lines {
 
   private void writeBlock() {
     long[] times = dates.times(block);
-    Map<Key, Report> kept = new LinkedHashMap<>();
+    Map<Key, CodedReport> kept = new LinkedHashMap<>();
     for (int i = 0; i < times.length; i++) {
-      Report report = block.get(i);
+      CodedReport report = block.get(i);
       if (!TimeRange.ALL.contains(times[i])) {
         byte[] text = bytes(report.text());
         rejects.add(
@@ -166,7 +166,7 @@ public final class MetarReader implements FormatReader, LineSplitter.Lines {
         continue;
       }
       var key = new Key(report.station(), times[i]);
-      Report earlier = kept.get(key);
+      CodedReport earlier = kept.get(key);
       repeated += earlier == null ? 0 : 1;
       if (earlier == null || ReportPrecedence.replacesInInput(report, earlier)) {
         kept.put(key, report);
@@ -177,8 +177,8 @@ public final class MetarReader implements FormatReader, LineSplitter.Lines {
     kept.forEach((key, report) -> write(report, key.time()));
   }
 
-  private void write(Report report, long time) {
-    Report.Decoded decoded = report.decode();
+  private void write(CodedReport report, long time) {
+    CodedReport.Decoded decoded = report.decode();
     filler.startRow();
     for (Map.Entry<Column, String> value : decoded.cells().entrySet()) {
       TableCellParser.Cell cell = cells.cell(value.getKey().variable(), value.getKey());

@@ -26,12 +26,12 @@ final class MetarRemarks {
       Pattern.compile("([0-3][0-9]{2})([0-9]{2,3})(?:KT)?(?:/(?:[0-9]{2}){0,2})?");
 
   private final Map<Column, String> cells;
-  private final Report report;
+  private final CodedReport report;
 
   /**
    * @param cells those of the report's body, to be added to
    */
-  MetarRemarks(Map<Column, String> cells, Report report) {
+  MetarRemarks(Map<Column, String> cells, CodedReport report) {
     this.cells = cells;
     this.report = report;
   }

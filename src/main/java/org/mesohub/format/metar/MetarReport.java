@@ -62,7 +62,7 @@ final class MetarReport {
   private final Set<Kind> seen = EnumSet.noneOf(Kind.class);
   private int layers;
 
-  MetarReport(Report report) {
+  MetarReport(CodedReport report) {
     // What most reports have is missing, not absent.
     cells.put(MetarColumns.TEMPERATURE, MISSING);
     cells.put(MetarColumns.DEW_POINT, MISSING);

@@ -21,13 +21,13 @@ final class Months {
   }
 
   /** The time of a report in a month, or {@link Timestamps#INVALID} if that lacks its day. */
-  static long time(int month, Report report) {
+  static long time(int month, CodedReport report) {
     long time = start(month) + report.minuteOfMonth() * MINUTE_MICROS;
     return report.day() <= 28 || time < start(month + 1) ? time : Timestamps.INVALID;
   }
 
   /** The time of a report that is nearest to an instant and not after a limit. */
-  static long nearest(Report report, long micros, long limit) {
+  static long nearest(CodedReport report, long micros, long limit) {
     int month = of(Math.min(micros, limit));
     long best = Timestamps.INVALID;
     for (int other = month - 2; other <= month + 1; other++) {

@@ -16,8 +16,8 @@ public final class PeriodGroups {
   /** Precipitation in inches and extreme temperatures in degrees Celsius, as decimal texts. */
   public static Map<Column, String> of(String text) {
     int remarks = text.indexOf(" RMK ");
-    Report report =
-        remarks >= 0 && CANDIDATE.matcher(text).find(remarks) ? Report.parse(text, 0, 0, 0) : null;
+    CodedReport report =
+        remarks >= 0 && CANDIDATE.matcher(text).find(remarks) ? CodedReport.parse(text, 0, 0, 0) : null;
     if (report == null) {
       return Map.of();
     }

@@ -57,7 +57,7 @@ final class ReportDates {
 
   private boolean unordered;
 
-  private record Dated(Report report, long time) {}
+  private record Dated(CodedReport report, long time) {}
 
   ReportDates(SourceHints hints, RowSink sink) {
     this.hints = hints;
@@ -71,10 +71,10 @@ final class ReportDates {
    * The times of the next reports of the input; {@link Timestamps#INVALID} for one whose month
    * lacks its day.
    */
-  long[] times(List<Report> block) {
+  long[] times(List<CodedReport> block) {
     // A repeated report is the same report, wherever it stands.
-    var distinct = new LinkedHashMap<String, Report>();
-    for (Report report : block) {
+    var distinct = new LinkedHashMap<String, CodedReport>();
+    for (CodedReport report : block) {
       if (report.stamp() == Timestamps.INVALID) {
         distinct.putIfAbsent(report.text(), report);
       }
@@ -85,7 +85,7 @@ final class ReportDates {
     Long about = hints.aboutMicros();
     boolean applied = !distinct.isEmpty();
     for (int i = 0; i < times.length; i++) {
-      Report report = block.get(i);
+      CodedReport report = block.get(i);
       if (report.stamp() == Timestamps.INVALID) {
         times[i] = byText.getOrDefault(report.text(), Timestamps.INVALID);
       } else {
@@ -99,8 +99,8 @@ final class ReportDates {
     return times;
   }
 
-  private Map<String, Long> infer(List<Report> reports) {
-    Report middle = middleOfCluster(reports);
+  private Map<String, Long> infer(List<CodedReport> reports) {
+    CodedReport middle = middleOfCluster(reports);
     long[] times;
     if (hints.settings().contextBytes() > 0 && hint.basis() == DateHint.Basis.ARRIVAL) {
       // The lines between the context and the new ones are not there to show the order.
@@ -129,7 +129,7 @@ final class ReportDates {
   }
 
   /** False for a day that the month at the hint's near side lacks: the 31st, given July 1. */
-  private boolean isWithinReach(Report middle) {
+  private boolean isWithinReach(CodedReport middle) {
     long expected = expected(middle);
     return position != Timestamps.INVALID
         || hint.basis() == DateHint.Basis.ARRIVAL
@@ -137,7 +137,7 @@ final class ReportDates {
   }
 
   /** The instant that a cluster of reports is expected near. */
-  private long expected(Report middle) {
+  private long expected(CodedReport middle) {
     if (position != Timestamps.INVALID) {
       return position;
     }
@@ -153,15 +153,15 @@ final class ReportDates {
     return hint.center();
   }
 
-  private long[] nearest(List<Report> reports, long micros) {
+  private long[] nearest(List<CodedReport> reports, long micros) {
     return reports.stream().mapToLong(report -> Months.nearest(report, micros, limit)).toArray();
   }
 
   /** A report of the commonest day if nine tenths of all are within two days of it, else null. */
-  private static @Nullable Report middleOfCluster(List<Report> reports) {
+  private static @Nullable CodedReport middleOfCluster(List<CodedReport> reports) {
     var counts = new int[32];
-    Report middle = reports.get(0);
-    for (Report report : reports) {
+    CodedReport middle = reports.get(0);
+    for (CodedReport report : reports) {
       if (++counts[report.day()] >= counts[middle.day()]) {
         middle = report;
       }
@@ -174,7 +174,7 @@ final class ReportDates {
     return near * 10L >= reports.size() * 9L ? middle : null;
   }
 
-  private long[] inSequence(List<Report> reports) {
+  private long[] inSequence(List<CodedReport> reports) {
     var whole = new ReportSequence(reports);
     if (position == Timestamps.INVALID && whole.isOrdered() && whole.monthsCrossed() <= 1) {
       long[] times = placeAtHint(whole);
@@ -220,9 +220,9 @@ final class ReportDates {
    * @param known the times of other stations and earlier blocks
    * @param neighbour the time of the report before the station's first, if known
    */
-  private long[] ofStation(List<Report> own, LongSummaryStatistics known, long neighbour) {
+  private long[] ofStation(List<CodedReport> own, LongSummaryStatistics known, long neighbour) {
     Dated last = lastOfStation.get(own.get(0).station());
-    var all = new ArrayList<Report>(own);
+    var all = new ArrayList<CodedReport>(own);
     if (last != null) {
       all.add(0, last.report());
     }
@@ -255,7 +255,7 @@ final class ReportDates {
         && Day.epochDayOf(time) <= Day.epochDayOf(known.getMax());
   }
 
-  private long[] inOneMonth(List<Report> reports) {
+  private long[] inOneMonth(List<CodedReport> reports) {
     if (hint.isPeriod() || hint.basis() == DateHint.Basis.ARRIVAL) {
       return nearest(reports, hint.center());
     }

@@ -43,7 +43,7 @@ enum ReportPrecedence implements WholeReports {
 
   @Override
   public Set<Column> columnsOf(String text) {
-    Report report = parse(text);
+    CodedReport report = parse(text);
     return report == null
         ? Set.of()
         : report.decode().cells().entrySet().stream()
@@ -58,8 +58,8 @@ enum ReportPrecedence implements WholeReports {
    */
   @Override
   public boolean replaces(String later, String earlier) {
-    Report a = parse(later);
-    Report b = parse(earlier);
+    CodedReport a = parse(later);
+    CodedReport b = parse(earlier);
     if (a == null || b == null || later.equals(earlier)) {
       return true;
     }
@@ -71,7 +71,7 @@ enum ReportPrecedence implements WholeReports {
   }
 
   /** The same for reports of one input, whose bulletins are known. */
-  static boolean replacesInInput(Report later, Report earlier) {
+  static boolean replacesInInput(CodedReport later, CodedReport earlier) {
     if (later.text().equals(earlier.text())) {
       return later.bulletinCorrection() > earlier.bulletinCorrection();
     }
@@ -98,13 +98,13 @@ enum ReportPrecedence implements WholeReports {
     return a > 0 ? !isCutOff(laterGroups, earlierGroups) : !isAbridged(laterGroups, earlierGroups);
   }
 
-  private static @Nullable Report parse(String text) {
-    Report synop = Report.parseSynop(text, 0, Timestamps.INVALID);
-    return synop != null ? synop : Report.parse(text, 0, Timestamps.INVALID, 0);
+  private static @Nullable CodedReport parse(String text) {
+    CodedReport synop = CodedReport.parseSynop(text, 0, Timestamps.INVALID);
+    return synop != null ? synop : CodedReport.parse(text, 0, Timestamps.INVALID, 0);
   }
 
   /** 0 for an original, 1 for COR and CCA, 2 for CCB. */
-  private static int correction(Report report) {
+  private static int correction(CodedReport report) {
     String text = report.text();
     int remarks = text.indexOf(" RMK ");
     Matcher m = CORRECTION.matcher(remarks < 0 ? text : text.substring(0, remarks));
@@ -114,7 +114,7 @@ enum ReportPrecedence implements WholeReports {
     return CORRECTED_AT.matcher(text).find() ? 1 : 0;
   }
 
-  private static List<String> groups(Report report) {
+  private static List<String> groups(CodedReport report) {
     return Stream.of(report.body().split(" "))
         .filter(group -> !group.isEmpty() && !MARKERS.contains(group))
         .toList();
@@ -125,7 +125,7 @@ enum ReportPrecedence implements WholeReports {
     return a.replace(" ", "").equals(b.replace(" ", ""));
   }
 
-  private static boolean isWithoutRemarks(Report copy, Report full) {
+  private static boolean isWithoutRemarks(CodedReport copy, CodedReport full) {
     return full.body().startsWith(copy.body() + " RMK ");
   }
 

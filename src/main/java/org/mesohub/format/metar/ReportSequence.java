@@ -21,11 +21,11 @@ final class ReportSequence {
    */
   private static final int MONTH_MINUTES = 31 * DAY_MINUTES;
 
-  private final List<Report> reports;
+  private final List<CodedReport> reports;
   private final int[] months;
   private final boolean ordered;
 
-  ReportSequence(List<Report> reports) {
+  ReportSequence(List<CodedReport> reports) {
     this.reports = reports;
     this.months = new int[reports.size()];
     var stray = new boolean[months.length];

@@ -4,7 +4,7 @@ import static org.mesohub.format.netcdf.NetcdfTableReader.DECODING;
 
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.container.Spool;
+import org.mesohub.format.container.InputSpool;
 import org.mesohub.format.netcdf.Header.Dimension;
 import org.mesohub.format.netcdf.Header.Variable;
 
@@ -13,10 +13,10 @@ final class ClassicStorage implements Storage {
   /** Length of a window unless one value is longer, bytes. */
   private static final int WINDOW_BYTES = 16 << 10;
 
-  private final Spool input;
+  private final InputSpool input;
   private final long recordBytes;
 
-  ClassicStorage(Spool input, Header header) {
+  ClassicStorage(InputSpool input, Header header) {
     this.input = input;
     this.recordBytes = DECODING.call(header::recordBytes);
   }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.container.Members;
+import org.mesohub.format.container.ArchiveMembers;
 import org.mesohub.format.netcdf.Header.Dimension;
 import org.mesohub.format.netcdf.Header.Type;
 import org.mesohub.format.netcdf.Header.Variable;
@@ -95,7 +95,7 @@ final class Hdf5Header {
         name = namesByAddress.getOrDefault(heap.address(element(scales, i)), name);
       }
       if (size[i] < 0 || size[i] > Integer.MAX_VALUE) {
-        throw DECODING.damaged("the dimension " + Members.label(name) + " is too long");
+        throw DECODING.damaged("the dimension " + ArchiveMembers.label(name) + " is too long");
       }
       lengths.merge(name, size[i], Math::max);
       names.add(name);

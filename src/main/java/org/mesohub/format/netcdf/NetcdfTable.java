@@ -21,7 +21,7 @@ import org.mesohub.format.cf.CfVariable;
 import org.mesohub.format.cf.ValidRange;
 import org.mesohub.format.container.CsvFeed;
 import org.mesohub.format.container.Layer;
-import org.mesohub.format.container.Members;
+import org.mesohub.format.container.ArchiveMembers;
 import org.mesohub.format.container.TextReaders;
 import org.mesohub.format.heading.CfFlags;
 import org.mesohub.format.mapping.ColumnMapping;
@@ -79,7 +79,7 @@ final class NetcdfTable {
   static String list(List<String> names) {
     return names.stream()
         .limit(NAMES_SHOWN_MAX)
-        .map(Members::label)
+        .map(ArchiveMembers::label)
         .collect(Collectors.joining(", "));
   }
 
@@ -98,7 +98,7 @@ final class NetcdfTable {
           .sink()
           .warn(
               "the netCDF time bounds %s are not a pair of numbers for each time, so they are ignored"
-                  .formatted(Members.label(found.name())));
+                  .formatted(ArchiveMembers.label(found.name())));
       return null;
     }
     return found;
@@ -156,7 +156,7 @@ final class NetcdfTable {
                 && !values(entry.variable()).isPresent(0));
     warnOfIndexIds();
     warnOfZone();
-    Times times = times();
+    TimeCoordinate times = times();
     var csv = new CsvFeed(layer, "netCDF", readers.open(layer.options(), layer.sink()));
     var rows = new TableRows(outputs(times, csv), times, geometry.isArray(), csv);
     walk(rows::write);
@@ -176,7 +176,7 @@ final class NetcdfTable {
           .sink()
           .warn(
               "the netCDF attribute TimeZone is %s, but the times were read by their units, as UTC unless those have an offset; if they are local, add the offset to the units and put the file with --replace"
-                  .formatted(Members.label(zone)));
+                  .formatted(ArchiveMembers.label(zone)));
     }
   }
 
@@ -200,14 +200,14 @@ final class NetcdfTable {
           .sink()
           .warn(
               "the netCDF variable %s only numbers the stations, so their ids are %d to %d, which other files may use for other stations; mark a variable of ids with cf_role = timeseries_id, name it in a --mapping, or give the file its own --network"
-                  .formatted(Members.label(id.name()), (long) first, (long) first + count - 1));
+                  .formatted(ArchiveMembers.label(id.name()), (long) first, (long) first + count - 1));
     }
   }
 
-  private Times times() {
+  private TimeCoordinate times() {
     return bounds == null
-        ? new Times(time, values(time), TimeAxis.of(time), null, 0)
-        : new Times(
+        ? new TimeCoordinate(time, values(time), TimeAxis.of(time), null, 0)
+        : new TimeCoordinate(
             time,
             values(time),
             TimeAxis.of(TimeAxis.isTime(bounds) ? bounds : time),
@@ -231,7 +231,7 @@ final class NetcdfTable {
         });
   }
 
-  private List<Output> outputs(Times times, CsvFeed csv) {
+  private List<Output> outputs(TimeCoordinate times, CsvFeed csv) {
     List<CfVariable> described =
         entries.stream()
             .map(
@@ -261,7 +261,7 @@ final class NetcdfTable {
           .sink()
           .warn(
               "the netCDF time bounds have more than %d different lengths, so statistics and amounts are stored at their end without an interval"
-                  .formatted(Times.LENGTHS_MAX));
+                  .formatted(TimeCoordinate.LENGTHS_MAX));
     }
     List<CfFlags> flags = CfColumns.flags(described, columns, mapping);
     var builder =
@@ -329,7 +329,7 @@ final class NetcdfTable {
     if (all.stream().distinct().count() < all.size()) {
       throw new FormatException(
           "the netCDF coordinate %s repeats a level; give each its own height"
-              .formatted(Members.label(axis.name())),
+              .formatted(ArchiveMembers.label(axis.name())),
           0);
     }
     return new Levels(values, all, Map.of());
@@ -351,7 +351,7 @@ final class NetcdfTable {
           .sink()
           .warn(
               "the netCDF coordinate %s has more than %d values, so it is stored as a column and not as levels"
-                  .formatted(Members.label(variable.name()), TableVariables.LEVELS_MAX));
+                  .formatted(ArchiveMembers.label(variable.name()), TableVariables.LEVELS_MAX));
       heights.clear();
     }
     Map<Double, String> byValue = new TreeMap<>();

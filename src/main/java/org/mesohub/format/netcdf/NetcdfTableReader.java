@@ -2,7 +2,7 @@ package org.mesohub.format.netcdf;
 
 import org.mesohub.format.container.Decoding;
 import org.mesohub.format.container.Layer;
-import org.mesohub.format.container.Spool;
+import org.mesohub.format.container.InputSpool;
 import org.mesohub.format.container.SpoolingReader;
 import org.mesohub.format.container.TextReaders;
 
@@ -29,7 +29,7 @@ final class NetcdfTableReader extends SpoolingReader {
   }
 
   @Override
-  protected void read(Spool input) {
+  protected void read(InputSpool input) {
     new NetcdfTable(layer, header, new ClassicStorage(input, header)).read(readers);
   }
 }

@@ -40,7 +40,7 @@ final class Outputs {
   private final List<CfColumn> columns;
   private final List<@Nullable Levels> levels;
   private final List<Integer> lengths;
-  private final Times times;
+  private final TimeCoordinate times;
   private final CsvFeed csv;
   private int count;
 
@@ -50,7 +50,7 @@ final class Outputs {
       List<CfColumn> columns,
       List<@Nullable Levels> levels,
       List<Integer> lengths,
-      Times times,
+      TimeCoordinate times,
       CsvFeed csv) {
     this.entries = variables.entries;
     this.time = variables.time;

@@ -30,7 +30,7 @@ final class TableRows {
   private final List<Output> outputs;
   private final List<Output> instants;
   private final List<Output> periods;
-  private final Times times;
+  private final TimeCoordinate times;
   private final boolean isPadded;
   private final CsvFeed csv;
 
@@ -43,7 +43,7 @@ final class TableRows {
   /**
    * @param isPadded whether an observation without values only fills an array
    */
-  TableRows(List<Output> outputs, Times times, boolean isPadded, CsvFeed csv) {
+  TableRows(List<Output> outputs, TimeCoordinate times, boolean isPadded, CsvFeed csv) {
     this.outputs = outputs;
     this.instants = outputs.stream().filter(one -> one.stamp == Stamp.INSTANT).toList();
     this.periods = outputs.stream().filter(one -> one.stamp == Stamp.END).toList();
@@ -59,9 +59,9 @@ final class TableRows {
     if (heldStation != station || heldEnd != time) {
       flush();
     }
-    boolean hasInstant = (!isPadded && time != Times.NONE) || hasValue(instants, station, row);
+    boolean hasInstant = (!isPadded && time != TimeCoordinate.NONE) || hasValue(instants, station, row);
     boolean hasPeriod = hasValue(periods, station, row);
-    long end = hasPeriod && time != Times.NONE ? times.end(station, row) : time;
+    long end = hasPeriod && time != TimeCoordinate.NONE ? times.end(station, row) : time;
     if (hasPeriod && end == time) {
       flush();
       row(station, time, row, row);
@@ -111,7 +111,7 @@ final class TableRows {
           };
       if (row != NO_ROW) {
         output.cell.visit(station, row);
-      } else if (output.stamp == Stamp.TIME && time != Times.NONE) {
+      } else if (output.stamp == Stamp.TIME && time != TimeCoordinate.NONE) {
         csv.time(time, true);
       } else {
         csv.empty();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.cf.CfVariable;
-import org.mesohub.format.container.Members;
+import org.mesohub.format.container.ArchiveMembers;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.KeyHeadings;
 import org.mesohub.format.mapping.ColumnMapping;
@@ -151,7 +151,7 @@ final class TableVariables {
     return new FormatException(
         "the netCDF variable %s(%s) is a grid, a profile or another array that is not over time, station and height; extract the series of its stations, and mark their ids with cf_role = timeseries_id"
             .formatted(
-                Members.label(variable.name()),
+                ArchiveMembers.label(variable.name()),
                 NetcdfTable.list(variable.shape().stream().map(Dimension::name).toList())),
         0);
   }

@@ -13,7 +13,7 @@ import org.mesohub.observation.PlainNames;
  * the only evidence that the gauge worked, and is stored.
  */
 public final class DryHours {
-  private static final Column REPORT = Quantities.text("raw_report");
+  private static final Column REPORT = NoaaColumns.text("raw_report");
   private static final Pattern METAR =
       Pattern.compile("(?:SPECI )?\\b[A-Z][A-Z0-9]{3} [0-9]{6}Z [^=;]*");
 
@@ -27,7 +27,7 @@ public final class DryHours {
     return Decoder.of(
         REPORT,
         (row, out) -> {
-          if (!out.has(PlainNames.PRECIPITATION, Quantities.HOUR)) {
+          if (!out.has(PlainNames.PRECIPITATION, NoaaColumns.HOUR)) {
             Matcher report = METAR.matcher(row.cell(index));
             if (report.find() && DryReports.isDry(report.group())) {
               out.text(REPORT, report.group().strip(), Flags.NONE);

@@ -21,7 +21,7 @@ public final class GhcnhColumns {
   private static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
 
   private static final Map<String, Column> COLUMNS =
-      Quantities.table(
+      NoaaColumns.table(
           """
           temperature air_temperature[Cel]
           dew_point_temperature dew_point_temperature[Cel]
@@ -128,7 +128,7 @@ public final class GhcnhColumns {
     if (!period.matches()) {
       return COLUMNS.get(name);
     }
-    int seconds = period.group(2).equals("hour") ? Quantities.HOUR : 60;
+    int seconds = period.group(2).equals("hour") ? NoaaColumns.HOUR : 60;
     return Column.decimal(AMOUNT, Integer.parseInt(period.group(1)) * seconds, "mm");
   }
 
@@ -157,7 +157,7 @@ public final class GhcnhColumns {
     return value == -9999
         || switch (column.variable()) {
           case "wind_from_direction" -> value == 999;
-          case "cloud_ceiling" -> value == Quantities.UNLIMITED_CEILING || value == 99_999;
+          case "cloud_ceiling" -> value == NoaaColumns.UNLIMITED_CEILING || value == 99_999;
           case "cloud_base_altitude" -> value == 99_999;
           default -> false;
         };
@@ -174,7 +174,7 @@ public final class GhcnhColumns {
       case "surface_snow_thickness" -> depth(column, value, "3T", "1", attributes, row, out);
       case "air_pressure_change" -> {
         if (value != null) {
-          Quantities.pressureChange(
+          NoaaColumns.pressureChange(
               column, value, attributes.condition(row), attributes.flag(row), out);
         }
       }
@@ -215,7 +215,7 @@ public final class GhcnhColumns {
   private static Decoder layer(Table table, int index, Matcher name, Attributes attributes) {
     int layer = Integer.parseInt(name.group(3)) - 1;
     boolean isHeight = name.group(2) != null;
-    Column column = isHeight ? Quantities.base(layer, "m") : Quantities.cover(layer);
+    Column column = isHeight ? NoaaColumns.base(layer, "m") : NoaaColumns.cover(layer);
     // A report may have its layers twice; the summation is then the copy.
     List<Integer> discrete =
         "summation_".equals(name.group(1))

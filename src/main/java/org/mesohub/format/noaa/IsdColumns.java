@@ -21,17 +21,17 @@ import org.mesohub.observation.Trace;
  * codes. A missing part is left absent, because it only says that this report lacks it.
  */
 public final class IsdColumns {
-  private static final Column DIRECTION = Quantities.column("wind_from_direction[deg]");
-  private static final Column SPEED = Quantities.column("wind_speed[m/s]");
-  private static final Column CEILING = Quantities.column("cloud_ceiling[m]");
+  private static final Column DIRECTION = NoaaColumns.column("wind_from_direction[deg]");
+  private static final Column SPEED = NoaaColumns.column("wind_speed[m/s]");
+  private static final Column CEILING = NoaaColumns.column("cloud_ceiling[m]");
   private static final Column AMOUNT =
-      Quantities.column("lwe_thickness_of_precipitation_amount[mm]");
-  private static final Column SNOW = Quantities.column("surface_snow_thickness[cm]");
-  private static final Column MAXIMUM = Quantities.column("air_temperature_maximum[Cel]");
-  private static final Column MINIMUM = Quantities.column("air_temperature_minimum[Cel]");
-  private static final Column ALTIMETER = Quantities.column("altimeter_setting[hPa]");
-  private static final Column PRESSURE = Quantities.column("surface_air_pressure[hPa]");
-  private static final Column CHANGE = Quantities.column("air_pressure_change[hPa]/10800s");
+      NoaaColumns.column("lwe_thickness_of_precipitation_amount[mm]");
+  private static final Column SNOW = NoaaColumns.column("surface_snow_thickness[cm]");
+  private static final Column MAXIMUM = NoaaColumns.column("air_temperature_maximum[Cel]");
+  private static final Column MINIMUM = NoaaColumns.column("air_temperature_minimum[Cel]");
+  private static final Column ALTIMETER = NoaaColumns.column("altimeter_setting[hPa]");
+  private static final Column PRESSURE = NoaaColumns.column("surface_air_pressure[hPa]");
+  private static final Column CHANGE = NoaaColumns.column("air_pressure_change[hPa]/10800s");
   private static final Column TENDENCY =
       Column.decimal("air_pressure_change_character", 10_800, "");
 
@@ -69,7 +69,7 @@ public final class IsdColumns {
       groups.put(
           "KA" + i, new Group("999,X,S9999,X", List.of(MAXIMUM, MINIMUM), IsdColumns::extreme));
     }
-    for (int i = 1; i <= Quantities.LAYERS_MAX; i++) {
+    for (int i = 1; i <= NoaaColumns.LAYERS_MAX; i++) {
       groups.put("GA" + i, layer("99,X,S99999,X,99,X", i - 1, false));
       groups.put("GD" + i, layer("9,99,X,S99999,X,X", i - 1, true));
     }
@@ -111,7 +111,7 @@ public final class IsdColumns {
     int type = ReportKind.index(table);
     // A report may have its layers twice; the summation is then the copy.
     int discrete = name.startsWith("GD") ? table.indexOf("GA1") : -1;
-    Column dailySnow = ColumnNames.withInterval(SNOW, Quantities.DAY);
+    Column dailySnow = ColumnNames.withInterval(SNOW, NoaaColumns.DAY);
     return new Decoder(
         group.columns,
         hasPeriods,
@@ -181,7 +181,7 @@ public final class IsdColumns {
   }
 
   private static Group single(String shape, String label, int scale) {
-    Column column = Quantities.column(label);
+    Column column = NoaaColumns.column(label);
     return new Group(
         shape, List.of(column), (parts, out) -> write(column, parts[0], scale, parts[1], out));
   }
@@ -196,7 +196,7 @@ public final class IsdColumns {
   }
 
   private static void ceiling(String[] parts, ReportWriter out) {
-    if (Integer.parseInt(parts[0]) != Quantities.UNLIMITED_CEILING) {
+    if (Integer.parseInt(parts[0]) != NoaaColumns.UNLIMITED_CEILING) {
       write(CEILING, parts[0], 0, parts[1], out);
     }
   }
@@ -210,7 +210,7 @@ public final class IsdColumns {
     write(TENDENCY, parts[0], 0, parts[1], out);
     Decimal change = number(parts[2], 1);
     if (change != null) {
-      Quantities.pressureChange(CHANGE, change, parts[0], Flags.ofIsd(parts[3]), out);
+      NoaaColumns.pressureChange(CHANGE, change, parts[0], Flags.ofIsd(parts[3]), out);
     }
   }
 
@@ -219,7 +219,7 @@ public final class IsdColumns {
     Decimal depth = orTrace(number(parts[1], 1), parts[2].equals("2"));
     if (depth != null) {
       out.number(
-          overPeriod(AMOUNT, parts[0], Quantities.HOUR, out),
+          overPeriod(AMOUNT, parts[0], NoaaColumns.HOUR, out),
           depth,
           "14IJ".contains(parts[2])
               ? Flags.ofCondition(parts[3], parts[2])
@@ -245,7 +245,7 @@ public final class IsdColumns {
   private static void extreme(String[] parts, ReportWriter out) {
     if ("MPNO".contains(parts[1]) && number(parts[2], 1) != null) {
       Column column = "MP".contains(parts[1]) ? MAXIMUM : MINIMUM;
-      write(overPeriod(column, parts[0], Quantities.HOUR / 10, out), parts[2], 1, parts[3], out);
+      write(overPeriod(column, parts[0], NoaaColumns.HOUR / 10, out), parts[2], 1, parts[3], out);
     }
   }
 
@@ -259,8 +259,8 @@ public final class IsdColumns {
   }
 
   private static Group layer(String shape, int layer, boolean isSummation) {
-    Column cover = Quantities.cover(layer);
-    Column base = Quantities.base(layer, "m");
+    Column cover = NoaaColumns.cover(layer);
+    Column base = NoaaColumns.base(layer, "m");
     int height = isSummation ? 3 : 2;
     return new Group(
         shape,
@@ -280,6 +280,6 @@ public final class IsdColumns {
   }
 
   private static String coverWord(String oktas) {
-    return Quantities.coverWord(Integer.parseInt(oktas));
+    return NoaaColumns.coverWord(Integer.parseInt(oktas));
   }
 }

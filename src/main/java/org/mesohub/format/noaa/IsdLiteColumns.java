@@ -39,7 +39,7 @@ public final class IsdLiteColumns {
 
   private record Part(Column column, int scale, int min, int max) {
     Part(String label, int scale, int min, int max) {
-      this(Quantities.column(label), scale, min, max);
+      this(NoaaColumns.column(label), scale, min, max);
     }
   }
 

@@ -20,7 +20,7 @@ import org.mesohub.observation.Trace;
  * VRB, and may end in s (suspect), V (variable) or * (the extreme of the month).
  */
 public final class LcdColumns {
-  private static final Column WEATHER = Quantities.text("present_weather_text");
+  private static final Column WEATHER = NoaaColumns.text("present_weather_text");
   private static final Column TENDENCY =
       Column.decimal("air_pressure_change_character", 10_800, "");
   private static final String SKY = "hourlyskyconditions";
@@ -29,7 +29,7 @@ public final class LcdColumns {
 
   /** In the units of version 2. A day's mean temperature is the mean of its two extremes. */
   private static final Map<String, Column> COLUMNS =
-      Quantities.table(
+      NoaaColumns.table(
           """
           HourlyAltimeterSetting altimeter_setting[hPa]
           HourlyDewPointTemperature dew_point_temperature[Cel]
@@ -133,7 +133,7 @@ public final class LcdColumns {
           String flag = cell.indexOf('s', text.length()) < 0 ? Flags.NONE : Flags.failed("s");
           Decimal value = number(column, index, text, out);
           if (value != null && column.variable().equals("air_pressure_change")) {
-            Quantities.pressureChange(column, value, bare(row.cell(tendency)), flag, out);
+            NoaaColumns.pressureChange(column, value, bare(row.cell(tendency)), flag, out);
           } else if (value != null) {
             out.number(column, value, flag);
           }
@@ -184,9 +184,9 @@ public final class LcdColumns {
 
   private static Decoder sky(int index, LcdVersion version) {
     List<Column> columns = new ArrayList<>();
-    for (int layer = 0; layer < Quantities.LAYERS_MAX; layer++) {
-      columns.add(inUnitOf(version, Quantities.base(layer, "m")));
-      columns.add(Quantities.cover(layer));
+    for (int layer = 0; layer < NoaaColumns.LAYERS_MAX; layer++) {
+      columns.add(inUnitOf(version, NoaaColumns.base(layer, "m")));
+      columns.add(NoaaColumns.cover(layer));
     }
     return new Decoder(
         columns,
@@ -216,7 +216,7 @@ public final class LcdColumns {
     List<Layer> layers = new ArrayList<>();
     Matcher layer = LAYER.matcher(cell);
     int end = 0;
-    while (layers.size() < Quantities.LAYERS_MAX && layer.find() && layer.end() > end) {
+    while (layers.size() < NoaaColumns.LAYERS_MAX && layer.find() && layer.end() > end) {
       end = layer.end();
       layers.add(
           new Layer(

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.table.CellWriter;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 
@@ -55,9 +55,9 @@ public enum LcdVersion {
   }
 
   /** A field that stores nothing, and fails the input at a station of the other version. */
-  public Field guard(Table table) {
+  public FieldReader guard(Table table) {
     int station = table.indexOf("STATION");
-    return new Field() {
+    return new FieldReader() {
       private String checked = "";
 
       @Override

@@ -57,7 +57,7 @@ public final class NdbcColumns {
               Collectors.toMap(
                   line -> line[0],
                   line ->
-                      new Measure(Quantities.column(line[1]), line[2], Integer.parseInt(line[3]))));
+                      new Measure(NoaaColumns.column(line[1]), line[2], Integer.parseInt(line[3]))));
 
   private NdbcColumns() {}
 

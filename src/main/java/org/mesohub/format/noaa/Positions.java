@@ -12,7 +12,7 @@ import org.mesohub.observation.Decimal;
 /** The position columns of the archives, whose elevations are metres. */
 public final class Positions {
   private static final Map<String, Column> COLUMNS =
-      Quantities.table(
+      NoaaColumns.table(
           """
           latitude latitude[deg]
           lat latitude[deg]

@@ -13,7 +13,7 @@ import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.CellWriter;
-import org.mesohub.format.table.Field;
+import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.NumberSyntax;
 import org.mesohub.format.table.Table;
@@ -29,7 +29,7 @@ import org.mesohub.observation.VariableDictionary;
  * station and time in consecutive rows. Of these, a later report only fills the gaps of the earlier
  * ones, or replaces a value of a lower {@link Rank}.
  */
-public final class ReportWriter implements Field {
+public final class ReportWriter implements FieldReader {
   private enum Rank {
     MISSING,
     FAILED,

@@ -73,7 +73,7 @@ public final class UscrnProduct {
               RH_HR_AVG relative_humidity[%]/3600s RH_HR_AVG_FLAG
               RH_HR_AVG_FLAG
               """
-              + soil("", Quantities.HOUR));
+              + soil("", NoaaColumns.HOUR));
 
   /** daily01, whose days are those of local standard time. */
   public static final UscrnProduct DAILY =
@@ -98,12 +98,12 @@ public final class UscrnProduct {
           RH_DAILY_MIN relative_humidity_minimum[%]/86400s
           RH_DAILY_AVG relative_humidity[%]/86400s
           """
-              + soil("_DAILY", Quantities.DAY));
+              + soil("_DAILY", NoaaColumns.DAY));
 
   public static final List<UscrnProduct> ALL = List.of(SUBHOURLY, HOURLY, DAILY);
 
   /** R for a raw surface temperature, and C for a corrected one. */
-  private static final Column SURFACE_TYPE = Quantities.text("surface_temperature_type");
+  private static final Column SURFACE_TYPE = NoaaColumns.text("surface_temperature_type");
 
   private final List<String> names = new ArrayList<>();
   private final Map<String, Column> columns = new HashMap<>();
@@ -114,7 +114,7 @@ public final class UscrnProduct {
       String[] line = text.split(" ", -1);
       names.add(line[0]);
       if (line.length > 1) {
-        columns.put(line[0], Quantities.column(line[1]));
+        columns.put(line[0], NoaaColumns.column(line[1]));
       }
       if (line.length > 2) {
         flags.put(line[0], line[2]);

@@ -15,7 +15,7 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.container.CsvFeed;
 import org.mesohub.format.container.Decoding;
 import org.mesohub.format.container.Layer;
-import org.mesohub.format.container.Spool;
+import org.mesohub.format.container.InputSpool;
 import org.mesohub.format.container.SpoolingReader;
 import org.mesohub.format.container.TextReaders;
 
@@ -50,7 +50,7 @@ public final class ParquetReader extends SpoolingReader {
   }
 
   @Override
-  protected void read(Spool input) {
+  protected void read(InputSpool input) {
     FileMetaData footer = footer(input);
     var schema = DECODING.call(() -> new Schema(footer));
     if (!schema.skipped().isEmpty()) {
@@ -79,18 +79,18 @@ public final class ParquetReader extends SpoolingReader {
   private ReaderOptions options(Schema schema) {
     ReaderOptions options = layer.options();
     ZoneId zone = options.hints().zone();
-    List<Field> times = schema.fields().stream().filter(Field::isTime).toList();
+    List<ParquetField> times = schema.fields().stream().filter(ParquetField::isTime).toList();
     if (zone == null
         || zone.normalized().equals(ZoneOffset.UTC)
         || times.isEmpty()
-        || !times.stream().allMatch(Field::isInt96)) {
+        || !times.stream().allMatch(ParquetField::isInt96)) {
       return options;
     }
     layer.sink().warn("--zone %s is not applied: INT96 timestamps are UTC".formatted(zone));
     return options.withHints(options.hints().withZone(ZoneOffset.UTC));
   }
 
-  private FileMetaData footer(Spool input) {
+  private FileMetaData footer(InputSpool input) {
     long end = input.length() - TAIL_BYTES;
     ByteBuffer tail =
         DECODING.call(() -> input.read(end, TAIL_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
@@ -118,10 +118,10 @@ public final class ParquetReader extends SpoolingReader {
     return new FormatException("input is encrypted Parquet; save it without encryption", 0);
   }
 
-  private void read(RowGroup group, Schema schema, PageMemory memory, Spool input, CsvFeed csv) {
-    List<Field> fields = schema.fields();
+  private void read(RowGroup group, Schema schema, PageMemory memory, InputSpool input, CsvFeed csv) {
+    List<ParquetField> fields = schema.fields();
     List<ColumnReader> columns = new ArrayList<>();
-    for (Field field : fields) {
+    for (ParquetField field : fields) {
       ColumnChunk chunk = DECODING.call(() -> group.getColumns().get(field.index()));
       if (!chunk.isSetMeta_data() || chunk.getMeta_data().getNum_values() != group.getNum_rows()) {
         throw DECODING.damaged("column " + field.name() + " lacks values");
@@ -130,11 +130,11 @@ public final class ParquetReader extends SpoolingReader {
         throw new FormatException(
             "the Parquet file only refers to other files; put those files instead", 0);
       }
-      columns.add(new Pages(input, chunk.getMeta_data(), field, memory).open());
+      columns.add(new PageSource(input, chunk.getMeta_data(), field, memory).open());
     }
     for (long row = 0; row < group.getNum_rows(); row++) {
       for (int i = 0; i < columns.size(); i++) {
-        fields.get(i).write(Pages.next(columns.get(i), fields.get(i)), csv);
+        fields.get(i).write(PageSource.next(columns.get(i), fields.get(i)), csv);
       }
       csv.endRow();
     }

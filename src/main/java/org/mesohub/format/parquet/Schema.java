@@ -9,7 +9,7 @@ import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.SchemaElement;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.container.Members;
+import org.mesohub.format.container.ArchiveMembers;
 import org.mesohub.format.read.AdjustedMark;
 
 /** The columns of a Parquet file that can be read, with the units that its footer states. */
@@ -22,7 +22,7 @@ final class Schema {
 
   private static final int SKIPPED_SHOWN_MAX = 20;
 
-  private final List<Field> fields = new ArrayList<>();
+  private final List<ParquetField> fields = new ArrayList<>();
   private final List<String> skipped = new ArrayList<>();
 
   Schema(FileMetaData footer) {
@@ -41,16 +41,16 @@ final class Schema {
       boolean flat =
           element.getNum_children() == 0
               && element.getRepetition_type() != FieldRepetitionType.REPEATED;
-      Field.Kind kind = flat ? Field.Kind.of(element) : null;
+      ParquetField.Kind kind = flat ? ParquetField.Kind.of(element) : null;
       if (kind == null) {
         if (skipped.size() < SKIPPED_SHOWN_MAX) {
-          skipped.add(Members.label(name));
+          skipped.add(ArchiveMembers.label(name));
         }
-      } else if (!name.equals(INDEX) || kind != Field.Kind.INTEGER) {
+      } else if (!name.equals(INDEX) || kind != ParquetField.Kind.INTEGER) {
         String units = metadata.get(UNITS + name);
         boolean isTime = name.equals(INDEX) && kind.isTime() && !hasTime;
         fields.add(
-            new Field(isTime ? "time" : name, units == null ? "" : units, leaf, element, kind));
+            new ParquetField(isTime ? "time" : name, units == null ? "" : units, leaf, element, kind));
       }
       leaf += leaves(element, elements);
     }
@@ -70,7 +70,7 @@ final class Schema {
     return leaves;
   }
 
-  List<Field> fields() {
+  List<ParquetField> fields() {
     return fields;
   }
 

@@ -14,22 +14,22 @@ public final class Fields {
   private Fields() {}
 
   /** Numbers or text, as the column's kind says. */
-  public static Field of(Table table, int index, Column column) {
+  public static FieldReader of(Table table, int index, Column column) {
     return column.kind() == ValueKind.TEXT
         ? TextField.of(table, index, column)
         : NumberField.of(table, index, column);
   }
 
   /** As {@link #of}, with a name for messages, and without learning from a sample. */
-  public static Field named(TableContext context, String name, int index, Column column) {
+  public static FieldReader named(TableContext context, String name, int index, Column column) {
     return column.kind() == ValueKind.TEXT
         ? new TextField(context, name, index, column)
         : new NumberField(context, name, index, column);
   }
 
   /** The same value in every row. It does not count as a value of a row that has no other. */
-  public static Field constant(TableContext context, String name, Column column, String value) {
-    Field field;
+  public static FieldReader constant(TableContext context, String name, Column column, String value) {
+    FieldReader field;
     if (column.kind() == ValueKind.TEXT) {
       var texts = new TextField(context, name, -1, column);
       field = (row, out) -> texts.write(value, out);
@@ -58,7 +58,7 @@ public final class Fields {
    *
    * @param ofKind makes the field once the kind is known
    */
-  public static Field inferred(Table table, int index, Function<ValueKind, Field> ofKind) {
+  public static FieldReader inferred(Table table, int index, Function<ValueKind, FieldReader> ofKind) {
     List<String> sample = table.values(index);
     boolean isMeasured =
         UnitNames.code(table.heading(index).unit()).isPresent()
@@ -70,12 +70,12 @@ public final class Fields {
     };
   }
 
-  private static final class Deferred implements Field {
+  private static final class Deferred implements FieldReader {
     private final int index;
-    private final Function<ValueKind, Field> ofKind;
-    private @Nullable Field field;
+    private final Function<ValueKind, FieldReader> ofKind;
+    private @Nullable FieldReader field;
 
-    Deferred(int index, Function<ValueKind, Field> ofKind) {
+    Deferred(int index, Function<ValueKind, FieldReader> ofKind) {
       this.index = index;
       this.ofKind = ofKind;
     }

@@ -22,7 +22,7 @@ import org.mesohub.observation.VariableDictionary;
  * values that look like codes are missing. Other impossible values are stored with a warning. Its
  * options must be set before the first value.
  */
-public final class NumberField implements Field {
+public final class NumberField implements FieldReader {
 
   /** A number that may be too large or too small for a decimal. */
   private static final Pattern FLOAT =

@@ -130,7 +130,7 @@ final class ObservationSection implements TableSection {
   }
 
   private void readFields(TablePlan.Series series, TableRow row) {
-    List<Field> fields = series.fields();
+    List<FieldReader> fields = series.fields();
     for (int i = 0; i < fields.size(); i++) {
       fields.get(i).read(row, cells);
     }
@@ -225,7 +225,7 @@ final class ObservationSection implements TableSection {
     repeated.finish();
     writeGroup();
     plan.time.finish();
-    plan.series.forEach(series -> series.fields().forEach(Field::finish));
+    plan.series.forEach(series -> series.fields().forEach(FieldReader::finish));
     if (empty > 0) {
       context.sink().note(empty + " rows without observations were skipped");
     }

@@ -5,7 +5,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 
 /** Writes the date of a daily or monthly summary, by which statistics keep it in any zone. */
-public record SummaryDate(TimeField time) implements Field {
+public record SummaryDate(TimeField time) implements FieldReader {
   @Override
   public void read(TableRow row, CellWriter out) {
     // A long table's rows are written after the next time has been read.

@@ -16,7 +16,7 @@ import org.mesohub.observation.VariableDictionary;
  * without a range. A run of nines is suspect if it lies far outside the column's other sampled
  * values. It is stored as missing where no measurement is plausible, and always reported.
  */
-public final class SuspectCodes implements Field {
+public final class SuspectCodes implements FieldReader {
   private static final Pattern NINES = Pattern.compile("-?9{2,7}(?:[.,]9{0,4}0{0,4})?");
   private static final Pattern PLAIN = Pattern.compile("-?[0-9]{1,15}(?:[.,][0-9]{0,20})?");
 
@@ -30,13 +30,13 @@ public final class SuspectCodes implements Field {
   private final Table table;
   private final int index;
   private final Column column;
-  private final Field numbers;
+  private final FieldReader numbers;
   private final @Nullable ValueRange possible;
   private final Map<String, Long> counts = new TreeMap<>();
   private @Nullable DoubleSummaryStatistics others;
 
   private SuspectCodes(
-      Table table, int index, Column column, Field numbers, @Nullable ValueRange possible) {
+      Table table, int index, Column column, FieldReader numbers, @Nullable ValueRange possible) {
     this.table = table;
     this.index = index;
     this.column = column;
@@ -45,7 +45,7 @@ public final class SuspectCodes implements Field {
   }
 
   /** The field of a column of numbers, with the check where it applies. */
-  public static Field around(Table table, int index, Column column, Field numbers) {
+  public static FieldReader around(Table table, int index, Column column, FieldReader numbers) {
     ValueRange possible = VariableDictionary.range(column).orElse(null);
     return possible == null || CHECKED.matcher(column.variable()).matches()
         ? new SuspectCodes(table, index, column, numbers, possible)

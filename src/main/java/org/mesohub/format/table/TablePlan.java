@@ -12,7 +12,7 @@ public final class TablePlan {
    *
    * @param indexes the cells of which one must be filled; empty if every row counts
    */
-  record Series(KeyField station, List<Field> fields, List<Integer> indexes) {}
+  record Series(KeyField station, List<FieldReader> fields, List<Integer> indexes) {}
 
   final String format;
   final Table table;
@@ -42,13 +42,13 @@ public final class TablePlan {
   }
 
   /** Makes one observation of each row. */
-  public TablePlan rows(KeyField station, List<Field> fields) {
+  public TablePlan rows(KeyField station, List<FieldReader> fields) {
     series.add(new Series(station, fields, List.of()));
     return this;
   }
 
   /** Adds a station that has its own columns; a row in which they are all empty is not its own. */
-  public TablePlan stationColumns(KeyField station, List<Field> fields, List<Integer> indexes) {
+  public TablePlan stationColumns(KeyField station, List<FieldReader> fields, List<Integer> indexes) {
     series.add(new Series(station, fields, indexes));
     return this;
   }

@@ -4,7 +4,7 @@ import java.util.Set;
 import org.mesohub.observation.Column;
 
 /** A column of text. An empty cell is absent. */
-public final class TextField implements Field {
+public final class TextField implements FieldReader {
   private static final Set<String> NULLS = Set.of("None", "NULL", "null");
 
   private static final Set<String> MISSING =

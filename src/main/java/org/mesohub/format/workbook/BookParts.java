@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.mesohub.format.container.Layer;
-import org.mesohub.format.container.Members;
+import org.mesohub.format.container.ArchiveMembers;
 import org.mesohub.format.container.ZipArchive;
 import org.mesohub.format.workbook.MergedRanges.Range;
 
@@ -128,7 +128,7 @@ final class BookParts implements Book {
   private XmlPart open(String path) {
     ZipArchiveEntry entry = entries.get(key(path));
     if (entry == null) {
-      throw Workbook.DECODING.damaged("it lacks the part " + Members.label(path));
+      throw Workbook.DECODING.damaged("it lacks the part " + ArchiveMembers.label(path));
     }
     return Workbook.DECODING.call(() -> new XmlPart(entry.getName(), archive.open(entry)));
   }

@@ -12,7 +12,7 @@ import java.util.function.IntToLongFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.container.Spool;
+import org.mesohub.format.container.InputSpool;
 
 /** The top-level streams of an OLE compound file ([MS-CFB]), the container of an .xls workbook. */
 final class CompoundFile {
@@ -28,7 +28,7 @@ final class CompoundFile {
   /** A directory entry; links to other entries are negative if there is none. */
   record Entry(String name, int left, int right, int child, int start, int bytes) {}
 
-  private final Spool file;
+  private final InputSpool file;
   private final ByteBuffer header;
   private final int sectorBytes;
   private final int sectorCount;
@@ -38,7 +38,7 @@ final class CompoundFile {
 
   private final int[] directory;
 
-  CompoundFile(Spool file) {
+  CompoundFile(InputSpool file) {
     this.file = file;
     this.header = read(0, HEADER_BYTES);
     int shift = header.getShort(30);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.container.Members;
+import org.mesohub.format.container.ArchiveMembers;
 import org.mesohub.format.workbook.Book.Sheet;
 
 /** Selects sheets by name, and judges whether a name can be that of a station. */
@@ -53,7 +53,7 @@ final class SheetNames {
       if (found.isEmpty()) {
         throw new FormatException(
             "the workbook has no sheet '%s'; give --sheet one of %s"
-                .formatted(Members.label(name), list(sheets)),
+                .formatted(ArchiveMembers.label(name), list(sheets)),
             0);
       }
       named.addAll(found);
@@ -70,6 +70,6 @@ final class SheetNames {
   }
 
   static String quoted(Sheet sheet) {
-    return "'" + Members.label(sheet.name()) + "'";
+    return "'" + ArchiveMembers.label(sheet.name()) + "'";
   }
 }

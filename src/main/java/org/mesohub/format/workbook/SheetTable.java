@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.mesohub.format.container.CsvFeed;
-import org.mesohub.format.container.Members;
+import org.mesohub.format.container.ArchiveMembers;
 import org.mesohub.format.workbook.MergedRanges.Range;
 
 /**
@@ -159,7 +159,7 @@ final class SheetTable {
 
     void add(Line line, int column) {
       if (count++ == 0) {
-        first = "'%s' in row %d".formatted(Members.label(line.cell(column)), line.number());
+        first = "'%s' in row %d".formatted(ArchiveMembers.label(line.cell(column)), line.number());
       }
     }
 

@@ -15,7 +15,7 @@ import org.mesohub.format.SourceHints;
 import org.mesohub.format.container.CsvFeed;
 import org.mesohub.format.container.Decoding;
 import org.mesohub.format.container.Layer;
-import org.mesohub.format.container.Members;
+import org.mesohub.format.container.ArchiveMembers;
 import org.mesohub.format.container.TextReaders;
 import org.mesohub.format.container.ZipArchive;
 import org.mesohub.format.workbook.Book.Sheet;
@@ -35,7 +35,7 @@ public final class Workbook {
 
   private final Layer layer;
   private final TextReaders readers;
-  private final Members sheets;
+  private final ArchiveMembers sheets;
   private final Book book;
   private final CellTexts cells;
   private final SheetOverlap overlap = new SheetOverlap();
@@ -49,7 +49,7 @@ public final class Workbook {
   private Workbook(Layer layer, TextReaders readers, Book book) {
     this.layer = layer;
     this.readers = readers;
-    this.sheets = new Members(layer);
+    this.sheets = new ArchiveMembers(layer);
     this.book = book;
     this.cells = new CellTexts(book, layer.sink());
   }
@@ -164,7 +164,7 @@ public final class Workbook {
   private @Nullable FormatException tryRead(
       Sheet sheet, MergedRanges merges, ReaderOptions options) {
     String label = "sheet " + SheetNames.quoted(sheet);
-    Members.Member member =
+    ArchiveMembers.Member member =
         sheets.open(label, sink -> readers.open(options, overlap.observe(sheet, sink)));
     try (Book.Rows rows = book.rows(sheet)) {
       var table = new SheetTable(merges, new CsvFeed(layer, book.format(), member));

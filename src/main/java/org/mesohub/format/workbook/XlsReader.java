@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.container.Layer;
-import org.mesohub.format.container.Spool;
+import org.mesohub.format.container.InputSpool;
 import org.mesohub.format.container.SpoolingReader;
 import org.mesohub.format.container.TextReaders;
 
@@ -35,11 +35,11 @@ public final class XlsReader extends SpoolingReader {
   }
 
   @Override
-  protected void read(Spool input) {
+  protected void read(InputSpool input) {
     Workbook.read(new BiffBook(stream(input), layer), layer, readers);
   }
 
-  private byte[] stream(Spool input) {
+  private byte[] stream(InputSpool input) {
     if (Workbook.DECODING.call(() -> input.read(0, 1)).get() != COMPOUND_FIRST) {
       reserve(layer, HEAP_PER_BYTE * input.length());
       return Workbook.DECODING.call(() -> input.read(0, (int) input.length())).array();

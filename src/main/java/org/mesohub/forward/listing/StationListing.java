@@ -28,7 +28,7 @@ import org.mesohub.query.StationPositions;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
 import org.mesohub.station.Renames;
 
@@ -74,7 +74,7 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
         ? with(
             station,
             former.isEmpty() ? key : new StationKey(key.network(), former.get(0)),
-            History.NONE)
+            RecordHistory.NONE)
         : station;
   }
 
@@ -138,7 +138,7 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
             .toList());
   }
 
-  private static StationInfo with(StationInfo one, StationKey key, History history) {
+  private static StationInfo with(StationInfo one, StationKey key, RecordHistory history) {
     return new StationInfo(
         key,
         one.description(),
@@ -153,15 +153,15 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
   }
 
   /** A peer sends no history that says no more than its description. */
-  private static History history(StationInfo one) {
-    return one.history().equals(History.NONE) && !one.source().isEmpty()
-        ? History.of(one.description())
+  private static RecordHistory history(StationInfo one) {
+    return one.history().equals(RecordHistory.NONE) && !one.source().isEmpty()
+        ? RecordHistory.of(one.description())
         : one.history();
   }
 
   /** The records of one cluster over those of another; undated ones do not hide a move. */
-  private static History overlaid(StationInfo top, StationInfo bottom) {
-    History upper = history(top);
+  private static RecordHistory overlaid(StationInfo top, StationInfo bottom) {
+    RecordHistory upper = history(top);
     var edits = new ArrayList<Edit>();
     for (Period period : upper.periods()) {
       for (Change change : PeerEditCodec.changes(period, upper.periods().size() == 1).toList()) {
@@ -194,8 +194,8 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
             && named.lastMicros() >= rest.lastMicros()
             && !named.latitude().isEmpty();
     List<StationPlace> places = StationPlace.merged(one.places(), other.places());
-    History history =
-        rest.history().equals(History.NONE) && !detailed ? named.history() : overlaid(named, rest);
+    RecordHistory history =
+        rest.history().equals(RecordHistory.NONE) && !detailed ? named.history() : overlaid(named, rest);
     return new StationInfo(
         one.key(),
         new StationPositions(history, places)
@@ -228,13 +228,13 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
   }
 
   private static StationInfo withoutAuthors(StationInfo one) {
-    History history = one.history();
+    RecordHistory history = one.history();
     return history.notes().isEmpty()
         ? one
         : with(
             one,
             one.key(),
-            new History(
+            new RecordHistory(
                 history.periods(),
                 history.notes().stream().map(PeerEditCodec::exported).toList(),
                 history.formerIds()));

@@ -424,7 +424,7 @@ public final class Exchange {
 
   /** Responds with a finished body, or with 304 if the client has these bytes. */
   public void reply(String mediaType, ByteBuilder body) {
-    if (Download.applies(rc.request(), mediaType)) {
+    if (SpooledBody.applies(rc.request(), mediaType)) {
       download(mediaType, "", BodySource.of(new BodyEncoder(false).finish(body)));
       return;
     }
@@ -493,7 +493,7 @@ public final class Exchange {
       String key,
       Function<BodyEncoder, BodySource> create,
       Runnable close) {
-    boolean isFile = Download.applies(rc.request(), mediaType);
+    boolean isFile = SpooledBody.applies(rc.request(), mediaType);
     boolean gzip =
         !isFile && !mediaType.startsWith("image/") && BodyEncoder.isAccepted(rc.request());
     String control = String.valueOf(rc.request().getHeader("cache-control"));
@@ -558,8 +558,8 @@ public final class Exchange {
     String agent = String.valueOf(rc.request().getHeader("user-agent"));
     String partial = Boolean.toString(completeness.isPartialAllowed());
     String reader = TextHash.of(Stream.of(caller.name(), host(), agent, partial, requestKey()));
-    var keys = new Download.Keys(caller.name(), reader, contentKey);
-    var download = new Download(context, rc.request(), web.guard().spool(), keys, body);
+    var keys = new SpooledBody.Keys(caller.name(), reader, contentKey);
+    var download = new SpooledBody(context, rc.request(), web.guard().spool(), keys, body);
     pump(
         download,
         () -> {

@@ -41,7 +41,7 @@ import org.mesohub.web.edr.EdrPlan;
 import org.mesohub.web.edr.EdrRequest;
 import org.mesohub.web.edr.EdrRequest.Kind;
 import org.mesohub.web.edr.EdrResult;
-import org.mesohub.web.edr.Piece;
+import org.mesohub.web.edr.ResponsePart;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.table.TableColumns;
 
@@ -154,7 +154,7 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
         exchange,
         JSON,
         TimeRange.ALL,
-        found -> List.of(Piece.of(documents(exchange).collection(found))).iterator());
+        found -> List.of(ResponsePart.of(documents(exchange).collection(found))).iterator());
   }
 
   private void locations(Exchange exchange) {
@@ -170,7 +170,7 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
       Exchange exchange,
       String mediaType,
       TimeRange range,
-      Function<EdrCollection, Iterator<Piece>> text) {
+      Function<EdrCollection, Iterator<ResponsePart>> text) {
     exchange.then(
         stations(exchange, range),
         known ->
@@ -185,7 +185,7 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
       String mediaType,
       Known known,
       List<EdrCollection> shown,
-      Supplier<Iterator<Piece>> text) {
+      Supplier<Iterator<ResponsePart>> text) {
     Stream<Object> key =
         Stream.concat(Stream.of(documents(exchange)), shown.stream().map(EdrCollection::columns));
     exchange.serveList(

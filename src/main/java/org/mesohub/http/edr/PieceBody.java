@@ -9,26 +9,26 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
-import org.mesohub.web.edr.Piece;
+import org.mesohub.web.edr.ResponsePart;
 
 /** A body that is rendered on workers, a part at a time. */
 final class PieceBody implements BodySource {
   private final Vertx vertx;
-  private final Supplier<Iterator<Piece>> open;
+  private final Supplier<Iterator<ResponsePart>> open;
   private final BodyEncoder encoder;
-  private @Nullable Iterator<Piece> pieces;
+  private @Nullable Iterator<ResponsePart> pieces;
 
   /**
    * @param open called once, on a worker; must return at least one piece
    */
-  PieceBody(Vertx vertx, Supplier<Iterator<Piece>> open, BodyEncoder encoder) {
+  PieceBody(Vertx vertx, Supplier<Iterator<ResponsePart>> open, BodyEncoder encoder) {
     this.vertx = vertx;
     this.open = open;
     this.encoder = encoder;
   }
 
   /** Renders the next pieces. */
-  static ByteBuilder part(Iterator<Piece> pieces) {
+  static ByteBuilder part(Iterator<ResponsePart> pieces) {
     var text = new ByteBuilder(PART_BYTES);
     while (text.size() < 4 * PART_BYTES && pieces.hasNext()) {
       pieces.next().write(text);
@@ -42,7 +42,7 @@ final class PieceBody implements BodySource {
   }
 
   private @Nullable Buffer render() {
-    Iterator<Piece> rest = pieces == null ? open.get() : pieces;
+    Iterator<ResponsePart> rest = pieces == null ? open.get() : pieces;
     pieces = rest;
     if (!rest.hasNext()) {
       return null;

@@ -30,7 +30,7 @@ import org.mesohub.query.StationTimeline;
 import org.mesohub.query.StoredStations;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.Description;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Located;
 import org.mesohub.web.Site;
 import org.mesohub.web.erddap.Dataset;
@@ -297,7 +297,7 @@ public final class StationCache {
 
   /** A station at its recorded positions, regardless of its rows. */
   private static Site listed(StationInfo info) {
-    History history = info.history();
+    RecordHistory history = info.history();
     if (history.isDetailed()) {
       Description first = history.periods().get(0).description();
       return Site.of(info.key()).with(first, StationTimeline.of(history, first, List.of()));

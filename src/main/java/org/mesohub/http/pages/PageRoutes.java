@@ -126,7 +126,7 @@ public final class PageRoutes {
 
   private void stations(Exchange exchange) {
     exchange.putDate();
-    var search = new StationSearch(exchange.params());
+    var search = new StationLookup(exchange.params());
     reply(
         exchange,
         sites(exchange, Selection.ALL)

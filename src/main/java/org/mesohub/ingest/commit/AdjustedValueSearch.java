@@ -20,7 +20,7 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Rules;
 import org.mesohub.query.StoredVersions;
@@ -72,7 +72,7 @@ final class AdjustedValueSearch {
     this.store = store;
     this.rules = store.at().edits().rules().adjustments();
     this.rows = rows;
-    Coverage coverage = rules.coverStored(rows);
+    RuleCoverage coverage = rules.coverStored(rows);
     for (ColumnVector cells : rows.columns()) {
       boolean[] covered = coverage.adjusted(cells.column());
       if (covered != null) {
@@ -132,7 +132,7 @@ final class AdjustedValueSearch {
       return Map.of();
     }
     var found = new HashMap<RowKey, Edit>();
-    Coverage coverage = rules.coverStored(rows);
+    RuleCoverage coverage = rules.coverStored(rows);
     for (ColumnVector cells : rows.columns()) {
       coverage.forEachChange(
           cells,
@@ -184,7 +184,7 @@ final class AdjustedValueSearch {
     try (VersionCursor versions = store.of(byKey.navigableKeySet())) {
       for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
         ObservationBatch stored = fold.fold(batch).rows();
-        Coverage coverage = rules.coverStored(stored);
+        RuleCoverage coverage = rules.coverStored(stored);
         List<List<Integer>> matches =
             IntStream.range(0, stored.rows())
                 .mapToObj(row -> byKey.getOrDefault(RowKey.of(stored, row), List.of()))
@@ -220,20 +220,20 @@ final class AdjustedValueSearch {
    *
    * @param matches per row of the other cells, the incoming rows with its key
    */
-  private static Coverage.Step marker(
+  private static RuleCoverage.Step marker(
       ColumnVector given, List<List<Integer>> matches, boolean[] equal) {
     return (cells, from, to) -> {
       Units.Conversion conversion = Units.conversion(cells.column().unit(), given.column().unit());
       for (int at = from; at < to; at++) {
         for (int row : matches.get(at)) {
           if (cells.isPresent(at) && given.isPresent(row)) {
-            double value = Coverage.value(given, row);
+            double value = RuleCoverage.value(given, row);
             double step =
                 given instanceof ColumnVector.Decimals
                     ? Math.min(STEP_MAX, Decimal.toDouble(1, given.states()[row]))
                     : 0;
             equal[row] |=
-                Math.abs(value - conversion.apply(Coverage.value(cells, at)))
+                Math.abs(value - conversion.apply(RuleCoverage.value(cells, at)))
                     <= step / 2 + FLOAT_ERROR * Math.abs(value);
           }
         }

@@ -23,7 +23,7 @@ import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
 import org.mesohub.station.Renames;
 import org.mesohub.store.StoreException;
@@ -85,7 +85,7 @@ final class MovedCoordinates {
     ObservationBatch cells =
         new Channels(changed.columns().stream().map(ColumnVector::column).toList(), COLUMNS)
             .apply(changed);
-    var histories = new HashMap<StationKey, History>();
+    var histories = new HashMap<StationKey, RecordHistory>();
     var found = new HashSet<RowKey>();
     // A download has the current id, so it is new beside the rows of a former one.
     var byOtherId = new TreeMap<RowKey, RowKey>();
@@ -94,7 +94,7 @@ final class MovedCoordinates {
       if (cells.columns().stream().noneMatch(column -> column.isPresent(row))) {
         continue;
       }
-      History history =
+      RecordHistory history =
           histories.computeIfAbsent(
               renames.current(key.station(), key.timeMicros()),
               id -> store.engine().history(store.at(), id));
@@ -121,7 +121,7 @@ final class MovedCoordinates {
     return found;
   }
 
-  private static boolean isOfMove(ObservationBatch cells, int row, History history) {
+  private static boolean isOfMove(ObservationBatch cells, int row, RecordHistory history) {
     Period record = history.at(cells.timeMicros()[row]);
     for (int i = 0; i < COLUMNS.size(); i++) {
       var column = (ColumnVector.Decimals) cells.columns().get(i);

@@ -27,7 +27,7 @@ import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Join;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Renames;
@@ -140,14 +140,14 @@ public record EditService(
   }
 
   @Override
-  public Future<SortedMap<StationKey, History>> histories(Filter filter) {
+  public Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter) {
     return read(
         filter,
         (state, commit) -> {
           var latest = writer.described(state);
           var described = commit < state.edits().commit() ? latest.asOf(commit) : latest;
           Renames renames = described.ledger().renames();
-          SortedMap<StationKey, History> found = new TreeMap<>();
+          SortedMap<StationKey, RecordHistory> found = new TreeMap<>();
           Predicate<StationKey> selected = selected(filter, renames);
           // A station may be described under another spelling of its network.
           Stream<StationKey> spelt =

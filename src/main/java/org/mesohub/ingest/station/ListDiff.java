@@ -19,7 +19,7 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.HistoryBuilder;
 import org.mesohub.station.Period;
 import org.mesohub.station.Stamp;
@@ -66,11 +66,11 @@ public final class ListDiff {
     lines.sort(Comparator.comparingLong(line -> line.period().fromMicros()));
     List<Edit> known = described.entries(key);
     boolean isNew = !described.keys().contains(key);
-    History before = described.history(key, known);
+    RecordHistory before = described.history(key, known);
     var history = new HistoryBuilder(before);
     Set<String> swapped = history.swappedVariables();
     Set<Map.Entry<TimeRange, Change>> beforeCommand = beforeLastCommand(known);
-    History ownBefore = described.ownHistory(key);
+    RecordHistory ownBefore = described.ownHistory(key);
     HistoryBuilder own = ownBefore == null ? null : new HistoryBuilder(ownBefore);
     boolean isDated = lines.stream().anyMatch(ListDiff::isDated);
     long count = 0;
@@ -100,7 +100,7 @@ public final class ListDiff {
       }
     }
     requireWithinLimit(key, history.details());
-    History after = history.build();
+    RecordHistory after = history.build();
     if (isNew) {
       newStations++;
     } else {
@@ -145,7 +145,7 @@ public final class ListDiff {
   }
 
   /** Whether an undated line says something that holds in no period. */
-  private static boolean isOverruled(List<Edit> lines, History history) {
+  private static boolean isOverruled(List<Edit> lines, RecordHistory history) {
     return lines.stream()
         .filter(line -> !isDated(line))
         .map(Edit::change)

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.mesohub.observation.StationKey;
 import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 
 /**
  * Finds the lines of a station's earlier lists without which its history is the same: now, after a
@@ -29,7 +29,7 @@ final class SupersededLines {
   private final Set<Edit> found;
 
   /** The histories that must stay, by the entries that make them. */
-  private final Map<List<Edit>, History> expected = new IdentityHashMap<>();
+  private final Map<List<Edit>, RecordHistory> expected = new IdentityHashMap<>();
 
   private SupersededLines(DescribedStations described, StationKey key, Set<Edit> found) {
     this.described = described;
@@ -92,7 +92,7 @@ final class SupersededLines {
     }
   }
 
-  private History history(List<Edit> entries) {
+  private RecordHistory history(List<Edit> entries) {
     return described.history(key, entries.stream().filter(edit -> !found.contains(edit)).toList());
   }
 

@@ -25,28 +25,28 @@ final class Background {
   static final double RADIUS_KM = 300;
   private static final int ROUNDS_MAX = 12;
 
-  private final Map<StationKey, List<Site>> sites;
+  private final Map<StationKey, List<CheckedSite>> sites;
   private final Rules rules;
   private final TimeRange context;
-  private final Map<Site, Map<Column, Series>> bySite = new LinkedHashMap<>();
+  private final Map<CheckedSite, Map<Column, CheckedSeries>> bySite = new LinkedHashMap<>();
 
-  Background(Collection<Site> sites, Rules rules, TimeRange context) {
-    this.sites = sites.stream().collect(Collectors.groupingBy(Site::station));
+  Background(Collection<CheckedSite> sites, Rules rules, TimeRange context) {
+    this.sites = sites.stream().collect(Collectors.groupingBy(CheckedSite::station));
     this.rules = rules;
     this.context = context;
   }
 
   /** Adds rows. Those before the context count only for the monthly limits. */
   void add(ObservationBatch batch) {
-    List<Cells> columns = Cells.of(batch, rules);
+    List<CheckedCells> columns = CheckedCells.of(batch, rules);
     long[] times = batch.timeMicros();
-    Cells.forEachRun(
+    CheckedCells.forEachRun(
         batch,
         columns,
         sites,
         (site, from, to) -> {
-          for (Cells cells : columns) {
-            Series series = null;
+          for (CheckedCells cells : columns) {
+            CheckedSeries series = null;
             for (int row = from; row < to; row++) {
               if (cells.isPresent(row) && !cells.isBad(row)) {
                 series = series == null ? series(site, cells) : series;
@@ -66,43 +66,43 @@ final class Background {
   }
 
   /** The series of a column; an empty one if it had no values. */
-  Series series(Site site, Cells cells) {
+  CheckedSeries series(CheckedSite site, CheckedCells cells) {
     return bySite
         .computeIfAbsent(site, absent -> new HashMap<>())
         .computeIfAbsent(
             cells.quantity,
             quantity ->
-                new Series(
+                new CheckedSeries(
                     site, quantity, cells.limits, site.stored().intersect(context).toMicros()));
   }
 
   /** Analyses the series after the last rows, and prepares the checks of some sites in a range. */
-  void finish(Set<Site> checked, TimeRange range) {
+  void finish(Set<CheckedSite> checked, TimeRange range) {
     bySite.values().forEach(site -> TemporalChecks.finish(site.values()));
-    List<Series> all = bySite.values().stream().flatMap(site -> site.values().stream()).toList();
-    for (List<Series> variable :
+    List<CheckedSeries> all = bySite.values().stream().flatMap(site -> site.values().stream()).toList();
+    for (List<CheckedSeries> variable :
         all.stream()
-            .filter(Series::isHourly)
+            .filter(CheckedSeries::isHourly)
             .collect(Collectors.groupingBy(series -> series.quantity.variable()))
             .values()) {
       link(variable);
-      List<Series> linked =
+      List<CheckedSeries> linked =
           variable.stream().filter(series -> series.neighbours.size() >= NEIGHBOURS_MIN).toList();
       rejectShifts(linked);
-      for (Series series : linked) {
+      for (CheckedSeries series : linked) {
         series.hourly = checked.contains(series.site) ? new HourlyCheck(series, range) : null;
       }
     }
-    all.forEach(Series::sortFaults);
+    all.forEach(CheckedSeries::sortFaults);
   }
 
   /** Gives each series of a variable its neighbours, of which a site contributes one. */
-  private static void link(List<Series> variable) {
-    Comparator<Series> preferred =
-        Comparator.<Series>comparingInt(series -> series.firstHour() - series.endHour())
+  private static void link(List<CheckedSeries> variable) {
+    Comparator<CheckedSeries> preferred =
+        Comparator.<CheckedSeries>comparingInt(series -> series.firstHour() - series.endHour())
             .thenComparing(series -> series.quantity);
-    var principal = new LinkedHashMap<Site, Series>();
-    for (Series series : variable) {
+    var principal = new LinkedHashMap<CheckedSite, CheckedSeries>();
+    for (CheckedSeries series : variable) {
       if (series.isStandard()) {
         principal.merge(series.site, series, (a, b) -> preferred.compare(a, b) <= 0 ? a : b);
       }
@@ -116,12 +116,12 @@ final class Background {
    * A faulty station shifts the residuals of its neighbours too, but by less. So each round rejects
    * only the offsets that are the largest among their neighbours, and the rest are tested again.
    */
-  private static void rejectShifts(List<Series> linked) {
-    var levels = new LinkedHashMap<Series, List<Shift>>();
-    List<Series> pending = linked;
+  private static void rejectShifts(List<CheckedSeries> linked) {
+    var levels = new LinkedHashMap<CheckedSeries, List<Shift>>();
+    List<CheckedSeries> pending = linked;
     for (int round = 0; round < ROUNDS_MAX && !pending.isEmpty(); round++) {
-      var offsets = new LinkedHashMap<Series, List<Shift>>();
-      for (Series series : pending) {
+      var offsets = new LinkedHashMap<CheckedSeries, List<Shift>>();
+      for (CheckedSeries series : pending) {
         var differences = new DailyDifferences(series);
         double[] level = differences.level();
         series.hasBaseline |= OffsetSearch.hasBaseline(level);
@@ -129,7 +129,7 @@ final class Background {
         offsets.put(series, OffsetSearch.find(differences, level));
         levels.put(series, series.isStandard() ? LevelSearch.find(differences, level) : List.of());
       }
-      var changed = new HashSet<Series>();
+      var changed = new HashSet<CheckedSeries>();
       offsets.forEach(
           (series, shifts) -> {
             for (Shift shift : shifts) {

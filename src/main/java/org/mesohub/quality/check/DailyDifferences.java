@@ -13,7 +13,7 @@ final class DailyDifferences {
 
   private static final int HOURS_MIN = 4;
 
-  final Series series;
+  final CheckedSeries series;
   final int days;
 
   /** By neighbour and day, corrected for missing hours; NaN if most are missing. */
@@ -30,7 +30,7 @@ final class DailyDifferences {
   /** By neighbour, the difference that the elevations explain; NaN if one is unknown. */
   private final double[] explained;
 
-  DailyDifferences(Series series) {
+  DailyDifferences(CheckedSeries series) {
     this.series = series;
     firstDay = Math.floorDiv(series.firstHour(), 24);
     days = Math.floorDiv(series.endHour() - 1, 24) + 1 - firstDay;
@@ -58,7 +58,7 @@ final class DailyDifferences {
     }
   }
 
-  private float[] differences(Series other) {
+  private float[] differences(CheckedSeries other) {
     var means = new float[days];
     var present = new int[days];
     var byHour = new double[24];

@@ -169,7 +169,7 @@ final class DailyModel {
   }
 
   List<StationKey> neighbours() {
-    return Series.stations(
+    return CheckedSeries.stations(
         IntStream.of(used).mapToObj(differences.series.neighbours::get).toList());
   }
 }

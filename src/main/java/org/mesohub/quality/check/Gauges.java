@@ -60,19 +60,19 @@ final class Gauges {
 
   /** The nearest neighbours with a total on a day; the amounts ascend. */
   @SuppressWarnings("ArrayRecordComponent")
-  private record Around(List<Site> sites, double[] amounts, double limit) {
+  private record Around(List<CheckedSite> sites, double[] amounts, double limit) {
     double median() {
       return Sample.median(amounts);
     }
   }
 
-  private final Map<StationKey, List<Site>> sites;
-  private final Map<Site, float[]> totals = new LinkedHashMap<>();
+  private final Map<StationKey, List<CheckedSite>> sites;
+  private final Map<CheckedSite, float[]> totals = new LinkedHashMap<>();
   private final int firstDay;
   private final int days;
 
-  Gauges(Collection<Site> sites, TimeRange context) {
-    this.sites = sites.stream().collect(Collectors.groupingBy(Site::station));
+  Gauges(Collection<CheckedSite> sites, TimeRange context) {
+    this.sites = sites.stream().collect(Collectors.groupingBy(CheckedSite::station));
     firstDay = context.firstDay().epochDay();
     days = context.lastDay().epochDay() + 1 - firstDay;
   }
@@ -80,7 +80,7 @@ final class Gauges {
   /** A day with low coverage is stored as infinity: it has reports, but no total. */
   void add(Observations.DailyTotal total) {
     int day = total.day().epochDay() - firstDay;
-    for (Site site : sites.getOrDefault(total.station(), List.of())) {
+    for (CheckedSite site : sites.getOrDefault(total.station(), List.of())) {
       if (day >= 0 && day < days && site.period().contains(total.day().startMicros())) {
         float[] own = totals.get(site);
         if (own == null) {
@@ -100,21 +100,21 @@ final class Gauges {
    * @param sensors as {@link RowChecks#gauges}
    */
   void check(
-      Set<Site> checked,
-      Map<Site, SortedMap<Integer, TimeRange>> sensors,
+      Set<CheckedSite> checked,
+      Map<CheckedSite, SortedMap<Integer, TimeRange>> sensors,
       TimeRange range,
       Rules rules,
-      Checks.Outcomes outcomes) {
+      CheckSuite.Outcomes outcomes) {
     var index = new NearestSites<>(totals.keySet().stream(), site -> site);
-    for (Site site : checked) {
+    for (CheckedSite site : checked) {
       SortedMap<Integer, TimeRange> own = sensors.getOrDefault(site, new TreeMap<>());
       float[] daily = totals.get(site);
       if (daily != null) {
-        List<Site> near = index.near(site, Background.NEIGHBOURS_MAX, RADIUS_KM);
+        List<CheckedSite> near = index.near(site, Background.NEIGHBOURS_MAX, RADIUS_KM);
         new Gauge(site, daily, own, near, range, rules, outcomes).check();
       } else if (!own.isEmpty()) {
         // Its reports give no totals, as rates do not.
-        TimeRange period = own.values().stream().reduce(Checks::hull).orElseThrow();
+        TimeRange period = own.values().stream().reduce(CheckSuite::hull).orElseThrow();
         List<Integer> omitted =
             IntStream.rangeClosed(period.firstDay().epochDay(), period.lastDay().epochDay())
                 .mapToObj(day -> day - firstDay)
@@ -125,7 +125,7 @@ final class Gauges {
   }
 
   private void omit(
-      Site site, Unchecked.Reason reason, List<Integer> omitted, Checks.Outcomes outcomes) {
+      CheckedSite site, Unchecked.Reason reason, List<Integer> omitted, CheckSuite.Outcomes outcomes) {
     long from = start(omitted.get(0));
     long to = start(omitted.get(omitted.size() - 1) + 1);
     for (Check check : List.of(Check.DRY_GAUGE, Check.WET_GAUGE)) {
@@ -134,7 +134,7 @@ final class Gauges {
     }
   }
 
-  private double total(Site site, int day) {
+  private double total(CheckedSite site, int day) {
     float[] own = totals.get(site);
     return own != null && day >= 0 && day < days && Float.isFinite(own[day])
         ? own[day]
@@ -146,26 +146,26 @@ final class Gauges {
   }
 
   private final class Gauge {
-    private final Site site;
+    private final CheckedSite site;
     private final float[] own;
     private final SortedMap<Integer, TimeRange> sensors;
-    private final List<Site> near;
+    private final List<CheckedSite> near;
     private final TimeRange range;
 
     /** Those of good or bad that concern its precipitation. */
     private final List<Edit> flags;
 
-    private final Checks.Outcomes outcomes;
+    private final CheckSuite.Outcomes outcomes;
     private final @Nullable Around[] around = new @Nullable Around[days];
 
     Gauge(
-        Site site,
+        CheckedSite site,
         float[] own,
         SortedMap<Integer, TimeRange> sensors,
-        List<Site> near,
+        List<CheckedSite> near,
         TimeRange range,
         Rules rules,
-        Checks.Outcomes outcomes) {
+        CheckSuite.Outcomes outcomes) {
       this.site = site;
       this.own = own;
       this.sensors = sensors;
@@ -211,7 +211,7 @@ final class Gauges {
     }
 
     private @Nullable Around around(int day) {
-      List<Site> used =
+      List<CheckedSite> used =
           near.stream()
               .filter(other -> !Double.isNaN(total(other, day)))
               .limit(NEIGHBOURS_MAX)
@@ -232,7 +232,7 @@ final class Gauges {
     /** Includes the adjacent days for observers, whose days end at other hours. */
     private double wettestAround(int day) {
       double wettest = 0;
-      for (Site other : at(day).sites) {
+      for (CheckedSite other : at(day).sites) {
         int margin = isDaily(site) || isDaily(other) ? 1 : 0;
         for (int adjacent = day - margin; adjacent <= day + margin; adjacent++) {
           wettest = total(other, adjacent) > wettest ? total(other, adjacent) : wettest;
@@ -322,7 +322,7 @@ final class Gauges {
               value,
               Double.NaN,
               expected,
-              at(selected.get(0)).sites.stream().map(Site::station).toList(),
+              at(selected.get(0)).sites.stream().map(CheckedSite::station).toList(),
               "%s while its neighbours had %s"
                   .formatted(Finding.amount(value, "mm"), Finding.amount(expected, "mm")),
               wrong));
@@ -335,7 +335,7 @@ final class Gauges {
         && Objects.requireNonNull(Target.parse(flag.variable())).overlaps(ANY_GAUGE);
   }
 
-  private static boolean isDaily(Site site) {
+  private static boolean isDaily(CheckedSite site) {
     return site.rowsPerDay() < 2;
   }
 }

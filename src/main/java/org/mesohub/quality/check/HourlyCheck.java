@@ -28,17 +28,17 @@ final class HourlyCheck {
   /** The growth of the spread when only one adjacent hour is known. */
   private static final double ONE_SIDED = 1.4;
 
-  private final Series series;
+  private final CheckedSeries series;
   private final int firstHour;
   private final float[] expected;
   private final float[] tolerance;
   private final List<List<StationKey>> neighbours = new ArrayList<>(1);
 
   /** Covers the hours of a range. */
-  HourlyCheck(Series series, TimeRange range) {
+  HourlyCheck(CheckedSeries series, TimeRange range) {
     this.series = series;
-    firstHour = Math.max(series.firstHour(), Series.hourOf(range.fromMicros()) - 1);
-    int end = Math.min(series.endHour(), Series.hourOf(range.toMicros()) + 2);
+    firstHour = Math.max(series.firstHour(), CheckedSeries.hourOf(range.fromMicros()) - 1);
+    int end = Math.min(series.endHour(), CheckedSeries.hourOf(range.toMicros()) + 2);
     expected = new float[Math.max(0, end - firstHour)];
     tolerance = new float[expected.length];
     for (int from = firstHour; from < end; from += BLOCK_HOURS) {
@@ -50,7 +50,7 @@ final class HourlyCheck {
     int start = Math.max(series.firstHour(), from - MARGIN_HOURS) - 1;
     int end = Math.min(series.endHour(), to + MARGIN_HOURS) + 1;
     var model = new HourlyModel(series, start, end, new TimeRange(0, 0));
-    neighbours.add(Series.stations(model.neighbours));
+    neighbours.add(CheckedSeries.stations(model.neighbours));
     var estimates = new double[end - start];
     var residuals = new double[end - start];
     for (int i = 0; i < residuals.length; i++) {
@@ -150,13 +150,13 @@ final class HourlyCheck {
    * lie between their values.
    */
   double expected(long time, double value) {
-    int hour = Series.hourOf(time);
+    int hour = CheckedSeries.hourOf(time);
     double estimate = expected(hour);
     if (Double.isNaN(estimate) || (float) value == series.at(hour)) {
       return estimate;
     }
     double own = accepted(hour);
-    double other = accepted(time < hour * Series.HOUR ? hour - 1 : hour + 1);
+    double other = accepted(time < hour * CheckedSeries.HOUR ? hour - 1 : hour + 1);
     return Double.isNaN(other)
         ? own
         : Math.max(Math.min(own, other), Math.min(Math.max(own, other), value));
@@ -164,11 +164,11 @@ final class HourlyCheck {
 
   /** Only for a time with an expected value. */
   double tolerance(long time) {
-    return tolerance[Series.hourOf(time) - firstHour];
+    return tolerance[CheckedSeries.hourOf(time) - firstHour];
   }
 
   /** Only for a time with an expected value. */
   List<StationKey> neighbours(long time) {
-    return neighbours.get((Series.hourOf(time) - firstHour) / BLOCK_HOURS);
+    return neighbours.get((CheckedSeries.hourOf(time) - firstHour) / BLOCK_HOURS);
   }
 }

@@ -16,21 +16,21 @@ final class HourlyModel {
   /** The hours of the day are shrunk towards their mean as if by this many days of it. */
   static final double PRIOR_DAYS = 2;
 
-  final List<Series> neighbours = new ArrayList<>();
+  final List<CheckedSeries> neighbours = new ArrayList<>();
   private final double[][] usual = new double[NEIGHBOURS_MAX][];
   private final double[] weights = new double[NEIGHBOURS_MAX];
 
   /** Fits the hours {@code from} to {@code to - 1}, without those in {@code excluded}. */
-  HourlyModel(Series series, int from, int to, TimeRange excluded) {
+  HourlyModel(CheckedSeries series, int from, int to, TimeRange excluded) {
     var own = new float[Math.max(0, to - from)];
     int present = 0;
     for (int i = 0; i < own.length; i++) {
-      own[i] = excluded.contains((from + i) * Series.HOUR) ? Float.NaN : series.at(from + i);
+      own[i] = excluded.contains((from + i) * CheckedSeries.HOUR) ? Float.NaN : series.at(from + i);
       present += Float.isNaN(own[i]) ? 0 : 1;
     }
     // Neighbours that report less often are used only if there are few others.
     for (int needed : new int[] {present / 2, 0}) {
-      for (Series other : series.neighbours) {
+      for (CheckedSeries other : series.neighbours) {
         if (neighbours.size() < (needed > 0 ? NEIGHBOURS_MAX : 5) && !neighbours.contains(other)) {
           fit(own, from, other, Math.max(COMMON_HOURS_MIN, needed), series.spatial().scale());
         }
@@ -38,7 +38,7 @@ final class HourlyModel {
     }
   }
 
-  private void fit(float[] own, int from, Series other, int needed, double scale) {
+  private void fit(float[] own, int from, CheckedSeries other, int needed, double scale) {
     double sum = 0;
     int count = 0;
     for (int i = 0; i < own.length; i++) {

@@ -56,7 +56,7 @@ final class LevelSearch {
   /** Adds a shift if most neighbours differ by more than their allowance. */
   private static void confirm(
       DailyDifferences differences, int from, int to, double amount, List<Shift> found) {
-    Series series = differences.series;
+    CheckedSeries series = differences.series;
     Limits.Spatial limits = series.spatial();
     var departures = new TreeMap<Integer, Sample>();
     for (int day = from; day < to; day++) {
@@ -64,10 +64,10 @@ final class LevelSearch {
         departures.computeIfAbsent(i, absent -> new Sample()).add(differences.departure(i, day));
       }
     }
-    var witnesses = new ArrayList<Series>();
+    var witnesses = new ArrayList<CheckedSeries>();
     departures.forEach(
         (i, departure) -> {
-          Series other = series.neighbours.get(i);
+          CheckedSeries other = series.neighbours.get(i);
           double height = Math.abs(series.site.elevation() - other.site.elevation()) / 1_000;
           double allowance =
               limits.level() / 2
@@ -84,7 +84,7 @@ final class LevelSearch {
               differences.hour(from),
               differences.hour(to),
               amount,
-              Series.stations(witnesses)));
+              CheckedSeries.stations(witnesses)));
     }
   }
 }

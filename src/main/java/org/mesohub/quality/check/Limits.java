@@ -18,12 +18,12 @@ record Limits(Step step, Persistence persistence, double climateMargin, @Nullabl
    */
   record Step(double base, double perRootHour, boolean smooth) {
     /** Beyond this, the diurnal cycle and fronts allow any change. */
-    static final long GAP_MAX = 3 * Series.HOUR;
+    static final long GAP_MAX = 3 * CheckedSeries.HOUR;
 
     double limit(long gapMicros) {
       return gapMicros > GAP_MAX
           ? Double.NaN
-          : base + perRootHour * Math.sqrt(gapMicros / (double) Series.HOUR);
+          : base + perRootHour * Math.sqrt(gapMicros / (double) CheckedSeries.HOUR);
     }
   }
 

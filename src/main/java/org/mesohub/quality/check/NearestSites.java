@@ -17,26 +17,26 @@ final class NearestSites<T> {
   private static final double KM_PER_METRE = 0.1;
 
   private final List<T> items;
-  private final Site[] sites;
+  private final CheckedSite[] sites;
   private final double[] latitudes;
 
   /** Cartesian coordinates in kilometres, three for each site. */
   private final double[] points;
 
   /** Ignores the items without a position. */
-  NearestSites(Stream<T> all, Function<T, Site> site) {
+  NearestSites(Stream<T> all, Function<T, CheckedSite> site) {
     items =
         all.filter(item -> site.apply(item).hasPosition())
             .sorted(
                 Comparator.comparing(
-                    site, Comparator.comparingDouble(Site::latitude).thenComparing(Site::station)))
+                    site, Comparator.comparingDouble(CheckedSite::latitude).thenComparing(CheckedSite::station)))
             .toList();
-    sites = items.stream().map(site).toArray(Site[]::new);
-    latitudes = Stream.of(sites).mapToDouble(Site::latitude).toArray();
+    sites = items.stream().map(site).toArray(CheckedSite[]::new);
+    latitudes = Stream.of(sites).mapToDouble(CheckedSite::latitude).toArray();
     points = Stream.of(sites).flatMapToDouble(one -> Arrays.stream(point(one))).toArray();
   }
 
-  private static double[] point(Site site) {
+  private static double[] point(CheckedSite site) {
     double north = Math.toRadians(site.latitude());
     double east = Math.toRadians(site.longitude());
     double parallel = EARTH_RADIUS_KM * Math.cos(north);
@@ -46,7 +46,7 @@ final class NearestSites<T> {
   }
 
   /** The nearest items of other stations within a radius whose records overlap the site's. */
-  List<T> near(Site centre, int count, double radiusKm) {
+  List<T> near(CheckedSite centre, int count, double radiusKm) {
     if (!centre.hasPosition()) {
       return List.of();
     }

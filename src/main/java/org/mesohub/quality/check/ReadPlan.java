@@ -23,7 +23,7 @@ import org.mesohub.observation.TimeRange;
  * @param earlierYears the range's calendar months in earlier years, ascending, before the context
  */
 record ReadPlan(
-    Set<Site> checked, Set<Site> needed, TimeRange context, List<TimeRange> earlierYears) {
+    Set<CheckedSite> checked, Set<CheckedSite> needed, TimeRange context, List<TimeRange> earlierYears) {
   private static final int DAYS_BEFORE_MAX = 120;
   private static final int DAYS_AFTER_MAX = 35;
   private static final int DAYS_MIN = 4;
@@ -37,13 +37,13 @@ record ReadPlan(
    * @param range within the records of the selected sites
    */
   static List<ReadPlan> of(
-      List<Site> all,
-      List<Site> selected,
+      List<CheckedSite> all,
+      List<CheckedSite> selected,
       Set<String> variables,
       TimeRange range,
-      Checks.Budget budget) {
-    Map<Site, Set<Site>> neighbours = neighbours(all, selected, variables, range);
-    Set<Site> everyNeeded = new HashSet<>();
+      CheckSuite.Budget budget) {
+    Map<CheckedSite, Set<CheckedSite>> neighbours = neighbours(all, selected, variables, range);
+    Set<CheckedSite> everyNeeded = new HashSet<>();
     selected.forEach(site -> everyNeeded.addAll(needed(site, neighbours)));
     // Analysing an hour costs about as much as reading two rows.
     double rowsPerDay =
@@ -63,12 +63,12 @@ record ReadPlan(
     List<TimeRange> years = earlierYears(range, context, days - before - after);
 
     var plans = new ArrayList<ReadPlan>();
-    var checked = new LinkedHashSet<Site>();
-    var needed = new LinkedHashSet<Site>();
+    var checked = new LinkedHashSet<CheckedSite>();
+    var needed = new LinkedHashSet<CheckedSite>();
     // A gauge has a slot for every day, however short its record.
     long gaugeDays = (range.toMicros() - range.fromMicros()) / Day.MICROS;
     double hours = 0;
-    for (Site site : inBands(selected)) {
+    for (CheckedSite site : inBands(selected)) {
       if (hours > budget.groupHoursMax()) {
         plans.add(new ReadPlan(checked, needed, context, years));
         checked = new LinkedHashSet<>();
@@ -77,7 +77,7 @@ record ReadPlan(
       }
       checked.add(site);
       hours += 2 * hours(site, range);
-      for (Site other : needed(site, neighbours)) {
+      for (CheckedSite other : needed(site, neighbours)) {
         if (needed.add(other)) {
           hours += hours(other, context) + (other.hasGauge() ? gaugeDays : 0);
         }
@@ -87,7 +87,7 @@ record ReadPlan(
     return plans;
   }
 
-  private static double hours(Site site, TimeRange range) {
+  private static double hours(CheckedSite site, TimeRange range) {
     TimeRange held = site.stored().intersect(range);
     return Math.max(0, held.toMicros() - held.fromMicros())
         / (double) Day.MICROS
@@ -95,17 +95,17 @@ record ReadPlan(
   }
 
   /** An order in which consecutive sites share their neighbours. */
-  private static List<Site> inBands(List<Site> sites) {
+  private static List<CheckedSite> inBands(List<CheckedSite> sites) {
     return sites.stream()
         .sorted(
-            Comparator.<Site>comparingDouble(site -> Math.floor(site.latitude() / 5))
-                .thenComparingDouble(Site::longitude))
+            Comparator.<CheckedSite>comparingDouble(site -> Math.floor(site.latitude() / 5))
+                .thenComparingDouble(CheckedSite::longitude))
         .toList();
   }
 
-  private static Set<Site> needed(Site site, Map<Site, Set<Site>> neighbours) {
+  private static Set<CheckedSite> needed(CheckedSite site, Map<CheckedSite, Set<CheckedSite>> neighbours) {
     var needed = new LinkedHashSet<>(List.of(site));
-    for (Site near : neighbours.getOrDefault(site, Set.of())) {
+    for (CheckedSite near : neighbours.getOrDefault(site, Set.of())) {
       needed.add(near);
       needed.addAll(neighbours.getOrDefault(near, Set.of()));
     }
@@ -113,34 +113,34 @@ record ReadPlan(
   }
 
   /** The candidates, for any variable, of the selected sites and of their own candidates. */
-  private static Map<Site, Set<Site>> neighbours(
-      List<Site> all, List<Site> selected, Set<String> variables, TimeRange range) {
-    List<Site> active =
+  private static Map<CheckedSite, Set<CheckedSite>> neighbours(
+      List<CheckedSite> all, List<CheckedSite> selected, Set<String> variables, TimeRange range) {
+    List<CheckedSite> active =
         all.stream().filter(site -> !site.stored().intersect(range).isEmpty()).toList();
     // Variables that the same sites have share one index.
-    Set<List<Site>> holders = new LinkedHashSet<>();
+    Set<List<CheckedSite>> holders = new LinkedHashSet<>();
     for (String variable : variables) {
       Limits limits = Limits.BY_VARIABLE.get(variable);
       if (limits == null) {
-        holders.add(active.stream().filter(Site::hasGauge).toList());
+        holders.add(active.stream().filter(CheckedSite::hasGauge).toList());
       } else if (limits.spatial() != null) {
         // Daily tables must not displace the stations that report by the hour.
-        List<Site> own =
+        List<CheckedSite> own =
             active.stream().filter(site -> site.variables().contains(variable)).toList();
         holders.add(own);
         holders.add(own.stream().filter(site -> site.rowsPerDay() >= 2).toList());
       }
     }
-    var neighbours = new HashMap<Site, Set<Site>>();
-    for (List<Site> sites : holders) {
+    var neighbours = new HashMap<CheckedSite, Set<CheckedSite>>();
+    for (List<CheckedSite> sites : holders) {
       var index = new NearestSites<>(sites.stream(), site -> site);
       var pending = new HashSet<>(sites);
-      Collection<Site> ring = selected;
+      Collection<CheckedSite> ring = selected;
       for (int depth = 0; depth < 2; depth++) {
-        var next = new LinkedHashSet<Site>();
-        for (Site site : ring) {
+        var next = new LinkedHashSet<CheckedSite>();
+        for (CheckedSite site : ring) {
           if (pending.remove(site)) {
-            List<Site> near = index.near(site, Background.NEIGHBOURS_MAX, Background.RADIUS_KM);
+            List<CheckedSite> near = index.near(site, Background.NEIGHBOURS_MAX, Background.RADIUS_KM);
             neighbours.computeIfAbsent(site, absent -> new LinkedHashSet<>()).addAll(near);
             next.addAll(near);
           }
@@ -152,14 +152,14 @@ record ReadPlan(
   }
 
   private static List<TimeRange> earlierYears(TimeRange range, TimeRange context, long daysMax) {
-    YearMonth first = Climate.monthOf(range.fromMicros());
-    YearMonth last = Climate.monthOf(range.toMicros() - 1);
+    YearMonth first = MonthlyLimits.monthOf(range.fromMicros());
+    YearMonth last = MonthlyLimits.monthOf(range.toMicros() - 1);
     var years = new ArrayList<TimeRange>();
     long end = context.fromMicros();
     long days = 0;
     for (int back = 1; back <= YEARS_MAX; back++) {
       TimeRange months =
-          Climate.range(first.minusYears(back), last.minusYears(back))
+          MonthlyLimits.range(first.minusYears(back), last.minusYears(back))
               .intersect(new TimeRange(TimeRange.TIME_MIN_MICROS, end));
       if (!months.isEmpty()) {
         days += (months.toMicros() - months.fromMicros()) / Day.MICROS;

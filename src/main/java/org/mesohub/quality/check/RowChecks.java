@@ -19,11 +19,11 @@ import org.mesohub.quality.Rules;
 /** The second pass: tests each selected row against the {@link Background}. */
 final class RowChecks {
   private final Background background;
-  private final Map<StationKey, List<Site>> sites;
+  private final Map<StationKey, List<CheckedSite>> sites;
   private final Set<String> variables;
   private final Rules rules;
-  private final Checks.Outcomes outcomes;
-  private final Map<Series, SeriesReport> reports = new LinkedHashMap<>();
+  private final CheckSuite.Outcomes outcomes;
+  private final Map<CheckedSeries, SeriesReport> reports = new LinkedHashMap<>();
   private final Map<StationKey, Long> tested = new HashMap<>();
 
   /** A rule of consistency, and the position of the column that it compares with. */
@@ -34,31 +34,31 @@ final class RowChecks {
    */
   RowChecks(
       Background background,
-      Set<Site> sites,
+      Set<CheckedSite> sites,
       Set<String> variables,
       Rules rules,
-      Checks.Outcomes outcomes) {
+      CheckSuite.Outcomes outcomes) {
     this.background = background;
-    this.sites = sites.stream().collect(Collectors.groupingBy(Site::station));
+    this.sites = sites.stream().collect(Collectors.groupingBy(CheckedSite::station));
     this.variables = variables;
     this.rules = rules;
     this.outcomes = outcomes;
   }
 
   void add(ObservationBatch batch) {
-    List<Cells> columns = Cells.of(batch, rules);
+    List<CheckedCells> columns = CheckedCells.of(batch, rules);
     List<List<Partner>> partners = columns.stream().map(own -> partners(own, columns)).toList();
     long[] times = batch.timeMicros();
     var failed = new boolean[columns.size()][batch.rows()];
     var own = new @Nullable SeriesReport[columns.size()];
     var counted = new BitSet();
-    Cells.forEachRun(
+    CheckedCells.forEachRun(
         batch,
         columns,
         sites,
         (site, from, to) -> {
           for (int i = 0; i < own.length; i++) {
-            Cells cells = columns.get(i);
+            CheckedCells cells = columns.get(i);
             SeriesReport report = null;
             boolean reported = variables.contains(cells.column.variable());
             for (int row = from; row < to; row++) {
@@ -76,7 +76,7 @@ final class RowChecks {
           for (int i = 0; i < own.length; i++) {
             SeriesReport report = own[i];
             for (int row = from; row < to && report != null && !partners.get(i).isEmpty(); row++) {
-              Cells cells = columns.get(i);
+              CheckedCells cells = columns.get(i);
               int other = contradicted(cells, partners.get(i), columns, row);
               if (other >= 0) {
                 boolean explained = failed[i][row] || failed[other][row];
@@ -89,7 +89,7 @@ final class RowChecks {
         });
   }
 
-  private static List<Partner> partners(Cells own, List<Cells> columns) {
+  private static List<Partner> partners(CheckedCells own, List<CheckedCells> columns) {
     var partners = new ArrayList<Partner>();
     for (Consistency rule : Consistency.ALL) {
       for (int i = 0; i < columns.size(); i++) {
@@ -103,10 +103,10 @@ final class RowChecks {
 
   /** The position of the first column that a value contradicts; -1 for none. */
   private static int contradicted(
-      Cells cells, List<Partner> partners, List<Cells> columns, int row) {
+      CheckedCells cells, List<Partner> partners, List<CheckedCells> columns, int row) {
     if (cells.isPresent(row) && !cells.isSettled(row)) {
       for (Partner partner : partners) {
-        Cells other = columns.get(partner.column);
+        CheckedCells other = columns.get(partner.column);
         if (other.isPresent(row)
             && !other.isBad(row)
             && partner.rule.fails(cells.value(row), other.value(row))) {
@@ -117,25 +117,25 @@ final class RowChecks {
     return -1;
   }
 
-  private SeriesReport report(Site site, Cells cells) {
+  private SeriesReport report(CheckedSite site, CheckedCells cells) {
     return reports.computeIfAbsent(
         background.series(site, cells),
         series ->
             new SeriesReport(
                 series,
                 cells.column,
-                variables.contains(cells.column.variable()) ? outcomes : Checks.Outcomes.IGNORED));
+                variables.contains(cells.column.variable()) ? outcomes : CheckSuite.Outcomes.IGNORED));
   }
 
   /** By site and sensor number, the period from the first to the last value of a gauge. */
-  Map<Site, SortedMap<Integer, TimeRange>> gauges() {
-    var gauges = new HashMap<Site, SortedMap<Integer, TimeRange>>();
+  Map<CheckedSite, SortedMap<Integer, TimeRange>> gauges() {
+    var gauges = new HashMap<CheckedSite, SortedMap<Integer, TimeRange>>();
     reports.forEach(
         (series, report) -> {
           if (Gauges.VARIABLES.contains(series.quantity.variable())) {
             gauges
                 .computeIfAbsent(series.site, absent -> new TreeMap<>())
-                .merge(series.quantity.sensor(), report.period(), Checks::hull);
+                .merge(series.quantity.sensor(), report.period(), CheckSuite::hull);
           }
         });
     return gauges;

@@ -21,12 +21,12 @@ final class SeriesReport {
     long rows;
   }
 
-  private final Series series;
+  private final CheckedSeries series;
   private final Column column;
-  private final Checks.Outcomes outcomes;
+  private final CheckSuite.Outcomes outcomes;
   private final Map<Check, Omission> omissions = new EnumMap<>(Check.class);
-  private @Nullable Span span;
-  private @Nullable Span inconsistent;
+  private @Nullable FailureRun span;
+  private @Nullable FailureRun inconsistent;
 
   /** The faults before this position have ended. */
   private int nextFault;
@@ -40,14 +40,14 @@ final class SeriesReport {
   private double lastValue = Double.NaN;
   private boolean lastFailed;
 
-  SeriesReport(Series series, Column column, Checks.Outcomes outcomes) {
+  SeriesReport(CheckedSeries series, Column column, CheckSuite.Outcomes outcomes) {
     this.series = series;
     this.column = column;
     this.outcomes = outcomes;
   }
 
   /** Tests a present value; returns whether it is wrong. */
-  boolean test(Cells cells, int row, long time) {
+  boolean test(CheckedCells cells, int row, long time) {
     from = Math.min(from, time);
     to = time + 1;
     if (cells.isSettled(row)) {
@@ -76,7 +76,7 @@ final class SeriesReport {
     return failed;
   }
 
-  private boolean fails(Cells cells, int row, long time, double value) {
+  private boolean fails(CheckedCells cells, int row, long time, double value) {
     if (!cells.possible().contains(value)) {
       double limit = nearest(cells.possible(), value);
       return fail(cells, row, time, Check.RANGE, "what is possible", limit, List.of());
@@ -151,7 +151,7 @@ final class SeriesReport {
   }
 
   private boolean fail(
-      Cells cells,
+      CheckedCells cells,
       int row,
       long time,
       Check check,
@@ -160,13 +160,13 @@ final class SeriesReport {
       List<StationKey> neighbours) {
     if (span == null || !span.continues(cells.column, cause, true, time)) {
       close(span);
-      span = new Span(series.site.station(), cells.column, check, cause, neighbours, true, time);
+      span = new FailureRun(series.site.station(), cells.column, check, cause, neighbours, true, time);
     }
     span.add(time, cells.shown(row), cells.toShown(expected));
     return true;
   }
 
-  private void reportStep(Cells cells, int row, long time, boolean failed) {
+  private void reportStep(CheckedCells cells, int row, long time, boolean failed) {
     double before = cells.toShown(lastValue);
     String evidence =
         "changed by %s in %s; %s"
@@ -199,12 +199,12 @@ final class SeriesReport {
    *
    * @param explained whether one of the two has failed another check
    */
-  void contradicts(Cells cells, Cells other, int row, long time, boolean explained) {
+  void contradicts(CheckedCells cells, CheckedCells other, int row, long time, boolean explained) {
     String cause = other.column.variable();
     if (inconsistent == null || !inconsistent.continues(cells.column, cause, !explained, time)) {
       close(inconsistent);
       inconsistent =
-          new Span(
+          new FailureRun(
               series.site.station(),
               cells.column,
               Check.CONSISTENCY,
@@ -233,7 +233,7 @@ final class SeriesReport {
     omission.to = time;
   }
 
-  private @Nullable Span close(@Nullable Span open) {
+  private @Nullable FailureRun close(@Nullable FailureRun open) {
     if (open != null) {
       outcomes.found(open.finding());
     }

@@ -17,12 +17,12 @@ record Shift(Check check, int from, int to, double amount, List<StationKey> neig
     return from < other.to + hours && other.from < to + hours;
   }
 
-  private HourlyModel baseline(Series series) {
+  private HourlyModel baseline(CheckedSeries series) {
     return new HourlyModel(
         series,
         Math.max(series.firstHour(), from - BASELINE_HOURS),
         Math.min(series.endHour(), to + BASELINE_HOURS),
-        Series.during(from - 24, to + 24));
+        CheckedSeries.during(from - 24, to + 24));
   }
 
   /**
@@ -30,7 +30,7 @@ record Shift(Check check, int from, int to, double amount, List<StationKey> neig
    * a sea breeze or clear nights, favours some hours; an offset of a sensor does not. Infinite if
    * the hourly values do not show it.
    */
-  double diurnalRange(Series series) {
+  double diurnalRange(CheckedSeries series) {
     HourlyModel model = baseline(series);
     var medians = new DoubleSummaryStatistics();
     for (int quarter = 0; quarter < 4; quarter++) {
@@ -51,7 +51,7 @@ record Shift(Check check, int from, int to, double amount, List<StationKey> neig
   }
 
   /** The fault, with each end moved by up to a day to the hour at which the residual changes. */
-  Fault toFault(Series series) {
+  Fault toFault(CheckedSeries series) {
     HourlyModel model = baseline(series);
     int inset = Math.min(24, (to - from) / 2);
     int first = lastFaulty(series, model, from + inset - 1, from - 25, -1);
@@ -62,13 +62,13 @@ record Shift(Check check, int from, int to, double amount, List<StationKey> neig
     }
     return new Fault(
         check,
-        Series.during(first, last + 1),
+        CheckedSeries.during(first, last + 1),
         errors.count() == 0 ? amount : errors.mean(),
         neighbours);
   }
 
   /** Maximizes the evidence from {@code start} towards {@code end}, which is excluded. */
-  private int lastFaulty(Series series, HourlyModel model, int start, int end, int direction) {
+  private int lastFaulty(CheckedSeries series, HourlyModel model, int start, int end, int direction) {
     int best = start - direction;
     double sum = 0;
     double highest = 0;

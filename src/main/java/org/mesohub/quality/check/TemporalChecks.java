@@ -11,14 +11,14 @@ final class TemporalChecks {
   private static final int REPORTS_MIN = 10;
 
   /** The shortest of all persistence limits. */
-  private static final long FROZEN_MIN = 6 * Series.HOUR;
+  private static final long FROZEN_MIN = 6 * CheckedSeries.HOUR;
 
   /** A step that is taken back within this time makes the values between the two a spike. */
-  private static final long SPIKE_MAX = 6 * Series.HOUR;
+  private static final long SPIKE_MAX = 6 * CheckedSeries.HOUR;
 
   private record Run(long from, long to, double value) {
     double hours() {
-      return (to - from) / (double) Series.HOUR;
+      return (to - from) / (double) CheckedSeries.HOUR;
     }
 
     Fault fault() {
@@ -108,7 +108,7 @@ final class TemporalChecks {
   boolean isTooShort() {
     double hours = limits.persistence().fineHours();
     return !Double.isNaN(hours)
-        && (reports < REPORTS_MIN || lastTime - firstTime < hours * Series.HOUR);
+        && (reports < REPORTS_MIN || lastTime - firstTime < hours * CheckedSeries.HOUR);
   }
 
   private boolean isFrozen(Run run) {
@@ -124,13 +124,13 @@ final class TemporalChecks {
    * Rejects the faults of the series of one site, after their last values. A run that is too short
    * for its own limit counts if another variable froze with it, as when a logger repeats a report.
    */
-  static void finish(Collection<Series> site) {
+  static void finish(Collection<CheckedSeries> site) {
     var frozen = new ArrayList<Run>();
-    for (Series series : site) {
+    for (CheckedSeries series : site) {
       series.temporal.endRun();
       series.temporal.runs.stream().filter(series.temporal::isFrozen).forEach(frozen::add);
     }
-    for (Series series : site) {
+    for (CheckedSeries series : site) {
       TemporalChecks own = series.temporal;
       own.spikes.forEach(series::reject);
       for (Run run : own.runs) {
@@ -147,11 +147,11 @@ final class TemporalChecks {
   }
 
   private static boolean coincide(Run a, Run b) {
-    return Math.abs(a.from - b.from) <= Series.HOUR && Math.abs(a.to - b.to) <= Series.HOUR;
+    return Math.abs(a.from - b.from) <= CheckedSeries.HOUR && Math.abs(a.to - b.to) <= CheckedSeries.HOUR;
   }
 
   /** Whether a run is of a vane that rested in a calm for most of the time. */
-  private static boolean isCalm(Series series, Run run, Collection<Series> site) {
+  private static boolean isCalm(CheckedSeries series, Run run, Collection<CheckedSeries> site) {
     return series.quantity.variable().equals("wind_from_direction")
         && site.stream()
                 .filter(other -> other.quantity.variable().equals("wind_speed"))

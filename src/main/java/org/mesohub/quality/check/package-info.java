@@ -1,5 +1,5 @@
 /**
- * The checks that find faulty sensors; {@link org.mesohub.quality.check.Checks} runs them. Pure.
+ * The checks that find faulty sensors; {@link org.mesohub.quality.check.CheckSuite} runs them. Pure.
  */
 @NullMarked
 package org.mesohub.quality.check;

@@ -14,7 +14,7 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.Bounds;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RowTests;
@@ -199,7 +199,7 @@ public record RowPredicate(
       return;
     }
     var hit = new boolean[rows];
-    Coverage coverage = review.cover(cells, rows);
+    RuleCoverage coverage = review.cover(cells, rows);
     for (List<ColumnPredicate> tests : clauses) {
       Arrays.fill(hit, false);
       for (ColumnPredicate test : tests) {
@@ -237,7 +237,7 @@ public record RowPredicate(
       ColumnPredicate.Substitute test,
       ColumnVector vector,
       ColumnarRows cells,
-      Coverage coverage,
+      RuleCoverage coverage,
       boolean[] hit) {
     int rows = hit.length;
     var own = new boolean[rows];
@@ -260,7 +260,7 @@ public record RowPredicate(
   }
 
   private @Nullable ColumnVector checked(
-      @Nullable ColumnVector vector, ColumnarRows cells, Coverage coverage, int rows) {
+      @Nullable ColumnVector vector, ColumnarRows cells, RuleCoverage coverage, int rows) {
     return vector == null || review.isIdentity()
         ? vector
         : review

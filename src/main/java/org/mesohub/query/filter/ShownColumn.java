@@ -19,7 +19,7 @@ import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.Bounds;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Quality;
 import org.mesohub.query.result.ColumnarRows;
@@ -146,7 +146,7 @@ public final class ShownColumn {
   }
 
   public Values values(ColumnarRows cells, int rows) {
-    Coverage coverage = review.cover(cells, rows);
+    RuleCoverage coverage = review.cover(cells, rows);
     var numbers = new double[rows];
     // Conversions and adjustments round by the digits of a value; nothing else depends on them.
     if (stored.size() == 1

@@ -21,7 +21,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.Rules;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.RowKey;
@@ -97,7 +97,7 @@ public final class IdProvenance {
     Map<Column, ColumnVector> columns = new TreeMap<>();
     rows.columns().forEach(cells -> columns.put(cells.column(), cells));
     columns.remove(OF_ROW);
-    Coverage coverage =
+    RuleCoverage coverage =
         rules
             .cover(rows.rows(), rows::stationAt, rows.station(), rows.timeMicros())
             .traced(column -> row -> (int) provenance[row])
@@ -152,7 +152,7 @@ public final class IdProvenance {
    *
    * @param picks the rows that the coverage is about; null for all
    */
-  static Coverage trace(Coverage coverage, ColumnarRows cells, int @Nullable [] picks) {
+  static RuleCoverage trace(RuleCoverage coverage, ColumnarRows cells, int @Nullable [] picks) {
     if (!coverage.needsProvenance()
         || !(cells.column(OF_ROW) instanceof ColumnVector.Decimals ofRow)) {
       return coverage;

@@ -18,7 +18,7 @@ import org.mesohub.observation.Named;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.GaugeRules;
 import org.mesohub.query.Quality;
@@ -125,7 +125,7 @@ public record Projection(
   public AnswerBatch apply(Hits hits) {
     int[] picks = hits.picks();
     int rows = hits.count();
-    Coverage coverage = review.coverPicked(hits);
+    RuleCoverage coverage = review.coverPicked(hits);
     var vectors = new ArrayList<ColumnVector>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
       vectors.add(column(columns.get(i), sources.get(i), hits, coverage));
@@ -153,7 +153,7 @@ public record Projection(
       return apply(hits.get(0));
     }
     int rows = hits.stream().mapToInt(Hits::count).sum();
-    List<Coverage> coverages = hits.stream().map(review::coverPicked).toList();
+    List<RuleCoverage> coverages = hits.stream().map(review::coverPicked).toList();
     var vectors = new ArrayList<ColumnVector>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
       var parts = new ArrayList<@Nullable ColumnVector>(hits.size());
@@ -191,14 +191,14 @@ public record Projection(
         RowSources.concat(hits, some -> some.sources(this::stored), Hits::count));
   }
 
-  private ColumnVector column(Column target, List<Column> sources, Hits hits, Coverage coverage) {
+  private ColumnVector column(Column target, List<Column> sources, Hits hits, RuleCoverage coverage) {
     ColumnVector given = given(target, sources, hits, coverage);
     return given == null ? EmptyVectors.absent(target, hits.count()) : given;
   }
 
   /** The cells of a column; null when all are absent. */
   private @Nullable ColumnVector given(
-      Column target, List<Column> sources, Hits hits, Coverage coverage) {
+      Column target, List<Column> sources, Hits hits, RuleCoverage coverage) {
     int rows = hits.count();
     if (target.equals(Quality.FAILED_CHECKS)) {
       return ValueChecks.marks(hits, review.quality(), coverage, columns, this.sources, rows);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.Rules;
 import org.mesohub.query.GaugeRules;
 import org.mesohub.query.Quality;
@@ -86,9 +86,9 @@ public record Review(
     return quality != Quality.REMOVE && rules.isEmpty() && moves.isEmpty();
   }
 
-  public Coverage cover(ColumnarRows cells, int rows) {
+  public RuleCoverage cover(ColumnarRows cells, int rows) {
     return rules.isEmpty()
-        ? Coverage.NONE
+        ? RuleCoverage.NONE
         : IdProvenance.trace(
                 rules.cover(rows, cells::stationAt, cells.station(), cells.timeMicros()),
                 cells,
@@ -97,12 +97,12 @@ public record Review(
   }
 
   /** For the cells at {@link Hits#picks}. */
-  Coverage coverPicked(Hits hits) {
+  RuleCoverage coverPicked(Hits hits) {
     int[] picks = hits.picks();
     if (rules.isEmpty() || picks == null) {
       return cover(hits, hits.count());
     }
-    Coverage coverage =
+    RuleCoverage coverage =
         rules.cover(
             picks.length,
             row -> hits.stationAt(picks[row]),

@@ -15,7 +15,7 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.Rules;
 import org.mesohub.query.Quality;
 import org.mesohub.query.ValueMark;
@@ -142,15 +142,15 @@ public final class ValueChecks {
 
   /** Adds the flags of people to the failures of some values. */
   private static byte @Nullable [] graded(
-      byte @Nullable [] failures, Coverage coverage, ColumnVector cells, int rows) {
-    List<Coverage.Flagged> flags = coverage.flags(cells.column());
+      byte @Nullable [] failures, RuleCoverage coverage, ColumnVector cells, int rows) {
+    List<RuleCoverage.Flagged> flags = coverage.flags(cells.column());
     if (flags.isEmpty()) {
       return failures;
     }
     byte[] all = failures == null ? new byte[rows] : failures;
     byte[] states = cells.states();
     byte[] automatic = failures == null ? null : failures.clone();
-    for (Coverage.Flagged flag : flags) {
+    for (RuleCoverage.Flagged flag : flags) {
       int mark = flag.grade() == Grade.BAD ? BAD : SUSPECT;
       for (int row = flag.from(); row < flag.to(); row++) {
         boolean passes = flag.grade() == Grade.GOOD || states[row] < 0;
@@ -163,7 +163,7 @@ public final class ValueChecks {
   /** Marks the values that their adjustment has made missing, unless they are flagged as bad. */
   private static byte @Nullable [] withUnadjustable(
       byte @Nullable [] marks,
-      Coverage coverage,
+      RuleCoverage coverage,
       ColumnVector stored,
       ColumnVector adjusted,
       int rows) {
@@ -187,7 +187,7 @@ public final class ValueChecks {
   public static ColumnVector inRange(ColumnVector cells, int rows) {
     var review = new Review(Quality.REMOVE, Rules.NONE, false);
     return reviewed(
-        review, Coverage.NONE, none -> null, row -> new StationKey("", ""), null, cells, rows);
+        review, RuleCoverage.NONE, none -> null, row -> new StationKey("", ""), null, cells, rows);
   }
 
   /**
@@ -196,7 +196,7 @@ public final class ValueChecks {
    * throws unless the review removes failed values.
    */
   public static ColumnVector reviewed(
-      Review review, Coverage coverage, ColumnarRows all, ColumnVector cells, int rows) {
+      Review review, RuleCoverage coverage, ColumnarRows all, ColumnVector cells, int rows) {
     ColumnVector adjusted =
         review.quality() == Quality.REMOVE
             ? coverage.adjustOrMissing(cells)
@@ -209,14 +209,14 @@ public final class ValueChecks {
    * {@link #adjusted} names it.
    */
   static ColumnVector reviewedOfPicked(
-      Review review, Coverage coverage, Hits hits, ColumnVector cells, int rows) {
+      Review review, RuleCoverage coverage, Hits hits, ColumnVector cells, int rows) {
     ColumnVector adjusted = coverage.adjustOrMissing(cells);
     return reviewed(review, coverage, hits::picked, pickedStations(hits), hits, adjusted, rows);
   }
 
   /** Null unless the values are as they are stored. */
   private static @Nullable ValueRange bounds(
-      @Nullable ColumnarRows all, Coverage coverage, Column column) {
+      @Nullable ColumnarRows all, RuleCoverage coverage, Column column) {
     return all == null || coverage.covers(column) ? null : all.bounds(column);
   }
 
@@ -227,7 +227,7 @@ public final class ValueChecks {
 
   private static ColumnVector reviewed(
       Review review,
-      Coverage coverage,
+      RuleCoverage coverage,
       Function<Column, @Nullable ColumnVector> others,
       IntFunction<StationKey> stations,
       @Nullable ColumnarRows all,
@@ -266,7 +266,7 @@ public final class ValueChecks {
   static @Nullable ColumnVector marks(
       Hits hits,
       Quality quality,
-      Coverage coverage,
+      RuleCoverage coverage,
       List<Column> columns,
       List<List<Column>> sources,
       int rows) {
@@ -303,7 +303,7 @@ public final class ValueChecks {
 
   /** The cells of {@link Quality#ADJUSTED}, as {@link #marks}. */
   static @Nullable ColumnVector adjusted(
-      Hits hits, Coverage coverage, List<Column> columns, List<List<Column>> sources, int rows) {
+      Hits hits, RuleCoverage coverage, List<Column> columns, List<List<Column>> sources, int rows) {
     return coverage.isEmpty()
         ? null
         : labelled(

@@ -115,7 +115,7 @@ final class BestRows {
    * rowsMax}.
    */
   boolean collect(
-      PeriodRead read, List<Integer> some, TimeRange window, SeriesRows into, int rowsMax)
+      PeriodRead read, List<Integer> some, TimeRange window, HitCollector into, int rowsMax)
       throws IOException {
     for (Iterator<Integer> tiles = some.iterator(); tiles.hasNext(); ) {
       var search = new Search(read, tiles, window, rowsMax - into.rows());
@@ -393,7 +393,7 @@ final class BestRows {
       }
     }
 
-    void copy(SeriesRows into) throws IOException {
+    void copy(HitCollector into) throws IOException {
       long[] positions = found.build().toArray();
       Arrays.sort(positions);
       OpenTile tile = null;

@@ -72,13 +72,13 @@ final class DayStamps {
   }
 
   private static long[] deletions(List<Tombstone> tombstones, TimeRange range) {
-    var hashes = new long[Period.days(range)];
+    var hashes = new long[TilePeriod.days(range)];
     for (Tombstone tombstone : tombstones) {
       TimeRange covered = tombstone.range().intersect(range);
       if (!covered.isEmpty()) {
         long hash = hash(tombstone);
         int first = covered.firstDay().epochDay() - range.firstDay().epochDay();
-        for (int i = first + Period.days(covered) - 1; i >= first; i--) {
+        for (int i = first + TilePeriod.days(covered) - 1; i >= first; i--) {
           hashes[i] = mix(hashes[i], hash);
         }
       }
@@ -88,7 +88,7 @@ final class DayStamps {
 
   private static long hash(Tombstone one) {
     String hash =
-        Period.hash(
+        TilePeriod.hash(
             one.commit(),
             one.range().fromMicros(),
             one.range().toMicros(),

@@ -46,7 +46,7 @@ final class PeriodBuild {
 
   private final TileBuilder.Parts parts;
   private final CatalogueState at;
-  private final Period period;
+  private final TilePeriod period;
   private final @Nullable TileSet earlier;
   private final List<Column> stored;
   private final int slabDays;
@@ -69,7 +69,7 @@ final class PeriodBuild {
   PeriodBuild(
       TileBuilder.Parts parts,
       CatalogueState at,
-      Period period,
+      TilePeriod period,
       @Nullable TileSet earlier,
       String prefix) {
     this.parts = parts;
@@ -93,7 +93,7 @@ final class PeriodBuild {
         earlier != null && hasKeys
             ? earlier.name
             : prefix
-                + Period.hash(range.fromMicros(), slabDays, Arrays.toString(stamps))
+                + TilePeriod.hash(range.fromMicros(), slabDays, Arrays.toString(stamps))
                     .substring(prefix.length());
     for (Day day = range.firstDay(); day.startMicros() < range.toMicros(); ) {
       long start = Math.floorDiv(day.epochDay(), slabDays) * slabDays * Day.MICROS;
@@ -133,16 +133,16 @@ final class PeriodBuild {
     ChunkSlice densest =
         slices.stream().max(Comparator.comparingDouble(PeriodBuild::rowsPerDay)).orElse(null);
     if (densest == null) {
-      return Periods.WINDOW_DAYS;
+      return TilePeriods.WINDOW_DAYS;
     }
     double ofStation = rowsPerDay(densest) / densest.part().open(parts.chunks()).stations().size();
-    double ofAll = (double) Math.max(1, rows(period.range())) / Period.days(period.range());
+    double ofAll = (double) Math.max(1, rows(period.range())) / TilePeriod.days(period.range());
     int rowsMin = Math.min(SLAB_ROWS_MIN, parts.settings().periodRowsMax() / 8);
     double wanted =
         Math.max(rowsMin / ofAll, BLOCK_FILL * parts.settings().blockRows() / ofStation);
     int length = 1;
     double fitting = parts.settings().periodRowsMax() / ofAll / SLAB_SHARE;
-    while (length < wanted && 2 * length <= Math.min(fitting, Periods.WINDOW_DAYS)) {
+    while (length < wanted && 2 * length <= Math.min(fitting, TilePeriods.WINDOW_DAYS)) {
       length *= 2;
     }
     return length;
@@ -155,7 +155,7 @@ final class PeriodBuild {
   }
 
   private long rows(TimeRange range) {
-    return Periods.rows(at.daysBetween(range.firstDay(), range.lastDay()));
+    return TilePeriods.rows(at.daysBetween(range.firstDay(), range.lastDay()));
   }
 
   /**
@@ -175,7 +175,7 @@ final class PeriodBuild {
     var copied = new ArrayList<Column>();
     var scanned = new ArrayList<Column>();
     for (Column column : candidates) {
-      String id = Period.nameOf(column);
+      String id = TilePeriod.nameOf(column);
       String before = earlier == null ? null : earlier.file(id);
       boolean exists = before != null && parts.store().files().contains(before);
       if (!refused.contains(id) && (exists ? !hasKeys : wanted.contains(column))) {
@@ -194,7 +194,7 @@ final class PeriodBuild {
             stamps,
             slabDays,
             period.networks(),
-            prepared.stream().map(Period::nameOf).collect(Collectors.toSet()),
+            prepared.stream().map(TilePeriod::nameOf).collect(Collectors.toSet()),
             prepared.size() == stored.size(),
             refused);
     var files = new TileSet(name, manifest, at);
@@ -237,7 +237,7 @@ final class PeriodBuild {
     TileIndex keys = from == null ? TileIndex.ABSENT : parts.reader().index(from.keyFile());
     var files = new ArrayList<>(List.of(new FileBuilder(null, keys)));
     for (Column column : columns) {
-      String before = from == null ? "" : from.file(Period.nameOf(column));
+      String before = from == null ? "" : from.file(TilePeriod.nameOf(column));
       files.add(new FileBuilder(column, parts.reader().index(before, keys)));
     }
     var builder = new TileBuilder(parts, at, files, checkpoint);
@@ -246,14 +246,14 @@ final class PeriodBuild {
     hasKeys = true;
     for (FileBuilder file : files) {
       if (file.column != null && file.isTooLarge()) {
-        refused.add(Period.nameOf(file.column));
+        refused.add(TilePeriod.nameOf(file.column));
       }
     }
   }
 
   private String fileName(FileBuilder file) {
     if (file.column != null) {
-      return name + "." + Period.nameOf(file.column);
+      return name + "." + TilePeriod.nameOf(file.column);
     }
     return hasKeys ? "" : TileSet.keyFile(name);
   }

@@ -38,7 +38,7 @@ public final class PeriodFiles {
   }
 
   /** The periods that overlap a range, ascending. */
-  List<Period> periods(CatalogueState at, TimeRange range) {
+  List<TilePeriod> periods(CatalogueState at, TimeRange range) {
     var periods = new ArrayList<>(keeper.periods());
     periods.removeIf(period -> !period.overlaps(range));
     return periods;
@@ -54,10 +54,10 @@ public final class PeriodFiles {
    * includes the days that have changed since the build.
    */
   List<PeriodRead> reads(
-      CatalogueState at, List<Period> wanted, ScanContext scan, Selection selection) {
+      CatalogueState at, List<TilePeriod> wanted, ScanContext scan, Selection selection) {
     var reads = new ArrayList<PeriodRead>();
-    List<String> names = scan.columns().stream().map(Period::nameOf).toList();
-    for (Period period : wanted) {
+    List<String> names = scan.columns().stream().map(TilePeriod::nameOf).toList();
+    for (TilePeriod period : wanted) {
       TileSet set = period.files();
       if (set == null) {
         keeper.request(period, scan.columns());
@@ -92,7 +92,7 @@ public final class PeriodFiles {
       indexes.add(reader.index(file, keys));
     }
     List<Integer> tiles = tiles(keys, selection);
-    int daysMin = Math.min(settings.queryDaysMin(), Period.days(set.range()));
+    int daysMin = Math.min(settings.queryDaysMin(), TilePeriod.days(set.range()));
     TileSet.Reader late =
         (day, fromCommit) ->
             selection.stations().isEmpty()
@@ -102,7 +102,7 @@ public final class PeriodFiles {
                     .isEmpty();
     for (TimeRange valid : set.validRanges(at, late)) {
       ScanContext within = scan.withScope(scan.scope().within(valid));
-      if (Period.days(valid) >= daysMin && !within.scope().range().isEmpty()) {
+      if (TilePeriod.days(valid) >= daysMin && !within.scope().range().isEmpty()) {
         into.add(new PeriodRead(reader, within, keys, indexes, tiles));
       }
     }
@@ -118,7 +118,7 @@ public final class PeriodFiles {
 
   /** Requests the missing files, unless one of them cannot be built. */
   private boolean hasAll(
-      Period period, TileSet set, List<Column> columns, List<String> names, List<String> files) {
+      TilePeriod period, TileSet set, List<Column> columns, List<String> names, List<String> files) {
     var missing = new ArrayList<Column>();
     for (int i = 0; i < files.size(); i++) {
       if (!files.get(i).isEmpty() && store.size(files.get(i)) < 0) {

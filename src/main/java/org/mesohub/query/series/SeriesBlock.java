@@ -11,7 +11,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.quality.Bounds;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.Rules;
 import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.filter.ZoneMap;
@@ -104,12 +104,12 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
   }
 
   /** The rules of its rows. */
-  Coverage cover(Review review) {
+  RuleCoverage cover(Review review) {
     return review.rules().cover(key(), timeMicros()).withSpeeds(review.speeds(), this::column);
   }
 
   /** The cells of a decimal column after a review; null if all are absent. */
-  ColumnVector.@Nullable Decimals reviewed(Column column, Review review, Coverage coverage) {
+  ColumnVector.@Nullable Decimals reviewed(Column column, Review review, RuleCoverage coverage) {
     ColumnVector stored = column(column);
     return stored == null
         ? null

@@ -66,7 +66,7 @@ public final class SeriesPlanner {
             : (isNarrow(scope) || query.selection().hasFilter())
                 && query.hint().equals(ScanHint.NONE)
                 && query.selection().renamed(at.edits().ledger().renames()).isEmpty();
-    if (!current || !gains || Period.days(scope.range()) < settings.queryDaysMin()) {
+    if (!current || !gains || TilePeriod.days(scope.range()) < settings.queryDaysMin()) {
       return false;
     }
     return periods(at, scope).stream().mapToInt(period -> days(period, scope)).sum()
@@ -77,17 +77,17 @@ public final class SeriesPlanner {
     return scope.stations().count() <= STATIONS_MAX;
   }
 
-  private static int days(Period period, KeyScope scope) {
-    return Period.days(period.range().intersect(scope.range()));
+  private static int days(TilePeriod period, KeyScope scope) {
+    return TilePeriod.days(period.range().intersect(scope.range()));
   }
 
-  private List<Period> periods(CatalogueState at, KeyScope scope) {
+  private List<TilePeriod> periods(CatalogueState at, KeyScope scope) {
     return files.periods(at, scope.range()).stream()
         .filter(period -> scope.mayMatchNetworks(period.networks()))
         .filter(
             period ->
                 isNarrow(scope)
-                    || days(period, scope) * PERIOD_SHARE >= Period.days(period.range()))
+                    || days(period, scope) * PERIOD_SHARE >= TilePeriod.days(period.range()))
         .toList();
   }
 

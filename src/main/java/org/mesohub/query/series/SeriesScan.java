@@ -79,7 +79,7 @@ final class SeriesScan implements HitCursor {
     this.distinct = distinct;
     this.batchRows = ResultBatches.rowsMax(shared.returned.length);
     this.rest = read.range();
-    this.windowDays = Period.days(rest);
+    this.windowDays = TilePeriod.days(rest);
   }
 
   @Override
@@ -102,10 +102,10 @@ final class SeriesScan implements HitCursor {
       TimeRange range = take(rest.toMicros());
       return () -> nextAsStored(first, range);
     }
-    while (windowDays >= Math.max(1, Period.days(read.range()) / WINDOWS_MAX)) {
+    while (windowDays >= Math.max(1, TilePeriod.days(read.range()) / WINDOWS_MAX)) {
       long end = Math.min(rest.toMicros(), rest.firstDay().startMicros() + windowDays * Day.MICROS);
       var window = new TimeRange(rest.fromMicros(), end);
-      var rows = new SeriesRows(first, shared.returned, 0);
+      var rows = new HitCollector(first, shared.returned, 0);
       double share = collect(window, rows);
       if (share == 1) {
         take(end);
@@ -115,7 +115,7 @@ final class SeriesScan implements HitCursor {
                     : rows.inKeyOrder(window, batchRows))
             ::poll;
       }
-      windowDays = (int) (Period.days(window) * share * WINDOW_FILL);
+      windowDays = (int) (TilePeriod.days(window) * share * WINDOW_FILL);
     }
     return fromChunks();
   }
@@ -147,12 +147,12 @@ final class SeriesScan implements HitCursor {
 
   private @Nullable Hits nextAsStored(OpenTile tile, TimeRange range) {
     int full = Math.max(0, batchRows - shared.settings.blockRows());
-    SeriesRows rows = null;
+    HitCollector rows = null;
     for (; nextBlock < tile.keys.blocks() && (rows == null || rows.rows() <= full); nextBlock++) {
       if (read.selects(tile.keys, nextBlock, range)) {
         boolean takesAll = predicate.isTrue() && distinct == null;
         rows =
-            rows == null ? new SeriesRows(tile, shared.returned, takesAll ? batchRows : 0) : rows;
+            rows == null ? new HitCollector(tile, shared.returned, takesAll ? batchRows : 0) : rows;
         addMatches(new SeriesBlock(tile, nextBlock), range, distinct, rows);
       }
     }
@@ -160,7 +160,7 @@ final class SeriesScan implements HitCursor {
   }
 
   /** Returns 1 if all matches of a window fit, or else an estimate of the share that does. */
-  private double collect(TimeRange window, SeriesRows rows) throws IOException {
+  private double collect(TimeRange window, HitCollector rows) throws IOException {
     int rowsMax = shared.rowsMax();
     if (shared.best != null) {
       return shared.best.collect(read, tiles, window, rows, rowsMax) ? 1 : 1.0 / 3;
@@ -180,7 +180,7 @@ final class SeriesScan implements HitCursor {
   }
 
   private void addMatches(
-      SeriesBlock block, TimeRange range, @Nullable DistinctRows repeats, SeriesRows into) {
+      SeriesBlock block, TimeRange range, @Nullable DistinctRows repeats, HitCollector into) {
     if (!predicate.valuesMayMatch(block)) {
       return;
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.quality.Coverage;
+import org.mesohub.quality.RuleCoverage;
 import org.mesohub.query.Quality;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.filter.RowPredicate;
@@ -132,7 +132,7 @@ final class SumScan implements HitCursor {
 
   /** Sets {@link #cells} to the reviewed and converted values of some rows; null picks all. */
   private void readCells(SeriesBlock block, int @Nullable [] picks) {
-    Coverage coverage = block.cover(plan.review);
+    RuleCoverage coverage = block.cover(plan.review);
     for (int i = 0; i < cells.length; i++) {
       Column stored = plan.stored.get(i);
       Column shown = plan.hint.quantities().get(i);

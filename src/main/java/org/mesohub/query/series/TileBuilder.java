@@ -116,7 +116,7 @@ final class TileBuilder {
   }
 
   private Tile[] encode(TimeRange slab) {
-    long expected = Periods.rows(at.daysBetween(slab.firstDay(), slab.lastDay()));
+    long expected = TilePeriods.rows(at.daysBetween(slab.firstDay(), slab.lastDay()));
     var rows = new Transposer(files.size(), (int) Math.max(0, expected));
     List<ScanTask> tasks = parts.scans.currentRows(at, slab, columns);
     long held = 0;

@@ -36,14 +36,14 @@ final class TileKeeper implements TileStore.Maintainer {
   private volatile List<TileSet> sets = List.of();
 
   /** The periods with files and those that wait for them, disjoint and ascending. */
-  private volatile List<Period> periods = List.of();
+  private volatile List<TilePeriod> periods = List.of();
 
   /** Empty until the manifests are loaded. */
   private volatile String prefix = "";
 
   private volatile String building = "";
 
-  private record Wanted(WeakReference<Object> days, int today, List<Period> periods) {}
+  private record Wanted(WeakReference<Object> days, int today, List<TilePeriod> periods) {}
 
   private volatile @Nullable Wanted lastWanted;
 
@@ -51,22 +51,22 @@ final class TileKeeper implements TileStore.Maintainer {
     this.parts = parts;
   }
 
-  List<Period> periods() {
+  List<TilePeriod> periods() {
     return periods;
   }
 
-  private List<Period> wanted(CatalogueState at) {
+  private List<TilePeriod> wanted(CatalogueState at) {
     Wanted last = lastWanted;
     int today = Day.epochDayOf(at.timeMicros());
     if (last == null || last.today != today || !last.days.refersTo(at.days())) {
-      last = new Wanted(new WeakReference<>(at.days()), today, Periods.of(at, parts.settings()));
+      last = new Wanted(new WeakReference<>(at.days()), today, TilePeriods.of(at, parts.settings()));
       lastWanted = last;
     }
     return last.periods;
   }
 
   /** Notes that a query lacked the files of some columns. */
-  void request(Period period, Collection<Column> columns) {
+  void request(TilePeriod period, Collection<Column> columns) {
     requests.computeIfAbsent(period.range(), key -> ConcurrentHashMap.newKeySet()).addAll(columns);
   }
 
@@ -91,14 +91,14 @@ final class TileKeeper implements TileStore.Maintainer {
     if (prefix.isEmpty()) {
       load(at);
     }
-    List<Period> wanted = wanted(at);
+    List<TilePeriod> wanted = wanted(at);
     sets =
         sets.stream()
             .filter(set -> parts.store().files().contains(set.keyFile()))
             .filter(set -> wanted.stream().anyMatch(period -> period.overlaps(set.range())))
             .toList();
     publish(wanted);
-    requests.keySet().retainAll(periods.stream().map(Period::range).toList());
+    requests.keySet().retainAll(periods.stream().map(TilePeriod::range).toList());
     for (TileSet set : sets.stream().filter(one -> one.follow(at)).toList()) {
       parts.store().write(set.manifestFile(), out -> set.manifest().write(set.manifestFile(), out));
     }
@@ -108,7 +108,7 @@ final class TileKeeper implements TileStore.Maintainer {
   private void load(CatalogueState at) {
     TileSettings settings = parts.settings();
     String own =
-        Period.hash(
+        TilePeriod.hash(
                 PeriodManifest.FORMAT,
                 settings.release(),
                 settings.tileRows(),
@@ -133,7 +133,7 @@ final class TileKeeper implements TileStore.Maintainer {
   }
 
   private static int validDays(TileSet set, CatalogueState at, TimeRange within) {
-    return set.validRanges(at).stream().mapToInt(days -> Period.days(days.intersect(within))).sum();
+    return set.validRanges(at).stream().mapToInt(days -> TilePeriod.days(days.intersect(within))).sum();
   }
 
   private synchronized void replaceWith(TileSet added) {
@@ -143,22 +143,22 @@ final class TileKeeper implements TileStore.Maintainer {
     sets = next;
   }
 
-  private synchronized void publish(List<Period> wanted) {
-    var all = new ArrayList<Period>();
-    sets.forEach(set -> all.add(new Period(set.range(), set.manifest().networks(), set)));
+  private synchronized void publish(List<TilePeriod> wanted) {
+    var all = new ArrayList<TilePeriod>();
+    sets.forEach(set -> all.add(new TilePeriod(set.range(), set.manifest().networks(), set)));
     wanted.stream().filter(period -> overlapping(period).isEmpty()).forEach(all::add);
     all.sort(Comparator.comparingLong(period -> period.range().fromMicros()));
     periods = all;
   }
 
-  private List<TileSet> overlapping(Period period) {
+  private List<TileSet> overlapping(TilePeriod period) {
     return sets.stream().filter(set -> period.overlaps(set.range())).toList();
   }
 
   @Override
   public List<TileStore.Job> jobs(CatalogueState at) {
     var jobs = new ArrayList<TileStore.Job>();
-    for (Period period : wanted(at)) {
+    for (TilePeriod period : wanted(at)) {
       var job = new PeriodJob(at, period);
       if (job.isNeeded()) {
         jobs.add(0, job);
@@ -169,7 +169,7 @@ final class TileKeeper implements TileStore.Maintainer {
 
   private final class PeriodJob implements TileStore.Job {
     private final CatalogueState at;
-    private final Period period;
+    private final TilePeriod period;
     private final List<TileSet> before;
 
     /** The one of {@link #before} with the most valid days. */
@@ -177,7 +177,7 @@ final class TileKeeper implements TileStore.Maintainer {
 
     private final int changedDays;
 
-    PeriodJob(CatalogueState at, Period period) {
+    PeriodJob(CatalogueState at, TilePeriod period) {
       this.at = at;
       this.period = period;
       this.before = overlapping(period);
@@ -187,7 +187,7 @@ final class TileKeeper implements TileStore.Maintainer {
               .max(Comparator.comparingInt(set -> validDays(set, at, period.range())))
               .orElse(null);
       int valid = earlier == null ? 0 : validDays(earlier, at, period.range());
-      this.changedDays = Period.days(period.range()) - valid;
+      this.changedDays = TilePeriod.days(period.range()) - valid;
     }
 
     boolean isNeeded() {
@@ -217,7 +217,7 @@ final class TileKeeper implements TileStore.Maintainer {
 
     @Override
     public boolean isPatch() {
-      return isStale() && changedDays * PATCH_SHARE <= Period.days(period.range());
+      return isStale() && changedDays * PATCH_SHARE <= TilePeriod.days(period.range());
     }
 
     @Override

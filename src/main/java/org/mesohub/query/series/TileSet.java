@@ -56,7 +56,7 @@ final class TileSet {
   /**
    * The file of a column; empty if the period has no such column.
    *
-   * @param column from {@link Period#nameOf}
+   * @param column from {@link TilePeriod#nameOf}
    */
   String file(String column) {
     return manifest.isComplete() && !manifest.columns().contains(column) ? "" : name + "." + column;

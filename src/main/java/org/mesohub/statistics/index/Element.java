@@ -62,7 +62,7 @@ record Element(
   private static final long DAY_SECONDS_MIN = 23 * 3_600;
 
   /** Other heights, such as that of a grass minimum, give other quantities. */
-  static final Predicate<Track> IN_SCREEN =
+  static final Predicate<InputSeries> IN_SCREEN =
       track -> Double.isNaN(track.level) || (track.level >= 1 && track.level <= 3);
 
   private static final Set<Measure> EXTREMES = Set.of(Measure.MIN, Measure.MAX, Measure.MEAN);
@@ -153,8 +153,8 @@ record Element(
     StationDays.Reading value = days.statistic(measure);
     int count = days.request.position(Measure.COUNT);
     boolean isOfAir = VariableDictionary.usualLevel(variables.get(1)).equals("2");
-    Predicate<Track> height = isOfAir ? IN_SCREEN : any -> true;
-    Predicate<Track> reported =
+    Predicate<InputSeries> height = isOfAir ? IN_SCREEN : any -> true;
+    Predicate<InputSeries> reported =
         height.and(one -> one.intervalSeconds <= 3_600 || one.intervalSeconds >= DAY_SECONDS_MIN);
     Daily chosen =
         days.fill(
@@ -164,8 +164,8 @@ record Element(
             height,
             (track, entry) ->
                 track.value(entry, count) >= SAMPLES_MIN ? value.of(track, entry) : Double.NaN);
-    Track extremes = days.primary(variables.get(0), unit, reported);
-    Track samples = days.primary(variables.get(1), unit, height);
+    InputSeries extremes = days.primary(variables.get(0), unit, reported);
+    InputSeries samples = days.primary(variables.get(1), unit, height);
     if (extremes == null || samples == null || !extremes.isOfSensor(samples)) {
       return chosen;
     }
@@ -272,12 +272,12 @@ record Element(
   }
 
   private static @Nullable Element variable(String text, String name, @Nullable String statistic) {
-    Matcher suffixed = Track.NAME.matcher(name);
-    Track.Identity series = null;
+    Matcher suffixed = InputSeries.NAME.matcher(name);
+    InputSeries.Identity series = null;
     String id = id(name);
     if (id == null && suffixed.matches() && id(suffixed.group(1)) != null) {
       id = id(suffixed.group(1));
-      series = Track.Identity.of(suffixed);
+      series = InputSeries.Identity.of(suffixed);
     }
     if (id == null && statistic == null) {
       return null;
@@ -329,7 +329,7 @@ record Element(
   private static Element ofVariable(
       String name,
       String id,
-      Track.@Nullable Identity series,
+      InputSeries.@Nullable Identity series,
       Measure measure,
       String unit,
       String englishUnit) {

@@ -27,7 +27,7 @@ final class Evaporation {
   private static final String WIND = "wind_speed";
   private static final String INTEGRAL = "integral_wrt_time_of_" + PlainNames.RADIATION;
   private static final String SUNSHINE = "duration_of_sunshine";
-  private static final Predicate<Track> ALOFT = track -> !(track.level < WIND_HEIGHT_MIN);
+  private static final Predicate<InputSeries> ALOFT = track -> !(track.level < WIND_HEIGHT_MIN);
 
   /** Radians; a lower sun says little about the clouds. */
   private static final double ALTITUDE_MIN = 0.3;
@@ -214,7 +214,7 @@ final class Evaporation {
    */
   private Daily wind() {
     Daily speeds = days.read(WIND, "m/s", ALOFT, days.statistic(Measure.MEAN));
-    Track series = days.primary(WIND, "m/s", ALOFT);
+    InputSeries series = days.primary(WIND, "m/s", ALOFT);
     double stated = days.request.windHeight;
     stated = Double.isNaN(stated) && series != null ? series.level : stated;
     double usual = Double.parseDouble(VariableDictionary.usualLevel(WIND));
@@ -293,7 +293,7 @@ final class Evaporation {
     return result;
   }
 
-  private boolean isWhole(Track track, int entry) {
+  private boolean isWhole(InputSeries track, int entry) {
     return track.coverage(entry) >= days.request.coverageMin(Measure.SUM)
         || restsAtNight(track, entry);
   }
@@ -302,7 +302,7 @@ final class Evaporation {
    * Some networks report no radiation at night, or only its few positive values; such a day must
    * have no gap in its daylight.
    */
-  private boolean restsAtNight(Track track, int entry) {
+  private boolean restsAtNight(InputSeries track, int entry) {
     if (isHourly || track.coverage(entry) == 1) {
       return false;
     }
@@ -311,7 +311,7 @@ final class Evaporation {
         || coversDaylight(track, entry, Measure.RUN_START, Measure.RUN_END);
   }
 
-  private boolean coversDaylight(Track track, int entry, Measure from, Measure to) {
+  private boolean coversDaylight(InputSeries track, int entry, Measure from, Measure to) {
     Sky sky = sky(track.step(entry));
     double first = track.value(entry, days.request.position(from));
     double last = track.value(entry, days.request.position(to));

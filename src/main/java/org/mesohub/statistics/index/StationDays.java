@@ -33,7 +33,7 @@ final class StationDays {
 
   /** The value of an entry of a series, in the series' unit; NaN to leave the day to others. */
   interface Reading {
-    double of(Track track, int entry);
+    double of(InputSeries track, int entry);
   }
 
   final StationKey key;
@@ -43,7 +43,7 @@ final class StationDays {
   /** The periods of the result. */
   final Periods periods;
 
-  private final List<Track> tracks = new ArrayList<>();
+  private final List<InputSeries> tracks = new ArrayList<>();
   private final Map<String, Daily> computed = new HashMap<>();
   private final Map<String, BasePercentiles> percentiles = new HashMap<>();
   private final List<String> words = new ArrayList<>();
@@ -62,9 +62,9 @@ final class StationDays {
     if (row.range().toMicros() > request.nowMicros) {
       return;
     }
-    Track track = tracks.isEmpty() ? null : tracks.get(tracks.size() - 1);
+    InputSeries track = tracks.isEmpty() ? null : tracks.get(tracks.size() - 1);
     if (track == null || !track.name.equals(row.variable()) || !track.unit.equals(row.unit())) {
-      track = new Track(row, request.variables);
+      track = new InputSeries(row, request.variables);
       tracks.add(track);
     }
     int step = step(row.range().fromMicros());
@@ -121,7 +121,7 @@ final class StationDays {
   }
 
   /** As {@link #fill}, into a new series. */
-  Daily read(String variable, String unit, Predicate<Track> usable, Reading reading) {
+  Daily read(String variable, String unit, Predicate<InputSeries> usable, Reading reading) {
     return fill(new Daily(span()), variable, unit, usable, reading);
   }
 
@@ -131,15 +131,15 @@ final class StationDays {
    *
    * @param unit of the result; empty for that of the series
    */
-  Daily fill(Daily into, String variable, String unit, Predicate<Track> usable, Reading reading) {
-    Track primary = primary(variable, unit, usable);
-    List<Track> used =
+  Daily fill(Daily into, String variable, String unit, Predicate<InputSeries> usable, Reading reading) {
+    InputSeries primary = primary(variable, unit, usable);
+    List<InputSeries> used =
         candidates(variable, unit, usable).stream()
             .filter(one -> primary != null && Double.compare(one.level, primary.level) == 0)
             .filter(one -> primary != null && one.sensor == primary.sensor)
             .sorted(Comparator.comparingLong(one -> -one.intervalSeconds))
             .toList();
-    for (Track track : used) {
+    for (InputSeries track : used) {
       Units.Conversion conversion =
           Units.conversion(track.unit, unit.isEmpty() ? track.unit : unit);
       String basis = null;
@@ -161,25 +161,25 @@ final class StationDays {
    * Of the series that have values in the requested range, the one nearest to the variable's usual
    * height, and of its sensors the first.
    */
-  @Nullable Track primary(String variable, String unit, Predicate<Track> usable) {
+  @Nullable InputSeries primary(String variable, String unit, Predicate<InputSeries> usable) {
     String height = VariableDictionary.usualLevel(variable);
     double usual = height.isEmpty() ? 0 : Double.parseDouble(height);
     return candidates(variable, unit, usable).stream()
         .min(
-            Comparator.<Track, Boolean>comparing(one -> !isInRange(one))
+            Comparator.<InputSeries, Boolean>comparing(one -> !isInRange(one))
                 .thenComparingDouble(
                     one -> Double.isNaN(one.level) ? -1 : Math.abs(one.level - usual))
                 .thenComparingInt(one -> one.sensor))
         .orElse(null);
   }
 
-  private boolean isInRange(Track track) {
+  private boolean isInRange(InputSeries track) {
     long from = range(track.step(0)).fromMicros();
     long to = range(track.step(track.size() - 1)).toMicros();
     return from < periods.range().toMicros() && to > periods.range().fromMicros();
   }
 
-  private List<Track> candidates(String variable, String unit, Predicate<Track> usable) {
+  private List<InputSeries> candidates(String variable, String unit, Predicate<InputSeries> usable) {
     long longest = request.isHourly ? 3_600 : 25 * 3_600;
     return tracks.stream()
         .filter(one -> one.variable.equals(variable) && one.intervalSeconds <= longest)
@@ -217,6 +217,6 @@ final class StationDays {
     long compared = request.indices.stream().filter(Index::needsBase).count();
     long bases = compared * request.base.years() * BasePercentiles.YEAR_BYTES;
     long series = 4L + 2L * request.indices.size();
-    return tracks.stream().mapToLong(Track::bytes).sum() + 16 * series * span().length() + bases;
+    return tracks.stream().mapToLong(InputSeries::bytes).sum() + 16 * series * span().length() + bases;
   }
 }

@@ -67,9 +67,9 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
     return Json.of("conformsTo", classes.map(SPEC::concat).toList()).toString();
   }
 
-  public Iterator<Piece> collections(List<EdrCollection> all) {
+  public Iterator<ResponsePart> collections(List<EdrCollection> all) {
     Json self = Json.link("self", JSON, base + "/collections", "Collections");
-    return Piece.array(
+    return ResponsePart.array(
         Json.of("links", List.of(self)).opening("collections"), all.stream().map(this::collection));
   }
 
@@ -196,14 +196,14 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
   }
 
   /** The stations whose record overlaps the request's range, each at its last matching position. */
-  public Iterator<Piece> locations(EdrCollection collection, EdrRequest request) {
+  public Iterator<ResponsePart> locations(EdrCollection collection, EdrRequest request) {
     String url = url(collection) + "/locations";
     List<Parameter> all = collection.parameters();
     List<Parameter> wanted = request.select(all);
     Json head =
         Json.of("type", "FeatureCollection")
             .and("links", List.of(Json.link("self", GEOJSON, url, "Locations")));
-    return Piece.array(
+    return ResponsePart.array(
         head.opening("features"),
         collection
             .locations()

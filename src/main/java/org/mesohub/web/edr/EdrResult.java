@@ -19,14 +19,14 @@ import org.mesohub.query.RowSources;
  * thread at a time.
  */
 @Internal(shared = true)
-public final class EdrResult implements Iterator<Piece> {
+public final class EdrResult implements Iterator<ResponsePart> {
   private final EdrPlan plan;
   private final Iterator<List<Location>> groups;
   private final SeriesWriter writer;
   private final AnswerSources sources = new AnswerSources();
   private @Nullable SeriesGroup group;
-  private Iterator<Series> series = Collections.emptyIterator();
-  private Iterator<Piece> pieces = Collections.emptyIterator();
+  private Iterator<PositionSeries> series = Collections.emptyIterator();
+  private Iterator<ResponsePart> pieces = Collections.emptyIterator();
   private int stations;
 
   public EdrResult(EdrPlan plan) {
@@ -61,12 +61,12 @@ public final class EdrResult implements Iterator<Piece> {
    * @param read the sources of all its rows, for those of older peers, which have none of their own
    */
   public void end(AnswerSources read) {
-    List<List<Series>> found =
+    List<List<PositionSeries>> found =
         Objects.requireNonNull(group).stations().limit(plan.request.limit - stations).toList();
     stations += found.size();
-    List<Series> all = found.stream().flatMap(List::stream).toList();
+    List<PositionSeries> all = found.stream().flatMap(List::stream).toList();
     boolean attributed = true;
-    for (Series one : all) {
+    for (PositionSeries one : all) {
       attributed &= credit(one);
     }
     if (!attributed) {
@@ -76,10 +76,10 @@ public final class EdrResult implements Iterator<Piece> {
   }
 
   /** Returns false if the sources of some row are unknown. */
-  private boolean credit(Series one) {
+  private boolean credit(PositionSeries one) {
     boolean known = true;
     List<Source> last = List.of();
-    for (Series.Run run : one.runs) {
+    for (PositionSeries.Run run : one.runs) {
       RowSources byRow = run.batch().sources();
       for (int row = run.from(); row < run.to(); row++) {
         List<Source> own = byRow == null ? List.of() : byRow.of(row);
@@ -99,7 +99,7 @@ public final class EdrResult implements Iterator<Piece> {
   }
 
   @Override
-  public Piece next() {
+  public ResponsePart next() {
     if (!pieces.hasNext()) {
       pieces = writer.pieces(series.next()).iterator();
     }

@@ -43,7 +43,7 @@ final class SeriesGroup {
   private final Map<StationKey, Station> stations = new LinkedHashMap<>();
   private long bytes;
 
-  private record Station(Location location, Map<@Nullable Point, Series> series) {
+  private record Station(Location location, Map<@Nullable Point, PositionSeries> series) {
     Station(Location location) {
       this(location, new LinkedHashMap<>());
     }
@@ -67,13 +67,13 @@ final class SeriesGroup {
   }
 
   /** The series of each station that has values, in the order of the group. */
-  Stream<List<Series>> stations() {
+  Stream<List<PositionSeries>> stations() {
     return stations.values().stream()
         .map(station -> station.series.values().stream().filter(this::hasValues).toList())
         .filter(series -> !series.isEmpty());
   }
 
-  private boolean hasValues(Series series) {
+  private boolean hasValues(PositionSeries series) {
     return series.present.previousSetBit(parameters - 1) >= 0;
   }
 
@@ -82,17 +82,17 @@ final class SeriesGroup {
     List<ColumnVector> vectors = values.apply(rows).columns();
     var cells = new ArrayList<@Nullable Cells>();
     vectors.forEach(vector -> cells.add(cells(vector, rows.rows())));
-    var batch = new Series.Batch(new Cells.Times(rows.timeMicros()), cells, result.sources());
+    var batch = new PositionSeries.Batch(new Cells.Times(rows.timeMicros()), cells, result.sources());
     var locator = new Locator(rows);
     List<ColumnVector> reported = vectors.subList(0, parameters);
     long before = bytes;
-    Series open = null;
+    PositionSeries open = null;
     int from = 0;
     for (int row = 0; row <= rows.rows(); row++) {
-      Series series = row < rows.rows() && isReported(reported, row) ? locator.seriesOf(row) : null;
+      PositionSeries series = row < rows.rows() && isReported(reported, row) ? locator.seriesOf(row) : null;
       if (!Objects.equals(series, open)) {
         if (open != null) {
-          open.add(new Series.Run(batch, from, row));
+          open.add(new PositionSeries.Run(batch, from, row));
           bytes += RUN_BYTES;
         }
         open = series;
@@ -141,7 +141,7 @@ final class SeriesGroup {
     private int last = -1;
     private long untilMicros;
     private @Nullable Point lastOwn;
-    private @Nullable Series series;
+    private @Nullable PositionSeries series;
 
     Locator(ObservationBatch rows) {
       this.rows = rows;
@@ -151,7 +151,7 @@ final class SeriesGroup {
     }
 
     /** Null for a row outside the region. Rows must be ascending. */
-    @Nullable Series seriesOf(int row) {
+    @Nullable PositionSeries seriesOf(int row) {
       long time = rows.timeMicros()[row];
       Point own =
           longitudes != null && latitudes != null && longitudes.has(row) && latitudes.has(row)
@@ -168,7 +168,7 @@ final class SeriesGroup {
         Point position = own == null ? station.location.at(time) : own;
         series =
             shape == null || (position != null && shape.contains(position))
-                ? station.series.computeIfAbsent(position, at -> new Series(station.location, at))
+                ? station.series.computeIfAbsent(position, at -> new PositionSeries(station.location, at))
                 : null;
       }
       return series;

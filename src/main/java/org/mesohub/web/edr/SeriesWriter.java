@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
-import org.mesohub.web.edr.Series.Batch;
-import org.mesohub.web.edr.Series.Run;
+import org.mesohub.web.edr.PositionSeries.Batch;
+import org.mesohub.web.edr.PositionSeries.Run;
 import org.mesohub.web.table.CellText;
 import org.mesohub.web.table.Cells;
 
@@ -41,12 +41,12 @@ final class SeriesWriter {
   }
 
   /** The text of the next series; that of the first begins the document. */
-  List<Piece> pieces(Series series) {
+  List<ResponsePart> pieces(PositionSeries series) {
     String head =
         isGeoJson
             ? Json.of("type", "FeatureCollection").opening("features")
             : Json.of("type", "CoverageCollection").opening("coverages");
-    var pieces = new ArrayList<>(List.of(Piece.of(used.isEmpty() ? head + "[\n" : ",\n")));
+    var pieces = new ArrayList<>(List.of(ResponsePart.of(used.isEmpty() ? head + "[\n" : ",\n")));
     used.or(series.present);
     if (isGeoJson) {
       features(series, pieces);
@@ -75,7 +75,7 @@ final class SeriesWriter {
   }
 
   /** Without a position, the domain has only the time axis and no type. */
-  private void coverage(Series series, List<Piece> pieces) {
+  private void coverage(PositionSeries series, List<ResponsePart> pieces) {
     Point at = series.position;
     Json domain =
         Json.of("type", "Domain")
@@ -106,17 +106,17 @@ final class SeriesWriter {
       array(opening, series, batch -> batch.cells().get(column), pieces);
       before = "},";
     }
-    pieces.add(Piece.of("}}"));
+    pieces.add(ResponsePart.of("}}"));
     series.present.stream()
         .filter(column -> column >= parameters.size())
         .forEach(
             note -> array("," + keys.get(note), series, batch -> batch.cells().get(note), pieces));
-    pieces.add(Piece.of("}"));
+    pieces.add(ResponsePart.of("}"));
   }
 
   private static void array(
-      String before, Series series, Function<Batch, @Nullable Cells> column, List<Piece> pieces) {
-    pieces.add(Piece.of(before + "["));
+      String before, PositionSeries series, Function<Batch, @Nullable Cells> column, List<ResponsePart> pieces) {
+    pieces.add(ResponsePart.of(before + "["));
     for (int i = 0; i < series.runs.size(); i++) {
       Run run = series.runs.get(i);
       boolean continues = i > 0;
@@ -131,10 +131,10 @@ final class SeriesWriter {
             }
           });
     }
-    pieces.add(Piece.of("]"));
+    pieces.add(ResponsePart.of("]"));
   }
 
-  private void features(Series series, List<Piece> pieces) {
+  private void features(PositionSeries series, List<ResponsePart> pieces) {
     Json station =
         Json.of("mesohub:location", series.location.id())
             .and("mesohub:name", series.location.name());

@@ -12,13 +12,13 @@ import org.mesohub.web.table.TableWriter;
 final class DescribedParquetWriter implements TableWriter {
   private final Dataset dataset;
   private final List<TableColumn> columns;
-  private final Coverage coverage;
+  private final FileExtent coverage;
   private final ParquetWriter file;
 
   DescribedParquetWriter(Dataset dataset, List<TableColumn> columns) {
     this.dataset = dataset;
     this.columns = columns;
-    this.coverage = new Coverage(columns);
+    this.coverage = new FileExtent(columns);
     this.file = new ParquetWriter(columns, Map.of());
   }
 

@@ -50,14 +50,14 @@ final class NetcdfWriter implements TableWriter {
   @Override
   public void tail(ByteBuilder out, Map<String, String> notes) {
     Rows rows = kept.finish();
-    Dataset subset = new Coverage(columns).add(rows).of(dataset.licensedAs(notes));
-    List<String> coordinates = Coverage.coordinates(columns);
+    Dataset subset = new FileExtent(columns).add(rows).of(dataset.licensedAs(notes));
+    List<String> coordinates = FileExtent.coordinates(columns);
     var variables = new ArrayList<Variable>();
     for (int i = 0; i < columns.size(); i++) {
       TableColumn column = columns.get(i);
       Map<String, Object> own = Attributes.of(column, subset);
       own.remove("cf_role");
-      if (!coordinates.isEmpty() && !Coverage.isCoordinate(column)) {
+      if (!coordinates.isEmpty() && !FileExtent.isCoordinate(column)) {
         own.put("coordinates", String.join(" ", coordinates));
       }
       variables.add(Variable.of(column, own, ROW, rows.cells().get(i), rows.count()));

@@ -82,7 +82,7 @@ final class RaggedNetcdfWriter implements TableWriter {
                 COORDINATES.stream().filter(name -> index(name) >= 0),
                 precise.stream().map(name -> PRECISE + name))
             .collect(Collectors.joining(" "));
-    Dataset subset = new Coverage(columns).add(rows).of(dataset);
+    Dataset subset = new FileExtent(columns).add(rows).of(dataset);
     var variables = new ArrayList<Variable>();
     for (int i = 0; i < columns.size(); i++) {
       TableColumn column = columns.get(i);

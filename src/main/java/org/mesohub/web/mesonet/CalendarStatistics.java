@@ -110,12 +110,12 @@ record CalendarStatistics(
   }
 
   @Override
-  public Series observations(MesonetRequest request, Site site, Series series) {
+  public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
     return series.retainTimes(in(Times.zone(site, this::in))::contains);
   }
 
   @Override
-  public @Nullable String members(MesonetRequest request, Site site, Series series) {
+  public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
     ZoneId zone = Times.zone(site, this::in);
     var json = new JsonMembers();
     for (int i = 0; i < series.sensors.size(); i++) {

@@ -60,7 +60,7 @@ record Climatology(int first, int last) implements Product {
   }
 
   @Override
-  public Series observations(MesonetRequest request, Site site, Series series) {
+  public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
     return series.retainTimes(this::contains);
   }
 }

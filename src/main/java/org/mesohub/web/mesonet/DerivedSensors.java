@@ -70,8 +70,8 @@ final class DerivedSensors {
     return Stream.concat(site.variables().stream(), derivable).toList();
   }
 
-  static Series add(MesonetRequest request, Site site, Series observed, Series inputs) {
-    Series series = observed;
+  static StationColumns add(MesonetRequest request, Site site, StationColumns observed, StationColumns inputs) {
+    StationColumns series = observed;
     for (Derived derived : request.wanted().derived()) {
       String id = derived.variable();
       // The search for the latest observed value is another query.
@@ -96,21 +96,21 @@ final class DerivedSensors {
     return series;
   }
 
-  private static List<Sensor> from(Derived derived, Series inputs) {
+  private static List<Sensor> from(Derived derived, StationColumns inputs) {
     List<Sensor> present = StationJson.present(inputs).stream().map(inputs.sensors::get).toList();
     List<String> used =
         sufficient(derived, present.stream().map(one -> one.column().variable()).toList());
     return present.stream().filter(one -> used.contains(one.column().variable())).toList();
   }
 
-  private static boolean isObserved(Series series, String variable) {
+  private static boolean isObserved(StationColumns series, String variable) {
     return IntStream.range(0, series.sensors.size())
         .filter(i -> series.sensors.get(i).column().variable().equals(variable))
         .anyMatch(i -> series.has(i) || series.isFlagged(i));
   }
 
   private static ColumnVector derive(
-      MesonetRequest request, Site site, Derived derived, Series inputs) {
+      MesonetRequest request, Site site, Derived derived, StationColumns inputs) {
     String units =
         VariableDictionary.variable(Derived.unitVariable(derived.variable()))
             .filter(variable -> variable.kind() != ValueKind.TEXT)

@@ -28,7 +28,7 @@ final class EmptyVariables {
   }
 
   /** The station's own sensors, then an empty one for each variable that it lacks. */
-  Series complete(Series series, Site site) {
+  StationColumns complete(StationColumns series, Site site) {
     var own = new ArrayList<Integer>();
     Set<String> covered = new HashSet<>();
     for (int i = 0; i < series.sensors.size(); i++) {

@@ -71,7 +71,7 @@ final class FailedValues {
    *
    * @param shift a row's position in the series less that in the batch
    */
-  void mark(Series series, int shift, ObservationBatch batch, int from, int to) {
+  void mark(StationColumns series, int shift, ObservationBatch batch, int from, int to) {
     for (int position : new int[] {column, adjustedColumn}) {
       if (position >= 0 && batch.columns().get(position) instanceof ColumnVector.Texts marks) {
         for (int row = from; row < to; row++) {
@@ -84,13 +84,13 @@ final class FailedValues {
   }
 
   private void mark(
-      Series series, int shift, ObservationBatch batch, int row, int position, String cell) {
+      StationColumns series, int shift, ObservationBatch batch, int row, int position, String cell) {
     if (known.size() > KNOWN_MAX) {
       known.clear();
     }
     for (Mark mark :
         known.computeIfAbsent(cell, position == column ? this::parse : this::parseAdjusted)) {
-      if (mark.checks == Series.UNADJUSTABLE) {
+      if (mark.checks == StationColumns.UNADJUSTABLE) {
         series.fail(mark.sensor, row + shift, mark.checks, false);
       } else if (!channels.isMixed(mark.sensor)
           || channels.source(mark.sensor, batch, row) == mark.source) {
@@ -99,7 +99,7 @@ final class FailedValues {
             row + shift,
             mark.checks,
             checks.failed() == Checks.Failed.MISSING
-                && Check.fails(mark.checks & ~Series.ADJUSTED));
+                && Check.fails(mark.checks & ~StationColumns.ADJUSTED));
       }
     }
   }
@@ -113,7 +113,7 @@ final class FailedValues {
               .mapToInt(check -> check.bit)
               .sum();
       if (mark.has(ValueMark.UNADJUSTABLE)) {
-        marks(mark.label(), Series.UNADJUSTABLE).forEach(marks::add);
+        marks(mark.label(), StationColumns.UNADJUSTABLE).forEach(marks::add);
       } else if (failed != 0) {
         marks(mark.label(), failed).forEach(marks::add);
       }
@@ -123,7 +123,7 @@ final class FailedValues {
 
   private List<Mark> parseAdjusted(String text) {
     return Stream.concat(
-            Stream.of(text.split(" ", -1)).flatMap(label -> marks(label, Series.ADJUSTED)),
+            Stream.of(text.split(" ", -1)).flatMap(label -> marks(label, StationColumns.ADJUSTED)),
             parse(text).stream())
         .toList();
   }

@@ -62,7 +62,7 @@ final class HighFrequencyReports {
   }
 
   /** Removes them, and the rows that were only read to recognise them. */
-  static void remove(Series series, MesonetRequest request) {
+  static void remove(StationColumns series, MesonetRequest request) {
     var keep = new boolean[series.rows];
     TimeRange range = request.inputRange();
     boolean oneRow = request.isAnyAge() && request.wanted().asked().isEmpty();
@@ -79,7 +79,7 @@ final class HighFrequencyReports {
   }
 
   /** Removes them whatever their time. */
-  static void remove(Series series) {
+  static void remove(StationColumns series) {
     var keep = new boolean[series.rows];
     for (int row = 0; row < series.rows; row++) {
       keep[row] = !isHighFrequency(series, row);
@@ -87,7 +87,7 @@ final class HighFrequencyReports {
     series.retain(keep);
   }
 
-  private static boolean isHighFrequency(Series series, int row) {
+  private static boolean isHighFrequency(StationColumns series, int row) {
     return switch (series.evidence.get(row)) {
       case OFFICIAL -> false;
       case MARKED -> true;
@@ -95,7 +95,7 @@ final class HighFrequencyReports {
     };
   }
 
-  private static boolean hasNeighbour(Series series, int row, int direction) {
+  private static boolean hasNeighbour(StationColumns series, int row, int direction) {
     for (int other = row + direction; other >= 0 && other < series.rows; other += direction) {
       if (Math.abs(series.time[other] - series.time[row]) > NEIGHBOUR_MICROS) {
         return false;

@@ -29,7 +29,7 @@ import org.mesohub.web.Site;
 
 /**
  * The columns of one result that are buffered only to compute others. They follow the requested
- * sensors in a {@link Series}, so that quality control and {@code hfmetars} apply to them too.
+ * sensors in a {@link StationColumns}, so that quality control and {@code hfmetars} apply to them too.
  */
 final class Inputs {
   /** What a product needs. */
@@ -198,7 +198,7 @@ final class Inputs {
             Arrays.stream(reports.millimetres(i), 0, read.rows())
                 .map(depth -> depth == Amounts.TRACE ? Trace.CODE.toDouble() : depth)
                 .toArray();
-        columns.set(first + i, Series.decimals(sensors.get(i).column(), depths, read.rows()));
+        columns.set(first + i, StationColumns.decimals(sensors.get(i).column(), depths, read.rows()));
       }
     } else if (kind == Kind.ARRIVAL) {
       columns.set(first, read.columns().get(read.columns().size() - 1));
@@ -212,7 +212,7 @@ final class Inputs {
   }
 
   /** Gives the rows that were added to a series the rules of their gauge. */
-  void addRules(Series series, ObservationBatch read, int from, int to) {
+  void addRules(StationColumns series, ObservationBatch read, int from, int to) {
     for (int row = from; rulesPosition >= 0 && row < to; row++) {
       var cells = (ColumnVector.Texts) read.columns().get(rulesPosition);
       series.setGaugeRules(
@@ -222,13 +222,13 @@ final class Inputs {
   }
 
   /** The requested and derived sensors of a complete series, with the product's inputs attached. */
-  Series resolve(MesonetRequest request, Site site, Series all) {
+  StationColumns resolve(MesonetRequest request, Site site, StationColumns all) {
     if (sensors.isEmpty()) {
       return all;
     }
     int end = all.sensors.size();
     int first = end - sensors.size();
-    Series own = all.slice(first, first + productCount);
+    StationColumns own = all.slice(first, first + productCount);
     own.gaugeRules = all.gaugeRules;
     if (dated) {
       own.dates = all.textsByTime(--end);

@@ -46,11 +46,11 @@ record Latency(TimeRange range, @Nullable StatisticFields statistics) implements
   }
 
   @Override
-  public @Nullable String members(MesonetRequest request, Site site, Series series) {
+  public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
     if (series.rows == 0) {
       return null;
     }
-    Series minutes = minutes(series.inputs());
+    StationColumns minutes = minutes(series.inputs());
     var json = new JsonMembers();
     json.json(
         "date_time",
@@ -71,13 +71,13 @@ record Latency(TimeRange range, @Nullable StatisticFields statistics) implements
         + (statistics == null ? "" : ",\"STATISTICS\":" + statistics.of(request, site, minutes, 0));
   }
 
-  private static Series minutes(Series versions) {
+  private static StationColumns minutes(StationColumns versions) {
     long[] times =
         IntStream.range(0, versions.rows)
             .filter(i -> i == 0 || versions.time[i] != versions.time[i - 1])
             .mapToLong(i -> versions.time[i])
             .toArray();
-    Series minutes = Series.at(times, List.of(MINUTES));
+    StationColumns minutes = StationColumns.at(times, List.of(MINUTES));
     int row = 0;
     for (int version = 0; version < versions.rows; version++) {
       row += versions.time[version] == times[row] ? 0 : 1;

@@ -51,7 +51,7 @@ final class LatestValues {
    *
    * @return how many cells more are held
    */
-  int add(Series part) {
+  int add(StationColumns part) {
     int more = 0;
     for (int sensor = 0; sensor < part.sensors.size(); sensor++) {
       for (int row = 0; row < part.rows; row++) {
@@ -79,7 +79,7 @@ final class LatestValues {
   }
 
   /** All of them, in as many rows as they have times. */
-  Series series() {
+  StationColumns series() {
     values.sort(
         Comparator.comparing((Value value) -> value.sensor.name())
             .thenComparing(value -> value.sensor.column(), Sensor.ORDER));
@@ -92,7 +92,7 @@ final class LatestValues {
       sensors.add(value.sensor.numbered(number));
     }
     long[] times = values.stream().mapToLong(Value::time).distinct().sorted().toArray();
-    Series series = Series.at(times, sensors);
+    StationColumns series = StationColumns.at(times, sensors);
     for (int i = 0; i < values.size(); i++) {
       series.set(i, Arrays.binarySearch(times, values.get(i).time), values.get(i));
     }

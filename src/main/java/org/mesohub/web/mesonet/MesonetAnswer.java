@@ -61,7 +61,7 @@ public final class MesonetAnswer {
   private final Iterator<Found> remaining;
 
   /** Complete stations that wait for their turn in an ordered response. */
-  private final Map<StationKey, Series> waiting = new LinkedHashMap<>();
+  private final Map<StationKey, StationColumns> waiting = new LinkedHashMap<>();
 
   private List<Column> header = List.of();
   private List<Sensor> sensors = List.of();
@@ -82,7 +82,7 @@ public final class MesonetAnswer {
   private boolean isUnordered;
 
   private boolean byStation;
-  private final Map<StationKey, Series> held = new LinkedHashMap<>();
+  private final Map<StationKey, StationColumns> held = new LinkedHashMap<>();
 
   /** Whether there is an answer for each variable. */
   private final boolean isOfEach;
@@ -190,7 +190,7 @@ public final class MesonetAnswer {
         row++;
         continue;
       }
-      Series series = seriesOf(batch, row, out);
+      StationColumns series = seriesOf(batch, row, out);
       int before = series.rows;
       int shift = before - row;
       cells += series.add(cellsOf, row, end, rowSources);
@@ -238,14 +238,14 @@ public final class MesonetAnswer {
   }
 
   /** Where a new station completes the one before, that is appended. */
-  private Series seriesOf(ObservationBatch batch, int row, ByteBuilder out) {
+  private StationColumns seriesOf(ObservationBatch batch, int row, ByteBuilder out) {
     StationKey key = batch.stationAt(row);
-    Series series = held.get(key);
+    StationColumns series = held.get(key);
     if (series == null) {
       if (byStation) {
         flush(out);
       }
-      series = new Series(sensors);
+      series = new StationColumns(sensors);
       held.put(key, series);
       if (!sites.containsKey(key)) {
         place(key, batch, row);
@@ -292,14 +292,14 @@ public final class MesonetAnswer {
 
   /** Into the key order of their first rows. */
   private void sortHeld() {
-    var sorted = new TreeMap<RowKey, Series>();
+    var sorted = new TreeMap<RowKey, StationColumns>();
     held.forEach((key, series) -> sorted.put(new RowKey(key, series.time[0]), series));
     held.clear();
     sorted.forEach((first, series) -> held.put(first.station(), series));
   }
 
   /** Applies {@code hfmetars}, and derives variables. */
-  private Series resolve(StationKey key, Series read) {
+  private StationColumns resolve(StationKey key, StationColumns read) {
     if (!request.options().highFrequency()) {
       if (readsExtremes) {
         HighFrequencyReports.remove(read);
@@ -307,7 +307,7 @@ public final class MesonetAnswer {
         HighFrequencyReports.remove(read, request);
       }
     }
-    Series series = Objects.requireNonNull(inputs).resolve(request, found(key).site(), read);
+    StationColumns series = Objects.requireNonNull(inputs).resolve(request, found(key).site(), read);
     for (Sensor sensor : series.sensors) {
       if (sensor.derived()) {
         units.put(sensor.name(), sensor.unitLabel());
@@ -316,14 +316,14 @@ public final class MesonetAnswer {
     return series;
   }
 
-  private void addExtremes(StationKey key, Series series) {
+  private void addExtremes(StationKey key, StationColumns series) {
     Map<Sensor, String> own =
         Objects.requireNonNull(request.options().minMax()).of(request, found(key).site(), series);
     extremes.put(key, new Extremes(own, sourcesOf(series)));
     extremesCells += own.values().stream().mapToLong(String::length).sum() / Long.BYTES;
   }
 
-  private static List<Source> sourcesOf(Series series) {
+  private static List<Source> sourcesOf(StationColumns series) {
     var all = new LinkedHashSet<Source>();
     List<Source> previous = List.of();
     for (List<Source> own : series.sources) {
@@ -360,12 +360,12 @@ public final class MesonetAnswer {
       Found next = remaining.next();
       StationKey key = next.site().key();
       LatestValues values = latest.remove(key);
-      Series series = values == null ? waiting.remove(key) : values.series();
+      StationColumns series = values == null ? waiting.remove(key) : values.series();
       if (series != null) {
         write(next, series, out);
       }
       if (request.showEmpty() && !request.isTable()) {
-        write(next, new Series(List.of()), out);
+        write(next, new StationColumns(List.of()), out);
       }
       if (last != null && key.equals(last.site().key())) {
         return;
@@ -390,7 +390,7 @@ public final class MesonetAnswer {
     return sources;
   }
 
-  private void write(StationKey key, Series series, ByteBuilder out) {
+  private void write(StationKey key, StationColumns series, ByteBuilder out) {
     write(found(key), series, out);
   }
 
@@ -403,7 +403,7 @@ public final class MesonetAnswer {
     return found;
   }
 
-  private void write(Found found, Series rows, ByteBuilder out) {
+  private void write(Found found, StationColumns rows, ByteBuilder out) {
     Site site = found.site();
     if (isFull() || !json.tells(site) || told.contains(site.key())) {
       return;
@@ -413,7 +413,7 @@ public final class MesonetAnswer {
       summarize(summary, found, rows, out);
       return;
     }
-    Series read = request.product().observations(request, site, rows);
+    StationColumns read = request.product().observations(request, site, rows);
     quality.add(read);
     List<Integer> present = StationJson.present(read);
     var reporting = new ArrayList<>(reporting(read));
@@ -428,7 +428,7 @@ public final class MesonetAnswer {
     }
     told.add(site.key());
     credit(site.key().network(), read, present);
-    Series series = read;
+    StationColumns series = read;
     if (request.options().emptyVariables()) {
       series = emptyVariables.complete(read, site);
       series.sensors.forEach(sensor -> units.putIfAbsent(sensor.name(), sensor.unitLabel()));
@@ -447,11 +447,11 @@ public final class MesonetAnswer {
     objects++;
   }
 
-  private static List<Sensor> reporting(Series series) {
+  private static List<Sensor> reporting(StationColumns series) {
     return StationJson.present(series).stream().map(series.sensors::get).toList();
   }
 
-  private @Nullable String minMax(Site site, Series series) {
+  private @Nullable String minMax(Site site, StationColumns series) {
     if (request.options().minMax() == null) {
       return null;
     }
@@ -462,11 +462,11 @@ public final class MesonetAnswer {
     return MinMax.member(own.json, json.shown(series).stream().map(series.sensors::get).toList());
   }
 
-  private void summarize(Product.Summary summary, Found found, Series rows, ByteBuilder out) {
+  private void summarize(Product.Summary summary, Found found, StationColumns rows, ByteBuilder out) {
     Site site = found.site();
     String members = summary.members(request, site, rows);
     List<Source> used = sourcesOf(rows);
-    Series series = summary.observations(request, site, rows);
+    StationColumns series = summary.observations(request, site, rows);
     quality.add(series);
     Sensor.Wanted wanted = request.wanted();
     boolean unknown = IntStream.range(0, rows.sensors.size()).anyMatch(rows::hasUnadjustable);
@@ -484,7 +484,7 @@ public final class MesonetAnswer {
     objects++;
   }
 
-  private void credit(String network, Series series, List<Integer> present) {
+  private void credit(String network, StationColumns series, List<Integer> present) {
     boolean everyRow = request.kind() == MesonetRequest.Kind.TIMESERIES && !present.isEmpty();
     List<Source> previous = List.of();
     for (int i = 0; i < (everyRow ? series.rows : present.size()); i++) {

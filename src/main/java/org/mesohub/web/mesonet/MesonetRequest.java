@@ -356,7 +356,7 @@ public record MesonetRequest(
   }
 
   /** Whether a value is told as false, since it failed a check. */
-  boolean isMarked(Series series, int sensor, int row) {
+  boolean isMarked(StationColumns series, int sensor, int row) {
     return checks.failed() == Checks.Failed.FALSE
         && Checks.Check.fails(series.failures(sensor, row));
   }

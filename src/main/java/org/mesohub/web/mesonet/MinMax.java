@@ -47,7 +47,7 @@ record MinMax(int days, long nowMicros, String dayZone, String timeZone) {
   }
 
   /** The JSON of each sensor that has extremes. */
-  Map<Sensor, String> of(MesonetRequest request, Site site, Series series) {
+  Map<Sensor, String> of(MesonetRequest request, Site site, StationColumns series) {
     ZoneId zone = dayZone.equals("local") ? Times.zone(site, any -> range()) : Times.UTC;
     LocalDate end = Times.at(nowMicros, zone).toLocalDate().plusDays(1);
     var range = new TimeRange(Times.start(end.minusDays(days), zone), Times.start(end, zone));

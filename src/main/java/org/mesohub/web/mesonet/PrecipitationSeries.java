@@ -49,7 +49,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
   }
 
   @Override
-  public Series observations(MesonetRequest request, Site site, Series series) {
+  public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
     double[] amounts = amounts(site, series, series.inputs().vectors(request.checks()));
     if (Arrays.stream(amounts).allMatch(Double::isNaN)) {
       return series.retainTimes(range::contains);
@@ -71,14 +71,14 @@ record PrecipitationSeries(TimeRange range) implements Product {
         .retainTimes(range::contains);
   }
 
-  private static Series with(Series series, String name, String unit, double[] values) {
+  private static StationColumns with(StationColumns series, String name, String unit, double[] values) {
     Column column = Column.decimal(name, 0, unit);
     return series.with(
-        new Sensor(name, 1, true, column), Series.decimals(column, values, series.rows));
+        new Sensor(name, 1, true, column), StationColumns.decimals(column, values, series.rows));
   }
 
   /** Millimetres by row; NaN where a row closes no amount of the range. */
-  private double[] amounts(Site site, Series series, List<ColumnVector> kinds) {
+  private double[] amounts(Site site, StationColumns series, List<ColumnVector> kinds) {
     var ownRows = new HashMap<Amount, Integer>();
     var layers = new ArrayList<Reconciliation.Layer>();
     for (int kind = 0; kind < kinds.size(); kind++) {
@@ -103,7 +103,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
   }
 
   /** The first row from a time on, or else the last. */
-  private static int rowFrom(Series series, long time) {
+  private static int rowFrom(StationColumns series, long time) {
     int found = Arrays.binarySearch(series.time, 0, series.rows, time);
     return Math.min(series.rows - 1, found < 0 ? -found - 1 : found);
   }
@@ -114,7 +114,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
    */
   private static List<Reconciliation.Layer> layers(
       Site site,
-      Series series,
+      StationColumns series,
       ColumnVector.Decimals reports,
       int kind,
       Map<Amount, Integer> ownRows) {
@@ -133,7 +133,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
                 ownRows.put(amount, lastRow[0]);
               }
             });
-    Series inputs = series.inputs();
+    StationColumns inputs = series.inputs();
     for (int row = 0; row < series.rows; row++) {
       if (reports.isPresent(row)) {
         double depth = Decimal.toDouble(reports.unscaled()[row], reports.states()[row]);

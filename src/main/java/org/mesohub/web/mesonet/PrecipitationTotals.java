@@ -127,12 +127,12 @@ record PrecipitationTotals(
   }
 
   @Override
-  public Series observations(MesonetRequest request, Site site, Series series) {
+  public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
     return series.inputs().retainTimes(range::contains);
   }
 
   @Override
-  public @Nullable String members(MesonetRequest request, Site site, Series series) {
+  public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
     List<ColumnVector> kinds = series.inputs().vectors(request.checks());
     List<List<ColumnVector>> choices =
         allReports ? kinds.stream().map(kind -> List.of(kind)).toList() : List.of(kinds);

@@ -23,7 +23,7 @@ interface Product {
     return true;
   }
 
-  /** What it reads beside the requested variables; it finds them in {@link Series#inputs()}. */
+  /** What it reads beside the requested variables; it finds them in {@link StationColumns#inputs()}. */
   default Inputs.Kind inputs() {
     return Inputs.Kind.NONE;
   }
@@ -39,7 +39,7 @@ interface Product {
   }
 
   /** The observations of the response. May modify its argument. */
-  default Series observations(MesonetRequest request, Site site, Series series) {
+  default StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
     return series;
   }
 
@@ -49,7 +49,7 @@ interface Product {
   /** A product that is written instead of the observations, which only count for quality. */
   interface Summary extends Product {
     /** Members of the station's JSON object; null if it has nothing to report. */
-    @Nullable String members(MesonetRequest request, Site site, Series series);
+    @Nullable String members(MesonetRequest request, Site site, StationColumns series);
 
     /** The members for {@code showemptystations=1}. */
     String emptyMembers();
@@ -65,7 +65,7 @@ interface Product {
     }
 
     @Override
-    default Series observations(MesonetRequest request, Site site, Series series) {
+    default StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
       return series.retainTimes(range()::contains);
     }
   }

@@ -85,7 +85,7 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
   }
 
   @Override
-  public @Nullable String members(MesonetRequest request, Site site, Series series) {
+  public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
     var found = new ArrayList<String>();
     TimeRange read = request.inputRange();
     for (int i : StationJson.present(series)) {
@@ -109,7 +109,7 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
     return found.isEmpty() ? null : "\"QC\":" + JsonMembers.array(found.stream());
   }
 
-  private List<Segment> segments(Site site, Series series, int sensor) {
+  private List<Segment> segments(Site site, StationColumns series, int sensor) {
     var segments = new ArrayList<Segment>();
     addRuns(series, sensor, Check.RANGE, Flag.RANGE, segments);
     addRuns(series, sensor, Check.SOURCE, Flag.SOURCE, segments);
@@ -139,7 +139,7 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
   }
 
   private static void addRuns(
-      Series series, int sensor, Check check, Flag flag, List<Segment> out) {
+      StationColumns series, int sensor, Check check, Flag flag, List<Segment> out) {
     boolean open = false;
     for (int row = 0; row < series.rows; row++) {
       if ((series.failures(sensor, row) & check.bit) != 0) {

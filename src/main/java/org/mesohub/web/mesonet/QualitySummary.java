@@ -21,7 +21,7 @@ final class QualitySummary {
     this.checks = checks;
   }
 
-  void add(Series series) {
+  void add(StationColumns series) {
     for (int sensor = 0; sensor < series.sensors.size(); sensor++) {
       if (!series.isFlagged(sensor)) {
         observations += count(series.states[sensor], series.rows);

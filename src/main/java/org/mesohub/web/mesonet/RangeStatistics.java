@@ -24,8 +24,8 @@ record RangeStatistics(Product rows, StatisticFields fields) implements Product.
   }
 
   @Override
-  public @Nullable String members(MesonetRequest request, Site site, Series read) {
-    Series series = rows.observations(request, site, read);
+  public @Nullable String members(MesonetRequest request, Site site, StationColumns read) {
+    StationColumns series = rows.observations(request, site, read);
     var json = new JsonMembers();
     for (int i = 0; i < series.sensors.size(); i++) {
       JsonMembers statistics = fields.of(request, site, series, i);

@@ -81,7 +81,7 @@ final class SeriesStatistics {
   /** The periods in which a sensor has values; none for text. Completes the options. */
   static List<Period> of(
       Site site,
-      Series series,
+      StationColumns series,
       int sensor,
       Checks checks,
       StatisticsOptions options,
@@ -121,7 +121,7 @@ final class SeriesStatistics {
 
   /** The extremes that are reported beside a sensor's means of an interval. */
   private static List<ColumnVector> extremes(
-      Series inputs, Column sensor, int intervalSeconds, Checks checks) {
+      StationColumns inputs, Column sensor, int intervalSeconds, Checks checks) {
     return IntStream.range(0, inputs.sensors.size())
         .filter(i -> inputs.sensors.get(i).column().intervalSeconds() == intervalSeconds)
         .filter(i -> Inputs.isExtremeOf(sensor, inputs.sensors.get(i).column()))

@@ -48,7 +48,7 @@ final class StationJson {
   }
 
   /** Positions of the sensors that have values. */
-  static List<Integer> present(Series series) {
+  static List<Integer> present(StationColumns series) {
     var present = new ArrayList<Integer>();
     for (int i = 0; i < series.sensors.size(); i++) {
       if (series.has(i)) {
@@ -59,7 +59,7 @@ final class StationJson {
   }
 
   /** Positions of the sensors to write. */
-  List<Integer> shown(Series series) {
+  List<Integer> shown(StationColumns series) {
     if (!request.options().emptyVariables()) {
       return IntStream.range(0, series.sensors.size())
           .filter(i -> series.has(i) || series.hasUnadjustable(i))
@@ -88,12 +88,12 @@ final class StationJson {
     return request.output() == Output.GEOJSON;
   }
 
-  void station(Found found, @Nullable Series series, ByteBuilder out) {
+  void station(Found found, @Nullable StationColumns series, ByteBuilder out) {
     station(found, series, null, out);
   }
 
   /** The same with further members, which in a summary replace the observations. */
-  void station(Found found, @Nullable Series series, @Nullable String members, ByteBuilder out) {
+  void station(Found found, @Nullable StationColumns series, @Nullable String members, ByteBuilder out) {
     Site site = found.site();
     if (isFeature()) {
       feature(found, series, out);
@@ -129,7 +129,7 @@ final class StationJson {
    * A feature as WindNinja reads it: flat properties in small letters, of each variable the first
    * sensor that has values, a list for each where a time series is asked for.
    */
-  private void feature(Found found, @Nullable Series series, ByteBuilder out) {
+  private void feature(Found found, @Nullable StationColumns series, ByteBuilder out) {
     Site site = found.site();
     out.append("{\"type\":\"Feature\",\"geometry\":{\"type\":\"Point\",\"coordinates\":[");
     out.append(Double.parseDouble(site.longitude()) + "," + Double.parseDouble(site.latitude()));
@@ -150,7 +150,7 @@ final class StationJson {
     out.append("}}");
   }
 
-  private void properties(Series series, List<Integer> sensors, Site site, ByteBuilder out) {
+  private void properties(StationColumns series, List<Integer> sensors, Site site, ByteBuilder out) {
     boolean list = request.kind() == Kind.TIMESERIES;
     if (list) {
       out.append(",\"date_times\":");
@@ -196,7 +196,7 @@ final class StationJson {
         .collect(Collectors.joining(",", "{", "}"));
   }
 
-  private void summarized(@Nullable Series series, Site site, ByteBuilder out) {
+  private void summarized(@Nullable StationColumns series, Site site, ByteBuilder out) {
     out.append(",\"SENSOR_VARIABLES\":{");
     if (series != null) {
       List<Integer> shown =
@@ -212,7 +212,7 @@ final class StationJson {
     out.append('}');
   }
 
-  private void observations(@Nullable Series series, Site site, ByteBuilder out) {
+  private void observations(@Nullable StationColumns series, Site site, ByteBuilder out) {
     List<Integer> present = series == null ? List.of() : shown(series);
     out.append(",\"SENSOR_VARIABLES\":{");
     if (series != null && !present.isEmpty()) {
@@ -229,7 +229,7 @@ final class StationJson {
     out.append('}');
   }
 
-  private void sensors(Series series, List<Integer> present, Site site, ByteBuilder out) {
+  private void sensors(StationColumns series, List<Integer> present, Site site, ByteBuilder out) {
     String open = "";
     if (request.kind() == Kind.TIMESERIES) {
       out.append("\"date_time\":{\"date_time\":{}}");
@@ -263,7 +263,7 @@ final class StationJson {
   }
 
   /** The level of a column, else the recorded height of its variable's only sensor. */
-  private static String position(Sensor sensor, Series series, Site site) {
+  private static String position(Sensor sensor, StationColumns series, Site site) {
     Column column = sensor.column();
     if (!column.level().isEmpty()
         || sensor.derived()
@@ -277,7 +277,7 @@ final class StationJson {
     return sensors > 1 ? "" : site.timeline().sensorHeight(column.variable());
   }
 
-  private void series(Series series, List<Integer> present, Site site, ByteBuilder out) {
+  private void series(StationColumns series, List<Integer> present, Site site, ByteBuilder out) {
     out.append("\"date_time\":");
     list(series.rows, row -> time(series, row, site, out), out);
     for (int i : present) {
@@ -289,7 +289,7 @@ final class StationJson {
   }
 
   /** All values of a sensor, as an array. */
-  private void values(Series series, int sensor, ByteBuilder out) {
+  private void values(StationColumns series, int sensor, ByteBuilder out) {
     if (series.texts[sensor] != null || request.checks().failed() == Checks.Failed.FALSE) {
       list(series.rows, row -> value(series, sensor, row, out), out);
       return;
@@ -319,7 +319,7 @@ final class StationJson {
     out.advance(at);
   }
 
-  private static boolean isFlagged(Series series) {
+  private static boolean isFlagged(StationColumns series) {
     for (int sensor = 0; sensor < series.sensors.size(); sensor++) {
       if (series.isFlagged(sensor)) {
         return true;
@@ -329,7 +329,7 @@ final class StationJson {
   }
 
   /** {@code "QC":{"air_temp_set_1":[null,[1]]}}: the numbers of what each value failed. */
-  private void quality(Series series, ByteBuilder out) {
+  private void quality(StationColumns series, ByteBuilder out) {
     out.append(",\"QC\":{");
     String separator = "";
     for (int sensor = 0; sensor < series.sensors.size(); sensor++) {
@@ -358,7 +358,7 @@ final class StationJson {
             .collect(Collectors.joining(",", "[", "]")));
   }
 
-  private void values(Series series, List<Integer> present, Site site, ByteBuilder out) {
+  private void values(StationColumns series, List<Integer> present, Site site, ByteBuilder out) {
     boolean first = true;
     for (int i : present) {
       int row = series.nearest(i, request.attimeMicros());
@@ -391,7 +391,7 @@ final class StationJson {
     }
   }
 
-  private void value(Series series, int sensor, int row, ByteBuilder out) {
+  private void value(StationColumns series, int sensor, int row, ByteBuilder out) {
     if (row < 0 || series.states[sensor][row] < 0) {
       out.append(NULL);
       return;
@@ -418,7 +418,7 @@ final class StationJson {
                 .getBytes(StandardCharsets.UTF_8));
   }
 
-  private void time(Series series, int row, Site site, ByteBuilder out) {
+  private void time(StationColumns series, int row, Site site, ByteBuilder out) {
     if (row < 0) {
       out.append(NULL);
     } else {

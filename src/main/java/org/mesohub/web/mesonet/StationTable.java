@@ -39,7 +39,7 @@ final class StationTable {
   /**
    * @param told positions of the sensors that have something
    */
-  void append(Site site, Series series, List<Integer> told, ByteBuilder out) {
+  void append(Site site, StationColumns series, List<Integer> told, ByteBuilder out) {
     note(out, "STATION", site.key().station());
     note(out, "STATION NAME", StationAttributes.name(site));
     note(out, "LATITUDE", site.latitude());
@@ -81,7 +81,7 @@ final class StationTable {
     }
   }
 
-  private void value(Series series, int sensor, int row, ByteBuilder out) {
+  private void value(StationColumns series, int sensor, int row, ByteBuilder out) {
     if (series.states[sensor][row] < 0) {
       return;
     }

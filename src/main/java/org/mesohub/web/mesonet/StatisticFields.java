@@ -36,7 +36,7 @@ record StatisticFields(Set<String> wanted) {
   }
 
   /** Empty for a sensor without numbers. */
-  JsonMembers of(MesonetRequest request, Site site, Series series, int sensor) {
+  JsonMembers of(MesonetRequest request, Site site, StationColumns series, int sensor) {
     var json = new JsonMembers();
     List<String> names =
         ALL.stream().filter(one -> wanted.contains(one) || one.equals("count")).toList();

@@ -103,7 +103,7 @@ public record Report(
    */
   public static Report of(
       ReportRequest request, List<StatisticsRow> statistics, Provenance provenance) {
-    var climate = new Climate(request, provenance.site.key(), statistics);
+    var climate = new ClimateFigures(request, provenance.site.key(), statistics);
     var text = new ReportText(climate, provenance);
     var tables = new ReportTables(climate);
     return new Report(

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
 import org.mesohub.web.pages.Axis;
-import org.mesohub.web.report.Climate.Period;
+import org.mesohub.web.report.ClimateFigures.Period;
 
 /**
  * Draws the temperature range and the precipitation of each day or month as SVG. Its classes are
@@ -23,7 +23,7 @@ final class ReportChart {
   private static final int TITLE_HEIGHT = 14;
   private static final int TICK_PIXELS = 13;
 
-  private final Climate climate;
+  private final ClimateFigures climate;
   private final List<Period> parts;
   private final boolean isYear;
   private final double step;
@@ -32,7 +32,7 @@ final class ReportChart {
   /** The lower edge of what has been drawn. */
   private int bottom;
 
-  private ReportChart(Climate climate) {
+  private ReportChart(ClimateFigures climate) {
     this.climate = climate;
     this.parts = climate.parts;
     this.isYear = climate.request.isYear();
@@ -40,7 +40,7 @@ final class ReportChart {
   }
 
   /** Empty if there is nothing to draw. */
-  static String svg(Climate climate) {
+  static String svg(ClimateFigures climate) {
     var chart = new ReportChart(climate);
     chart.temperature();
     chart.precipitation();
@@ -64,7 +64,7 @@ final class ReportChart {
   }
 
   private void precipitation() {
-    if (Climate.known(parts.stream(), PRECIPITATION).isEmpty()) {
+    if (ClimateFigures.known(parts.stream(), PRECIPITATION).isEmpty()) {
       return;
     }
     // The normal of a single day's precipitation is no guide to what to expect.

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.web.report.Climate.Period;
+import org.mesohub.web.report.ClimateFigures.Period;
 import org.mesohub.web.report.Figure.Kind;
 import org.mesohub.web.report.Report.Cell;
 import org.mesohub.web.report.Report.Heading;
@@ -36,7 +36,7 @@ final class ReportTables {
   private static final Cell MISSING = Cell.of("M");
   private static final String INCOMPLETE = "*";
 
-  private final Climate climate;
+  private final ClimateFigures climate;
   private final Period whole;
   private final boolean isYear;
   private final boolean hasNormals;
@@ -51,7 +51,7 @@ final class ReportTables {
     }
   }
 
-  ReportTables(Climate climate) {
+  ReportTables(ClimateFigures climate) {
     this.climate = climate;
     this.whole = climate.whole;
     this.isYear = climate.request.isYear();
@@ -298,14 +298,14 @@ final class ReportTables {
 
   /** The day that holds the record of an extreme on the dates of a period. */
   private static Optional<Period> ofDays(Period period, Figure figure) {
-    return Climate.extreme(period.daysInAllYears(figure), figure, figure.kind() == Kind.HIGHEST);
+    return ClimateFigures.extreme(period.daysInAllYears(figure), figure, figure.kind() == Kind.HIGHEST);
   }
 
   /** The record of the report's period. A record day counts even if its month has no value. */
   private Optional<Period> ofYears(Figure figure, boolean highest) {
     return figure.kind() == (highest ? Kind.HIGHEST : Kind.LOWEST)
         ? ofDays(whole, figure)
-        : Climate.extreme(Climate.known(climate.years.stream(), figure), figure, highest);
+        : ClimateFigures.extreme(ClimateFigures.known(climate.years.stream(), figure), figure, highest);
   }
 
   private Cell record(Optional<Period> holder, Figure figure) {
@@ -321,7 +321,7 @@ final class ReportTables {
 
   /** Counted from the nearer end. A period in progress has none. */
   private Cell rank(Figure figure) {
-    List<Period> years = Climate.known(climate.years.stream(), figure);
+    List<Period> years = ClimateFigures.known(climate.years.stream(), figure);
     if (years.size() < 2 || years.stream().noneMatch(one -> one.label.equals(whole.label))) {
       return Cell.EMPTY;
     }

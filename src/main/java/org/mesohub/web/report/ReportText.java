@@ -27,7 +27,7 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.Located;
 import org.mesohub.station.NetworkDescription;
 import org.mesohub.web.Site;
-import org.mesohub.web.report.Climate.Period;
+import org.mesohub.web.report.ClimateFigures.Period;
 import org.mesohub.web.report.Report.Note;
 import org.mesohub.web.report.Report.Provenance;
 
@@ -51,12 +51,12 @@ final class ReportText {
           .map(variable -> new Target(variable, null, Target.ANY, Target.ANY))
           .toList();
 
-  private final Climate climate;
+  private final ClimateFigures climate;
   private final Period whole;
   private final Provenance provenance;
   private final String unitOfTime;
 
-  ReportText(Climate climate, Provenance provenance) {
+  ReportText(ClimateFigures climate, Provenance provenance) {
     this.climate = climate;
     this.whole = climate.whole;
     this.provenance = provenance;

@@ -33,7 +33,7 @@ public final class Aggregate implements Spillable {
   private final Kind kind;
   private final List<TableColumn> columns;
   private final List<Grouping.Key> keys;
-  private final Held held;
+  private final BufferedRows held;
   private final Grouping grouping;
   private final List<Summed> summed = new ArrayList<>();
   private final List<Directed> directed = new ArrayList<>();
@@ -46,7 +46,7 @@ public final class Aggregate implements Spillable {
     this.kind = kind;
     this.columns = columns;
     this.keys = keys;
-    this.held = new Held(columns, name);
+    this.held = new BufferedRows(columns, name);
     this.grouping = new Grouping(columns, keys);
     this.exactKeys =
         keys.stream()
@@ -169,15 +169,15 @@ public final class Aggregate implements Spillable {
     if (columns.get(column).type() == TableColumn.Type.TIME) {
       held.setMicros(group, column, count == 0 ? Cells.Times.MISSING : meanMicros(sums, group));
     } else if (kind == Kind.COUNT) {
-      held.set(group, column, Numbers.quotient(count, 0, 1));
+      held.set(group, column, ComputedDecimals.quotient(count, 0, 1));
     } else if (count == 0) {
       held.set(group, column, Double.NaN);
     } else if (sums.carried(group) == null) {
       long divisor = kind == Kind.SUM || sums.isTrace(group) ? 1 : count;
-      held.set(group, column, Numbers.quotient(sums.unscaled(group), sums.scale(group), divisor));
+      held.set(group, column, ComputedDecimals.quotient(sums.unscaled(group), sums.scale(group), divisor));
     } else {
       boolean isSum = kind == Kind.SUM;
-      held.set(group, column, isSum ? sums.sum(group) : sums.mean(group, Numbers.DIGITS));
+      held.set(group, column, isSum ? sums.sum(group) : sums.mean(group, ComputedDecimals.DIGITS));
     }
   }
 

@@ -113,7 +113,7 @@ final class Grouping {
   }
 
   /** As {@link RowFunction#cells}, with some held rows, each of which has room for its group. */
-  long cells(Held held, long moreBytes) {
+  long cells(BufferedRows held, long moreBytes) {
     return Math.max(held.cells(), (bytes() + moreBytes) / RowFunction.CELL_BYTES);
   }
 

@@ -11,7 +11,7 @@ import org.mesohub.format.JsonText;
 public final class JsonLinesWriter implements TableWriter {
   private final List<TableColumn> columns;
   private final boolean heading;
-  private final JsonRows lines;
+  private final JsonRowTemplate lines;
 
   public JsonLinesWriter(List<TableColumn> columns, boolean objects, boolean heading) {
     this.columns = columns;
@@ -22,7 +22,7 @@ public final class JsonLinesWriter implements TableWriter {
       String name = objects ? JsonText.quote(columns.get(i).name()) + ":" : "";
       before.add(open + name);
     }
-    this.lines = new JsonRows(before, objects ? "}\n" : "]\n");
+    this.lines = new JsonRowTemplate(before, objects ? "}\n" : "]\n");
   }
 
   @Override

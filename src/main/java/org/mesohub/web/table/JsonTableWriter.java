@@ -13,7 +13,7 @@ import org.mesohub.format.JsonText;
 public final class JsonTableWriter implements TableWriter {
   private final List<TableColumn> columns;
   private final boolean units;
-  private final JsonRows lines;
+  private final JsonRowTemplate lines;
   private boolean first = true;
 
   /**
@@ -23,7 +23,7 @@ public final class JsonTableWriter implements TableWriter {
     this.columns = columns;
     this.units = units;
     this.lines =
-        new JsonRows(
+        new JsonRowTemplate(
             IntStream.range(0, columns.size()).mapToObj(i -> i == 0 ? ",\n      [" : ", ").toList(),
             "]");
   }

@@ -16,7 +16,7 @@ final class ReplayedRows {
   /** A key has all its bits in one word. */
   private final long[] filter;
 
-  private @Nullable Held held;
+  private @Nullable BufferedRows held;
 
   /**
    * @param filterCells memory for the filter
@@ -45,7 +45,7 @@ final class ReplayedRows {
       if ((bits(hash) & ~filter[word(hash)]) != 0) {
         others[count++] = row;
       } else {
-        held = held == null ? Held.like(rows) : held;
+        held = held == null ? BufferedRows.like(rows) : held;
         held.add(rows, row);
       }
     }

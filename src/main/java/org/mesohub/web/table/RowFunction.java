@@ -33,7 +33,7 @@ public interface RowFunction {
   /** All rows, sorted. */
   static RowFunction sorted(
       String name, List<TableColumn> columns, List<Grouping.Key> keys, boolean descending) {
-    var held = new Held(columns, name);
+    var held = new BufferedRows(columns, name);
     return new SelectingFunction(
         keys,
         descending,
@@ -45,7 +45,7 @@ public interface RowFunction {
 
   /** Each row once, sorted by all columns. */
   static RowFunction distinct(List<TableColumn> columns) {
-    var held = new Held(columns, "distinct()");
+    var held = new BufferedRows(columns, "distinct()");
     List<Grouping.Key> all =
         IntStream.range(0, columns.size()).mapToObj(i -> new Grouping.Key(i, null)).toList();
     var grouping = new Grouping(columns, all);
@@ -72,7 +72,7 @@ public interface RowFunction {
   /** The first rows of each group, in the order in which they come. */
   static RowFunction limited(
       String name, List<TableColumn> columns, List<Grouping.Key> keys, int limit) {
-    var held = new Held(columns, name);
+    var held = new BufferedRows(columns, name);
     var grouping = new Grouping(columns, keys);
     Map<Integer, Integer> counts = new HashMap<>();
     return of(
@@ -117,7 +117,7 @@ public interface RowFunction {
     if (wanted.size() == 1) {
       return wanted.get(0);
     }
-    var both = new Held(columns, name);
+    var both = new BufferedRows(columns, name);
     var sorted = new ArrayList<>(keys);
     sorted.add(new Grouping.Key(last, null));
     return of(

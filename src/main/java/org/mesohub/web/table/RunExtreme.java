@@ -7,7 +7,7 @@ import org.mesohub.query.aggregate.GroupBy;
 
 /** The row of each group with the extreme value, the later of equal ones. */
 final class RunExtreme implements Spillable {
-  private final Held held;
+  private final BufferedRows held;
   private final Grouping grouping;
   private final Extremes extremes;
   private final Function<Rows, Cells.Numbers> compared;
@@ -24,7 +24,7 @@ final class RunExtreme implements Spillable {
       List<Grouping.Key> keys,
       Extremes extremes,
       Function<Rows, Cells.Numbers> compared) {
-    this.held = new Held(columns, name);
+    this.held = new BufferedRows(columns, name);
     this.grouping = new Grouping(columns, keys);
     this.extremes = extremes;
     this.compared = compared;

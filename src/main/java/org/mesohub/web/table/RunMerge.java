@@ -65,8 +65,8 @@ final class RunMerge {
   Rows next() {
     int rowsMin = Math.max(1, stepCells / queue.element().block.cells().size());
     boolean combines = function.combining() != Spillable.Combining.NONE;
-    Held states = null;
-    Held input = null;
+    BufferedRows states = null;
+    BufferedRows input = null;
     boolean complete = false;
     Cursor next = queue.remove();
     for (int rows = 0; next != null && rows < 2 * rowsMin && !complete; ) {
@@ -107,14 +107,14 @@ final class RunMerge {
     return queue.poll();
   }
 
-  private static Held append(@Nullable Held buffer, Rows rows, int from, int end) {
-    Held to = buffer == null ? Held.like(rows) : buffer;
+  private static BufferedRows append(@Nullable BufferedRows buffer, Rows rows, int from, int end) {
+    BufferedRows to = buffer == null ? BufferedRows.like(rows) : buffer;
     to.addAll(rows, from, end);
     return to;
   }
 
   /** A key's state precedes its input rows, so all states can go first. */
-  private Rows combine(@Nullable Held states, @Nullable Held input, boolean complete) {
+  private Rows combine(@Nullable BufferedRows states, @Nullable BufferedRows input, boolean complete) {
     if (states != null) {
       function.merge(states.rowsHeld());
     }

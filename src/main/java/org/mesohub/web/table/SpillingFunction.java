@@ -45,7 +45,7 @@ public final class SpillingFunction {
   /** Never shrinks: memory given back between pieces could be refused in mid-response. */
   private long outputCells;
 
-  private @Nullable Held piece;
+  private @Nullable BufferedRows piece;
 
   /**
    * @param functions gives fresh instances of one function of {@link RowFunctions}
@@ -56,7 +56,7 @@ public final class SpillingFunction {
       Supplier<RowFunction> functions, @Nullable SpillSpace space, long cellsMax) {
     this.functions = () -> (Spillable) functions.get();
     this.space = space;
-    this.cellsMax = Math.min(cellsMax, Held.CELLS_MAX - 2 * PIECE_CELLS_MAX);
+    this.cellsMax = Math.min(cellsMax, BufferedRows.CELLS_MAX - 2 * PIECE_CELLS_MAX);
     this.blockCells = (int) Math.min(BLOCK_CELLS_MAX, 1 + cellsMax / FAN_IN);
     this.function = this.functions.get();
   }
@@ -73,7 +73,7 @@ public final class SpillingFunction {
   }
 
   private static int pieceRows(Rows rows) {
-    return Math.max(1, PIECE_CELLS_MAX / Math.max(Held.ROW_CELLS_MIN, rows.cells().size()));
+    return Math.max(1, PIECE_CELLS_MAX / Math.max(BufferedRows.ROW_CELLS_MIN, rows.cells().size()));
   }
 
   /** Spills early because memory is short, unless that would free little. */
@@ -132,7 +132,7 @@ public final class SpillingFunction {
       ready = from.next();
       next = 0;
       long rows = (long) ready.count() + Math.min(PIECE_ROWS, pieceRows(ready));
-      long cells = rows * Math.max(Held.ROW_CELLS_MIN, ready.cells().size());
+      long cells = rows * Math.max(BufferedRows.ROW_CELLS_MIN, ready.cells().size());
       outputCells = Math.max(outputCells, cells + from.cells());
     }
     if (from.isDone()) {
@@ -140,7 +140,7 @@ public final class SpillingFunction {
     }
     int rowsMax = Math.min(PIECE_ROWS, pieceRows(ready));
     while (next < ready.count()) {
-      piece = piece == null ? Held.like(ready) : piece;
+      piece = piece == null ? BufferedRows.like(ready) : piece;
       int first = next;
       next = Math.min(ready.count(), first + rowsMax - piece.rows());
       piece.addAll(ready, first, next);

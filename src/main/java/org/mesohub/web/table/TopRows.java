@@ -14,7 +14,7 @@ final class TopRows implements Spillable {
   private final List<Grouping.Key> keys;
   private final Grouping grouping;
   private final int limit;
-  private Held held;
+  private BufferedRows held;
   private int pruneRows = PRUNE_ROWS_MIN;
 
   /** The rows that the last pruning kept; null before the first. */
@@ -37,7 +37,7 @@ final class TopRows implements Spillable {
     this.keys = keys;
     this.grouping = new Grouping(columns, groups);
     this.limit = limit;
-    this.held = new Held(columns, name);
+    this.held = new BufferedRows(columns, name);
   }
 
   @Override
@@ -58,7 +58,7 @@ final class TopRows implements Spillable {
     }
     if (held.rows() >= pruneRows) {
       Rows best = finish();
-      held = new Held(columns, name);
+      held = new BufferedRows(columns, name);
       held.addAll(best);
       kept = new RowOrder(best, keys);
       pruneRows = Math.max(PRUNE_ROWS_MIN, 2 * best.count());

@@ -50,7 +50,7 @@ class FollowerTest {
   private Path state;
   private ReadingDestination node;
   private final List<String> messages = new ArrayList<>();
-  private CheckpointStore store;
+  private CheckpointFolder store;
   private Follower follower;
   private long nanos;
   private Instant modified = Instant.now().plusSeconds(3_600);
@@ -75,7 +75,7 @@ class FollowerTest {
 
   private void start(Path followed) throws IOException {
     stop();
-    store = CheckpointStore.open(state);
+    store = CheckpointFolder.open(state);
     var paths = new FollowedPaths(List.of(followed.toString()), Set.of("done"), messages::add);
     follower = new Follower(paths, store, node, Duration.ofSeconds(2), () -> nanos, messages::add);
     drain();
@@ -367,7 +367,7 @@ class FollowerTest {
     }
     start(file);
     assertThat(node.rows).isEqualTo(read(HEADING + rows(0, 4), OTHER_HEADING + rows(4, 6)));
-    assertThat(node.uploads).extracting(Destination.Upload::source).containsOnly("roof.dat");
+    assertThat(node.uploads).extracting(FeedTarget.Upload::source).containsOnly("roof.dat");
   }
 
   @Test
@@ -386,7 +386,7 @@ class FollowerTest {
     drain();
     assertThat(messages).singleElement().asString().contains("from line 6 on is not stored");
     try (Stream<Path> kept = Files.list(state)) {
-      assertThat(kept.filter(CheckpointStore::isCheckpoint)).isEmpty();
+      assertThat(kept.filter(CheckpointFolder::isCheckpoint)).isEmpty();
     }
   }
 
@@ -498,7 +498,7 @@ class FollowerTest {
     start(data);
     assertThat(node.rows).hasSize(250_001).doesNotHaveDuplicates();
     assertThat(node.uploads)
-        .extracting(Destination.Upload::source)
+        .extracting(FeedTarget.Upload::source)
         .containsExactly("roof.dat", "yard.dat", "roof.dat", "roof.dat");
     assertThat(node.largestBytes).isLessThan(PieceReader.PIECE_BYTES + (140 << 10));
   }
@@ -525,13 +525,13 @@ class FollowerTest {
     }
     start(data);
     drain();
-    assertThat(node.uploads).extracting(Destination.Upload::source).containsExactly("roof.dat");
+    assertThat(node.uploads).extracting(FeedTarget.Upload::source).containsExactly("roof.dat");
   }
 
   @Test
   void twoFollowersCannotShareTheirState() throws IOException {
     start(data);
-    assertThatThrownBy(() -> CheckpointStore.open(state)).hasMessageContaining("another mesohub");
+    assertThatThrownBy(() -> CheckpointFolder.open(state)).hasMessageContaining("another mesohub");
   }
 
   @Test
@@ -539,7 +539,7 @@ class FollowerTest {
     append(file, HEADING + rows(0, 2));
     start(data);
     try (Stream<Path> kept = Files.list(state)) {
-      Path checkpoint = kept.filter(CheckpointStore::isCheckpoint).findFirst().orElseThrow();
+      Path checkpoint = kept.filter(CheckpointFolder::isCheckpoint).findFirst().orElseThrow();
       Files.writeString(
           checkpoint, Files.readString(checkpoint).replace("length\":", "length\":9"));
     }

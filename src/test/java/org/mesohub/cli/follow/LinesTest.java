@@ -16,9 +16,9 @@ class LinesTest {
     return IntStream.range(0, lines.count()).mapToObj(lines::text).toList();
   }
 
-  private static Heading.Cut cut(String text) {
+  private static HeaderLines.Cut cut(String text) {
     Lines lines = of(text, false);
-    Heading heading = Heading.of(lines);
+    HeaderLines heading = HeaderLines.of(lines);
     return heading.cut(lines, heading.firstRow());
   }
 
@@ -61,10 +61,10 @@ class LinesTest {
             "rh,time,temp\n55,2024-05-01 13:00,18.5\n",
             "Zeit;Wind\n01.05.2024 13:00;3,5\n",
             "time,temp,rh,wind,\n2024-05-01 13:00,18.5,55\n")) {
-      assertThat(cut(table + next)).as(next).isEqualTo(new Heading.Cut(2, true));
+      assertThat(cut(table + next)).as(next).isEqualTo(new HeaderLines.Cut(2, true));
     }
     assertThat(cut("#YY MM DD WSPD\n#yr mo dy m/s\n2024 05 01 5.3\n#YY MM DD GST\n2024 05 02 7\n"))
-        .isEqualTo(new Heading.Cut(3, true));
+        .isEqualTo(new HeaderLines.Cut(3, true));
   }
 
   @Test
@@ -73,16 +73,16 @@ class LinesTest {
     for (String stray : List.of("# restarted", "ERROR, sensor timeout", ",,", "NAN,NAN,NAN", "")) {
       assertThat(cut("time,temp,rh\n" + row + stray + "\n" + row))
           .as(stray)
-          .isEqualTo(new Heading.Cut(4, false));
+          .isEqualTo(new HeaderLines.Cut(4, false));
     }
     String report = "KAA1 151153Z 36010KT 10SM\n  RMK AO2 SLP123 T01000050=\n";
     assertThat(cut("123\nSAUS70 KWBC 151200\nMETAR\n" + report.repeat(3)))
-        .isEqualTo(new Heading.Cut(9, false));
+        .isEqualTo(new HeaderLines.Cut(9, false));
   }
 
   @Test
   void aHeadingWaitsForItsFirstRow() {
     assertThat(cut("time,temp\n2024-05-01 12:00,18.5\ntime,rh\n"))
-        .isEqualTo(new Heading.Cut(2, false));
+        .isEqualTo(new HeaderLines.Cut(2, false));
   }
 }

@@ -14,7 +14,7 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 
 /** Reads uploads as a node does, and keeps the rows. */
-final class ReadingDestination implements Destination {
+final class ReadingDestination implements FeedTarget {
   /** Every row that was delivered, repeats included. */
   final List<String> rows = new ArrayList<>();
 

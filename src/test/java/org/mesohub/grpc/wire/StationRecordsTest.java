@@ -14,7 +14,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.station.Description;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Located;
 import org.mesohub.web.Site;
 
@@ -45,7 +45,7 @@ class StationRecordsTest {
             List.of("v"),
             List.of(),
             new ListedPlace("1", "2", "3"),
-            History.of(FULL.withPositionOf(Description.of("1", "2", "3"))));
+            RecordHistory.of(FULL.withPositionOf(Description.of("1", "2", "3"))));
 
     assertThat(ListCodec.station(ResponseCodec.station(station))).isEqualTo(station);
   }

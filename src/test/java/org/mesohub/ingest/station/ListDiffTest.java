@@ -34,7 +34,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Stamp;
 
 class ListDiffTest {
@@ -119,7 +119,7 @@ class ListDiffTest {
           (key, own) -> {
             var twin = new StationKey(key.network().equals("net") ? "NET" : "net", key.station());
             assertThat(described().history(key))
-                .isEqualTo(History.of(own.orElse(oracle.getOrDefault(twin, Description.NONE))));
+                .isEqualTo(RecordHistory.of(own.orElse(oracle.getOrDefault(twin, Description.NONE))));
           });
       assertThat(Snapshots.levelOf(world.state()) <= level.get()).isTrue();
     }
@@ -179,8 +179,8 @@ class ListDiffTest {
   void shortened_lists_leave_the_histories_and_the_revert_of_the_last_list(long seed) {
     var random = new Random(seed);
     var keys = List.of(new StationKey("net", "A"), new StationKey("net", "B"));
-    var oracle = new HashMap<StationKey, History>();
-    keys.forEach(key -> oracle.put(key, History.NONE));
+    var oracle = new HashMap<StationKey, RecordHistory>();
+    keys.forEach(key -> oracle.put(key, RecordHistory.NONE));
     for (int round = 0; round < 150; round++) {
       StationKey moved = keys.get(random.nextInt(2));
       if (random.nextInt(25) == 0) {

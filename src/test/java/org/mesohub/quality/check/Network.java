@@ -20,12 +20,12 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.Stamp;
 
 /** An invented network on a grid of 20 km, whose values tests can alter. It starts on 1 March. */
-final class Network implements Observations, Checks.Outcomes {
-  static final long HOUR = Series.HOUR;
+final class Network implements Observations, CheckSuite.Outcomes {
+  static final long HOUR = CheckedSeries.HOUR;
   static final long START = LocalDate.of(2024, 3, 1).toEpochDay() * Day.MICROS;
   static final Column TEMPERATURE = Column.decimal("air_temperature", 0, "Cel");
 
-  final List<Site> sites = new ArrayList<>();
+  final List<CheckedSite> sites = new ArrayList<>();
   final List<Edit> flags = new ArrayList<>();
   final List<Finding> findings = new ArrayList<>();
   final List<Unchecked> unchecked = new ArrayList<>();
@@ -68,14 +68,14 @@ final class Network implements Observations, Checks.Outcomes {
     int row = station / 5;
     sites.removeIf(site -> site.station().equals(key(station)));
     sites.add(
-        new Site(
+        new CheckedSite(
             key(station),
             TimeRange.ALL,
             new TimeRange(START, START + days * Day.MICROS),
             45 + 0.18 * row,
             10 + 0.25 * (station % 5),
             elevation,
-            Set.copyOf(Checks.variables()),
+            Set.copyOf(CheckSuite.variables()),
             24));
   }
 
@@ -108,8 +108,8 @@ final class Network implements Observations, Checks.Outcomes {
   List<Finding> check(Predicate<StationKey> stations, TimeRange range) {
     findings.clear();
     unchecked.clear();
-    new Checks(this, sites, flags, groupHoursMax)
-        .run(stations, Set.copyOf(Checks.variables()), range, this);
+    new CheckSuite(this, sites, flags, groupHoursMax)
+        .run(stations, Set.copyOf(CheckSuite.variables()), range, this);
     return findings.stream().sorted(Finding.ORDER).toList();
   }
 

@@ -61,14 +61,14 @@ class PlantedFaultsTest {
     for (MesonetStation station : mesonet.stations()) {
       indexes.put(station.id(), station.index());
       network.sites.add(
-          new Site(
+          new CheckedSite(
               Network.key(station.index()),
               TimeRange.ALL,
               range,
               station.latitude(),
               station.longitude(),
               station.elevation(),
-              Set.copyOf(Checks.variables()),
+              Set.copyOf(CheckSuite.variables()),
               24));
     }
     var csv = new ByteArrayOutputStream();

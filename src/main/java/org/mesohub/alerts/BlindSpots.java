@@ -1,0 +1,126 @@
+package org.mesohub.alerts;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.mesohub.alerts.Readings.Reading;
+import org.mesohub.api.Alerts.Evaluation;
+import org.mesohub.config.AlertSettings;
+import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.config.Units;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.overview.Health;
+import org.mesohub.overview.State;
+import org.mesohub.query.Condition;
+import org.mesohub.query.ConditionProbe;
+import org.mesohub.query.Selection;
+
+/** Explains what a rule cannot observe, so that its quiet is not mistaken for good news. Pure. */
+final class BlindSpots {
+  private static final int NAMES_MAX = 10;
+
+  private BlindSpots() {}
+
+  /**
+   * @param unmatched the rule's networks and stations that select nothing
+   */
+  static Evaluation of(
+      Rule rule, Set<StationKey> firing, RuleMachine.Facts facts, List<String> unmatched) {
+    List<Health> covered =
+        facts.stations().stream().filter(one -> facts.covered().test(one.station())).toList();
+    long observed = covered.stream().filter(one -> isObserved(rule, one, firing, facts)).count();
+    var warnings = new ArrayList<String>();
+    if (!unmatched.isEmpty()) {
+      warnings.add(
+          "no station with rows matches %s%s; check the names"
+              .formatted(
+                  String.join(", ", unmatched.subList(0, Math.min(unmatched.size(), NAMES_MAX))),
+                  unmatched.size() > NAMES_MAX ? ", …" : ""));
+    } else if (covered.isEmpty()) {
+      warnings.add("it selects no station that has rows");
+    }
+    var notes = new ArrayList<String>();
+    if (observed < covered.size()) {
+      (observed == 0 ? warnings : notes)
+          .add(
+              "%d of %d selected stations cannot fire: %s"
+                  .formatted(covered.size() - observed, covered.size(), obstacle(rule)));
+    }
+    long held =
+        firing.stream()
+            .map(facts.readings()::get)
+            .filter(Objects::nonNull)
+            .filter(reading -> !reading.holds() && reading.marginal())
+            .count();
+    Condition condition = rule.condition();
+    if (held > 0 && condition != null) {
+      notes.add(
+          "%d of %d firing stations no longer meet the condition, and resolve after %s of such values%s"
+              .formatted(
+                  held,
+                  firing.size(),
+                  Units.formatDuration(rule.resolveAfter()),
+                  rule.margin() == null
+                      ? ""
+                      : " or past the threshold by "
+                          + (rule.margin().toPlainString() + " " + ConditionProbe.unit(condition))
+                              .strip()));
+    }
+    return new Evaluation(
+        observed == 0 ? "idle" : "ok", warnings, String.join("; ", notes), facts.failures());
+  }
+
+  private static boolean isObserved(
+      Rule rule, Health station, Set<StationKey> firing, RuleMachine.Facts facts) {
+
+    if (rule.condition() != null) {
+      Reading reading = facts.readings().get(station.station());
+      return reading != null && Judge.isCurrent(facts.now() - reading.timeMicros(), station);
+    }
+    return rule.when().equals(AlertSettings.SILENT)
+        ? firing.contains(station.station()) || !Judge.isArchive(rule, station, facts.now())
+        : station.findings() != null && station.stateAt(facts.now()) != State.SILENT;
+  }
+
+  private static String obstacle(Rule rule) {
+    return switch (rule.when()) {
+      case AlertSettings.SILENT -> "their rows ended so long ago that they count as archives";
+      case AlertSettings.SUSPECT -> "they are silent, or not checked yet";
+      default -> "they have no current value of this variable";
+    };
+  }
+
+  /**
+   * The names in a selection that match none of the stations that it covers.
+   *
+   * @param ids a station's current and former ids
+   */
+  static List<String> unmatched(
+      Selection selection, List<Health> covered, Function<StationKey, List<StationKey>> ids) {
+    var networks = new TreeSet<>(selection.networks());
+    var matching = new HashSet<StationSelector>();
+    for (Health station : covered) {
+      networks.remove(station.station().network());
+      if (!selection.stations().isEmpty()) {
+        for (StationKey id : ids.apply(station.station())) {
+          matching.add(new StationSelector(id.network(), id.station()));
+          matching.add(new StationSelector("", id.station()));
+        }
+      }
+    }
+    var names = new ArrayList<String>();
+    networks.forEach(network -> names.add("network " + network));
+    for (StationSelector one : selection.stations()) {
+      if (!matching.contains(one)) {
+        names.add(
+            "station " + (one.network().isEmpty() ? "" : one.network() + "/") + one.station());
+      }
+    }
+    return names;
+  }
+}

@@ -1,0 +1,137 @@
+package org.mesohub.http.pages;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.station.Period;
+import org.mesohub.station.SearchFold;
+import org.mesohub.web.Params;
+import org.mesohub.web.Site;
+import org.mesohub.web.erddap.Dataset;
+
+/**
+ * Finds stations, with or without a position, by key, id, former id, other identifier or name:
+ * {@code /pages/stations?q=}.
+ */
+final class StationLookup {
+  private static final int RESULTS_MAX = 20;
+
+  /** Best first. */
+  private enum Match {
+    KEY,
+    ID,
+    PREFIX,
+    NAME,
+    NONE
+  }
+
+  private record Hit(Match match, Site site) {}
+
+  private final String text;
+  private final String folded;
+
+  StationLookup(Params params) {
+    params.allow(Set.of("q", "scope", "partial", "token"));
+    text = params.get("q");
+    folded = SearchFold.of(text.strip());
+  }
+
+  /** The best matches; ties go to the station that reported last. */
+  JsonObject json(List<Site> sites) {
+    List<JsonObject> found =
+        sites.stream()
+            .map(site -> new Hit(match(site), site))
+            .filter(hit -> hit.match() != Match.NONE)
+            .sorted(
+                Comparator.comparing(Hit::match).thenComparingLong(hit -> -hit.site().lastMicros()))
+            .limit(RESULTS_MAX)
+            .map(hit -> describe(hit.site()))
+            .toList();
+    return new JsonObject().put("stations", new JsonArray(found));
+  }
+
+  private Match match(Site site) {
+    String key = key(site);
+    if (key.equals(text)) {
+      return Match.KEY;
+    }
+    String id = SearchFold.of(site.key().station());
+    boolean isKey = folded.contains("/");
+    if (id.equals(folded) || (isKey && SearchFold.of(key).equals(folded)) || hasOtherId(site)) {
+      return Match.ID;
+    }
+    if (id.startsWith(folded) || (isKey && SearchFold.of(key).startsWith(folded))) {
+      return Match.PREFIX;
+    }
+    return SearchFold.of(site.name()).contains(folded) ? Match.NAME : Match.NONE;
+  }
+
+  private boolean hasOtherId(Site site) {
+    return !site.timeline().equals(StationTimeline.NONE)
+        && Stream.concat(
+                site.keys().map(StationKey::toString),
+                StationTimeline.otherIds(site.timeline().history()))
+            .map(SearchFold::of)
+            .anyMatch(folded::equals);
+  }
+
+  private static JsonObject describe(Site site) {
+    boolean reported = site.rows() > 0;
+    JsonObject json =
+        new JsonObject()
+            .put("key", key(site))
+            .put("network", site.key().network())
+            .put("id", site.key().station())
+            .put("name", site.name())
+            .put("networkName", site.networkName())
+            .put("dataset", dataset(site))
+            .put("latitude", number(site.latitude()))
+            .put("longitude", number(site.longitude()))
+            .put("elevation", number(site.elevation()))
+            .put("zone", site.timeZone())
+            .put("first", reported ? Math.floorDiv(site.firstMicros(), 1_000_000) : null)
+            .put("last", reported ? Math.floorDiv(site.lastMicros() + 999_999, 1_000_000) : null)
+            .put("variables", new JsonArray(site.variables()));
+    if (!site.formerIds().isEmpty()) {
+      json.put("formerIds", new JsonArray(site.formerIds()));
+    }
+    List<Period> sitings = site.timeline().sitings();
+    if (sitings.size() > 1) {
+      json.put("sitings", new JsonArray(sitings.stream().map(StationLookup::describe).toList()));
+    }
+    return json;
+  }
+
+  private static JsonObject describe(Period siting) {
+    return new JsonObject()
+        .put("from", Math.floorDiv(siting.range().fromMicros(), 1_000_000))
+        .put("to", Math.floorDiv(siting.range().toMicros(), 1_000_000))
+        .put("latitude", number(siting.latitude()))
+        .put("longitude", number(siting.longitude()))
+        .put("elevation", number(siting.elevation()))
+        .put("zone", siting.timeZone());
+  }
+
+  /** The smallest ERDDAP dataset that contains a station. */
+  private static String dataset(Site site) {
+    return Dataset.of(List.of(site)).stream()
+        .map(Dataset::id)
+        .filter(id -> !id.equals(Dataset.ALL))
+        .findFirst()
+        .orElse(Dataset.ALL);
+  }
+
+  private static String key(Site site) {
+    return site.key().network() + "/" + site.key().station();
+  }
+
+  private static @Nullable Double number(String text) {
+    return text.isEmpty() ? null : Double.valueOf(text);
+  }
+}

@@ -1,0 +1,239 @@
+package org.mesohub.monitor;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Isolation;
+import org.mesohub.api.NodeApi;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.overview.Listing;
+import org.mesohub.query.Answer;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.Query;
+import org.mesohub.query.QueryEngine;
+import org.mesohub.query.ScanHint;
+import org.mesohub.query.Selection;
+import org.mesohub.statistics.Aggregation;
+import org.mesohub.statistics.StationFacts;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Workspace;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The reads of one pinned state of this cluster. They block.
+ *
+ * @param directory lists the stations of a state
+ * @param errors classifies a failure
+ * @param pin releases the state
+ */
+@Internal(shared = true)
+public record PinnedReads(
+    CatalogueState state,
+    QueryEngine engine,
+    BiFunction<CatalogueState, Selection, NodeApi.ReadableStations> directory,
+    Function<Throwable, ApiException> errors,
+    Runnable pin)
+    implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PinnedReads.class);
+
+  /** The time after which a station that has failed is read again, even if it has not changed. */
+  static final long RETRY_MICROS = TimeUnit.MINUTES.toMicros(1);
+
+  /** Receives consecutive rows of one station. */
+  interface StationRows {
+    void accept(StationKey station, ObservationBatch batch, int from, int to);
+
+    default void split(ObservationBatch batch) {
+      int[] station = batch.station();
+      for (int from = 0, to = 0; from < batch.rows(); from = to) {
+        while (to < batch.rows() && station[to] == station[from]) {
+          to++;
+        }
+        accept(batch.stationAt(from), batch, from, to);
+      }
+    }
+  }
+
+  /** For a few days of a limited number of stations, whose periods never spill. */
+  private static final class Heap implements Workspace {
+    @Override
+    public long bufferBytes() {
+      return Long.MAX_VALUE;
+    }
+
+    @Override
+    public void hold(long bytes) {}
+
+    @Override
+    public void append(byte[] bytes) {
+      throw new IllegalStateException("an unlimited buffer cannot be full");
+    }
+
+    @Override
+    public byte[] read(long offset, int count) {
+      throw new IllegalStateException("nothing was spilled");
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /**
+   * @param stations empty for all
+   */
+  static Selection selection(Collection<StationKey> stations, TimeRange range) {
+    return new Selection(
+        range.intersect(TimeRange.ALL),
+        stations.stream().map(key -> new StationSelector(key.network(), key.station())).toList(),
+        Set.of(),
+        null,
+        List.of());
+  }
+
+  boolean concernsStations(RuntimeException failure) {
+    return Isolation.concernsStations(errors.apply(failure));
+  }
+
+  /**
+   * Runs work with {@link Isolation}, and returns the stations that failed, each with a cause for
+   * its readers. Only the log has the details, which may name other networks.
+   */
+  Map<StationKey, String> isolate(
+      Collection<StationKey> stations, Consumer<List<StationKey>> work) {
+    var failures = Isolation.run(stations, work, this::concernsStations);
+    if (!failures.isEmpty()) {
+      StationKey first = failures.firstKey();
+      LOG.warn(
+          "the overview failed for {} stations, the first being {}",
+          failures.size(),
+          first,
+          failures.get(first));
+    }
+    var causes = new HashMap<StationKey, String>();
+    failures.forEach(
+        (station, e) ->
+            causes.put(
+                station,
+                errors.apply(e).reason() == ApiException.Reason.CORRUPT
+                    ? "stored rows are lost, see 'mesohub status'"
+                    : "its rows cannot be processed, see the node's log"));
+    return causes;
+  }
+
+  /**
+   * The stations of the intact chunks.
+   *
+   * @param lostUntil receives for each network the end of the last day that could not be listed
+   */
+  List<Listing> stations(Selection selection, Map<String, Long> lostUntil) {
+    NodeApi.ReadableStations listed = directory.apply(state, selection);
+    for (Day day : listed.gaps().keySet()) {
+      Objects.requireNonNull(state.days().get(day))
+          .networks()
+          .forEach(network -> lostUntil.merge(network, day.endMicros(), Math::max));
+    }
+    return listed.stations().stream()
+        .map(
+            one ->
+                new Listing(
+                    one.key(),
+                    one.description(),
+                    one.firstMicros(),
+                    one.lastMicros(),
+                    one.rows(),
+                    one.variables(),
+                    one.places(),
+                    one.history()))
+        .toList();
+  }
+
+  /** Whether at most so many stations have rows in a range. */
+  boolean hasAtMost(long stations, TimeRange range) {
+    var seen = new HashSet<StationKey>();
+    StationRows rows = (station, batch, from, to) -> seen.add(station);
+    Query keys =
+        Query.builder(selection(List.of(), range))
+            .variables(Query.KEYS_ONLY)
+            .hint(ScanHint.BY_STATION)
+            .build();
+    try (Answer answer = engine.open(state, keys)) {
+      for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
+        rows.split(batch.rows());
+        if (seen.size() > stations) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  void read(Query query, Consumer<AnswerBatch> rows) {
+    try (Answer answer = engine.open(state, query)) {
+      drain(answer, rows);
+    }
+  }
+
+  private static void drain(Answer answer, Consumer<AnswerBatch> rows) {
+    for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw shuttingDown();
+      }
+      rows.accept(batch);
+    }
+  }
+
+  static ApiException shuttingDown() {
+    return new ApiException(
+        ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
+  }
+
+  /**
+   * Computes statistics.
+   *
+   * @param input sees the rows that are read
+   * @param results also receives the columns that were read
+   */
+  void aggregate(
+      StatisticsRequest request,
+      List<StationFacts> stations,
+      Consumer<ObservationBatch> input,
+      BiConsumer<StatisticsRow, List<Column>> results) {
+    try (Answer answer = engine.open(state, request.query())) {
+      List<Column> columns = answer.header().columns();
+      var aggregation = new Aggregation(request, columns, stations, new Heap());
+      drain(answer, batch -> input.andThen(aggregation::add).accept(batch.rows()));
+      for (var rows = aggregation.next(1_024); !rows.isEmpty(); rows = aggregation.next(1_024)) {
+        rows.forEach(row -> results.accept(row, columns));
+      }
+    }
+  }
+
+  /** A view of the runs that were added after a commit. It does not own the pin. */
+  PinnedReads after(long commit) {
+    return new PinnedReads(state.withRunsAfter(commit), engine, directory, errors, () -> {});
+  }
+
+  @Override
+  public void close() {
+    pin.run();
+  }
+}

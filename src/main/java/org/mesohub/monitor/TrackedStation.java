@@ -1,0 +1,173 @@
+package org.mesohub.monitor;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.overview.Current;
+import org.mesohub.overview.Listing;
+import org.mesohub.overview.Recent;
+import org.mesohub.overview.Status;
+import org.mesohub.overview.Today;
+import org.mesohub.quality.RulePeriod;
+import org.mesohub.quality.Target;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.statistics.precipitation.Reports;
+
+/** The mutable state of one station, which {@link Tracker} owns. */
+final class TrackedStation {
+  Listing listing;
+  Recent recent = new Recent();
+  Today today;
+
+  /** Its flags and adjustments. */
+  List<Edit> rules = List.of();
+
+  /** Whether {@link #recent} must be read again. */
+  boolean stale = true;
+
+  /** Why some of its rows could not be read; empty if all could. */
+  private String failure = "";
+
+  private String recordedZone;
+  private long changed;
+  private long revised;
+  private @Nullable Status status;
+
+  TrackedStation(Listing listing, long nowMicros, long version) {
+    this.listing = listing;
+    this.recordedZone = listing.recordedZoneAt(nowMicros);
+    this.today = new Today(listing.zoneAt(nowMicros), nowMicros);
+    revise(version);
+  }
+
+  StationKey key() {
+    return listing.key();
+  }
+
+  /** Discards all that was read. */
+  void touch(long version) {
+    failure = "";
+    stale = true;
+    Stream.of(Today.Part.values()).forEach(today::invalidate);
+    changed = version;
+    status = null;
+  }
+
+  /** As {@link #touch}, and outdates its check. */
+  void revise(long version) {
+    touch(version);
+    revised = version;
+  }
+
+  void relist(Listing next, long version) {
+    if (!next.description().equals(listing.description())
+        || !next.history().equals(listing.history())) {
+      changed = version;
+      revised = version;
+    }
+    listing = next;
+    status = null;
+  }
+
+  /** Starts another day at midnight, or if the zone has changed. */
+  void turnDay(long nowMicros) {
+    String recorded = listing.recordedZoneAt(nowMicros);
+    if (!today.range().contains(nowMicros) || !recorded.equals(recordedZone)) {
+      recordedZone = recorded;
+      today = new Today(listing.zoneAt(nowMicros), nowMicros);
+      status = null;
+    }
+  }
+
+  void fail(String cause) {
+    failure = cause;
+    status = null;
+  }
+
+  boolean hasFailed() {
+    return !failure.isEmpty();
+  }
+
+  /** Forgets the recent rows, which are then read again. */
+  void restart() {
+    recent = new Recent();
+    stale = false;
+    status = null;
+  }
+
+  void reset(Today.Part part) {
+    today.reset(part);
+    status = null;
+  }
+
+  /** Takes rows that were stored or corrected since the last version, in time order. */
+  void add(ObservationBatch batch, int from, int to, long horizonMicros, long version) {
+    long[] times = batch.timeMicros();
+    changed = version;
+    status = null;
+    if (times[to - 1] < neededFromMicros()) {
+      return; // a backfill
+    }
+    if (times[from] <= recent.lastMicros()) {
+      revise(version);
+    } else if (stale
+        || recent.isEmpty()
+        || Math.max(times[to - 1], listing.lastMicros()) >= horizonMicros) {
+      touch(version);
+    } else {
+      recent.add(batch, from, to);
+      today.append(batch, from, to);
+      if (rules.stream().anyMatch(this::affectsRain)) {
+        today.invalidate(Today.Part.RAIN);
+      }
+    }
+  }
+
+  /** Notes that rows before a time may have been deleted. */
+  void lose(long endMicros, long version) {
+    if (endMicros > neededFromMicros()) {
+      revise(version);
+    } else {
+      changed = version;
+      status = null;
+    }
+  }
+
+  /** Earlier rows matter only as history for the checks. */
+  private long neededFromMicros() {
+    return Math.min(recent.neededFromMicros(), today.neededFromMicros());
+  }
+
+  /** Totals apply a rule to the time that a report covers, and not only to its row. */
+  private boolean affectsRain(Edit rule) {
+    Target target = Target.parse(((Change.Rule) rule.change()).variable());
+    return RulePeriod.reach(rule).toMicros() > today.neededFromMicros()
+        && (target == null
+            || Reports.VARIABLES.stream()
+                .anyMatch(id -> target.overlaps(new Target(id, null, Target.ANY, Target.ANY))));
+  }
+
+  Status status(Current.Factory values) {
+    if (status == null) {
+      boolean unreadable = hasFailed() && recent.isEmpty();
+      Stream<String> failures =
+          hasFailed() ? Stream.of("some values are unknown (" + failure + ")") : Stream.empty();
+      status =
+          new Status(
+              listing,
+              unreadable ? listing.lastMicros() : recent.lastMicros(),
+              recent.intervalMicros(),
+              values.of(recent.current()),
+              today.figures(),
+              rules.stream().filter(rule -> rule.change() instanceof Change.Flag).toList(),
+              Stream.concat(failures, recent.faults()).toList(),
+              unreadable,
+              changed,
+              revised);
+    }
+    return status;
+  }
+}

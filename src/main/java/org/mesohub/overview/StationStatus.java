@@ -1,0 +1,73 @@
+package org.mesohub.overview;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+
+/**
+ * A station with its findings at an instant.
+ *
+ * @param findings its faults and open findings; null without rows, and if it has neither faults nor
+ *     a finished check
+ * @param unchecked whether its check is missing, outdated or has failed
+ * @param checked null if no check applies to it, and before the first
+ */
+@Internal(shared = true)
+public record StationStatus(
+    Status status,
+    State state,
+    long intervalMicros,
+    @Nullable List<String> findings,
+    boolean unchecked,
+    @Nullable Checked checked) {
+  /**
+   * @param checked null before the first check
+   * @param networks those that the caller may read
+   */
+  public static StationStatus of(
+      Status status, @Nullable Checked checked, Predicate<String> networks, long nowMicros) {
+    long interval = status.intervalMicros(nowMicros);
+    if (!status.hasRows()) {
+      return new StationStatus(status, State.SILENT, interval, null, false, null);
+    }
+    boolean applies = Checked.appliesTo(status, nowMicros);
+    Checked last = applies ? checked : null;
+    List<String> findings = applies ? findings(status, last, networks) : status.faults();
+    var health =
+        new Health(status.key(), "", status.lastMicros(), interval, findings, status.unreadable());
+    return new StationStatus(
+        status,
+        health.stateAt(nowMicros),
+        interval,
+        findings,
+        applies && (last == null || last.hasFailed() || last.isOutdatedFor(status)),
+        last);
+  }
+
+  private static @Nullable List<String> findings(
+      Status status, @Nullable Checked checked, Predicate<String> networks) {
+    if (checked == null || checked.hasFailed()) {
+      return status.faults().isEmpty() ? null : status.faults();
+    }
+    List<String> open = checked.open(status, networks);
+    return open.isEmpty()
+        ? status.faults()
+        : Stream.concat(status.faults().stream(), open.stream()).toList();
+  }
+
+  /**
+   * Only for a station with rows. Alerts send its findings to recipients whose rights are unknown,
+   * so they have no evidence from other networks.
+   */
+  public Health health() {
+    return new Health(
+        status.key(),
+        status.listing().name(),
+        status.lastMicros(),
+        intervalMicros,
+        checked == null ? findings : findings(status, checked, status.key().network()::equals),
+        status.unreadable());
+  }
+}

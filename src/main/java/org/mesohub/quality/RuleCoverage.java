@@ -1,0 +1,382 @@
+package org.mesohub.quality;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.Calms;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.station.Change;
+import org.mesohub.station.Change.Grade;
+import org.mesohub.station.Edit;
+import org.mesohub.station.EditScope;
+
+/** The rules that apply to the rows of one batch. Immutable. */
+@Internal(shared = true)
+public final class RuleCoverage {
+  public static final RuleCoverage NONE = new RuleCoverage(0, List.of(), column -> row -> 0);
+
+  /**
+   * The rows {@code from} to {@code to - 1}. The spans of a row are in the order of their rules.
+   *
+   * @param ofSummaries whether it holds for values over a day or more, or for all others
+   */
+  record Span(Rule rule, int from, int to, boolean ofSummaries) {}
+
+  private final int rows;
+  private final List<Span> spans;
+  private final List<Column> speeds;
+  private final Function<Column, @Nullable ColumnVector> stored;
+
+  private final Function<Column, IntUnaryOperator> provenance;
+
+  RuleCoverage(int rows, List<Span> spans, Function<Column, IntUnaryOperator> provenance) {
+    this(rows, spans, provenance, List.of(), column -> null);
+  }
+
+  private RuleCoverage(
+      int rows,
+      List<Span> spans,
+      Function<Column, IntUnaryOperator> provenance,
+      List<Column> speeds,
+      Function<Column, @Nullable ColumnVector> stored) {
+    this.rows = rows;
+    this.spans = spans;
+    this.provenance = provenance;
+    this.speeds = speeds;
+    this.stored = stored;
+  }
+
+  /** Whether the rules or the counters of some rows depend on the ids that they were put with. */
+  public boolean needsProvenance() {
+    return !isEmpty()
+        && spans.stream().anyMatch(span -> span.rule.isPartial() || span.rule.joins());
+  }
+
+  /**
+   * The rules for rows that were merged from several ids, given the {@link #provenance} of their
+   * cells.
+   */
+  public RuleCoverage traced(Function<Column, IntUnaryOperator> ofCells) {
+    return new RuleCoverage(rows, spans, ofCells, speeds, stored);
+  }
+
+  /** By row of a joined station, the {@code Renames.provenance} of a column's value. */
+  public IntUnaryOperator provenance(Column column) {
+    return provenance.apply(column);
+  }
+
+  /** Adds the spans of a rule among rows of its station whose times ascend. */
+  static void addSpans(Rule rule, long[] times, int from, int to, List<Span> spans) {
+    for (boolean ofSummaries : new boolean[] {false, true}) {
+      TimeRange period = ofSummaries ? rule.summaries : rule.edit.period();
+      int start = Rules.firstAfter(times, from, to, period.fromMicros() - 1);
+      int end = Rules.firstAfter(times, start, to, period.toMicros() - 1);
+      if (start < end) {
+        spans.add(new Span(rule, start, end, ofSummaries));
+      }
+    }
+  }
+
+  /**
+   * Recognizes calms by the stored speeds. Their direction 0 is not rotated, and their direction is
+   * bad if their speed is, since it would otherwise count as a wind.
+   *
+   * @param cells the stored cells of a column in these rows; null if all are absent
+   */
+  public RuleCoverage withSpeeds(List<Column> columns, Function<Column, @Nullable ColumnVector> cells) {
+    return columns.isEmpty() || isEmpty()
+        ? this
+        : new RuleCoverage(rows, spans, provenance, columns, cells);
+  }
+
+  private List<Column> speedsOf(Column direction) {
+    return speeds.isEmpty() ? speeds : Calms.speedsOf(direction, speeds);
+  }
+
+  /** The rows in which the stored speed of a direction is 0; none for other columns. */
+  private BitSet calms(Column direction, boolean onlyBad) {
+    var calms = new BitSet();
+    var decided = new BitSet();
+    for (Column speed : speedsOf(direction)) {
+      ColumnVector cells = stored.apply(speed);
+      @Nullable Grade[] grades = onlyBad ? grades(speed) : null;
+      for (int row = 0; cells != null && row < rows; row++) {
+        if (cells.isPresent(row) && !decided.get(row)) {
+          decided.set(row);
+          calms.set(
+              row,
+              Adjustment.sign(cells, row) == 0
+                  && (!onlyBad || (grades != null && grades[row] == Grade.BAD)));
+        }
+      }
+    }
+    return calms;
+  }
+
+  private List<Span> spans(Column column) {
+    if (spans.isEmpty()) {
+      return spans;
+    }
+    var covers = new BitSet();
+    var seen = new BitSet();
+    var own = new ArrayList<Span>();
+    for (Span span : spans) {
+      int number = span.rule.targetNumber;
+      if (!seen.get(number)) {
+        seen.set(number);
+        covers.set(number, span.rule.target.covers(column));
+      }
+      if (covers.get(number) && span.ofSummaries == IntervalExtremes.coversDay(column)) {
+        addInScope(span, column, own);
+      }
+    }
+    if (own.size() < 2
+        || own.stream().noneMatch(span -> span.rule.target.yieldsTo(column.variable()))) {
+      return own;
+    }
+    List<Span> rest = withoutYielding(own, column.variable());
+    // T2m_Max follows an adjustment of T2m rather than one of air_temperature.
+    return rest.stream()
+        .filter(span -> span.rule.adjusts())
+        .map(span -> span.rule.target.variable())
+        .filter(
+            name -> !name.equals(column.variable()) && VariableDictionary.variable(name).isEmpty())
+        .findFirst()
+        .map(mean -> withoutYielding(rest, mean))
+        .orElse(rest);
+  }
+
+  /**
+   * Cuts from the spans that {@link Target#yieldsTo} a variable the rows with a rule of its own.
+   */
+  private static List<Span> withoutYielding(List<Span> spans, String variable) {
+    var adjusted = new BitSet();
+    var flagged = new BitSet();
+    spans.stream()
+        .filter(span -> span.rule.target.variable().equals(variable))
+        .forEach(span -> (span.rule.adjusts() ? adjusted : flagged).set(span.from, span.to));
+    var rest = new ArrayList<Span>();
+    for (Span span : spans) {
+      var rows = new BitSet();
+      rows.set(span.from, span.to);
+      boolean isBad =
+          span.rule.edit.change() instanceof Change.Flag flag && flag.grade() == Grade.BAD;
+      if (!isBad && span.rule.target.yieldsTo(variable)) {
+        rows.andNot(span.rule.adjusts() ? adjusted : flagged);
+      }
+      for (int from = rows.nextSetBit(0), to; from >= 0; from = rows.nextSetBit(to)) {
+        to = rows.nextClearBit(from);
+        rest.add(new Span(span.rule, from, to, span.ofSummaries));
+      }
+    }
+    return rest;
+  }
+
+  /** Adds the runs of a span whose values are those for which its rule was made. */
+  private void addInScope(Span span, Column column, List<Span> out) {
+    EditScope scope = span.rule.scope;
+    if (scope == null || !scope.isPartial()) {
+      out.add(span);
+      return;
+    }
+    IntUnaryOperator sources = provenance(column);
+    for (int from = span.from, to; from < span.to; from = to) {
+      int source = sources.applyAsInt(from);
+      for (to = from + 1; to < span.to && sources.applyAsInt(to) == source; ) {
+        to++;
+      }
+      if (scope.covers(source)) {
+        out.add(new Span(span.rule, from, to, span.ofSummaries));
+      }
+    }
+  }
+
+  public boolean isEmpty() {
+    return spans.isEmpty();
+  }
+
+  /** Whether a rule covers a cell of a column. */
+  public boolean covers(Column column) {
+    return !spans(column).isEmpty() || coversSpeed(column);
+  }
+
+  private boolean coversSpeed(Column direction) {
+    return !speeds.isEmpty() && speedsOf(direction).stream().anyMatch(this::covers);
+  }
+
+  /**
+   * The cells after all adjustments; the same object if none covers them. Throws {@link
+   * InapplicableRuleException}.
+   */
+  public ColumnVector adjust(ColumnVector cells) {
+    return adjust(cells, true, (result, from, to) -> {});
+  }
+
+  /** As {@link #adjust}, but a value to which an adjustment cannot be applied is missing. */
+  public ColumnVector adjustOrMissing(ColumnVector cells) {
+    return adjustOrMissing(cells, (result, from, to) -> {});
+  }
+
+  /** Sees the rows {@code from} to {@code to - 1} after each of their adjustments. */
+  @Internal(shared = true)
+  public interface Step {
+    void accept(ColumnVector cells, int from, int to);
+  }
+
+  public ColumnVector adjustOrMissing(ColumnVector cells, Step step) {
+    return adjust(cells, false, step);
+  }
+
+  private ColumnVector adjust(ColumnVector cells, boolean strict, Step step) {
+    var own = new ArrayList<Span>();
+    boolean overlap = false;
+    for (Span span : spans(cells.column())) {
+      if (span.rule.adjusts() && hasValue(cells, span)) {
+        overlap |= !own.isEmpty() && span.from < own.get(own.size() - 1).to;
+        own.add(span);
+      }
+    }
+    if (own.isEmpty()) {
+      return cells;
+    }
+    ColumnVector result = copy(cells);
+    BitSet calms = calms(cells.column(), false);
+    Repeats repeats = overlap ? new Repeats() : null;
+    for (Span span : own) {
+      try {
+        apply(span, result, repeats);
+      } catch (InapplicableRuleException e) {
+        if (strict) {
+          throw e;
+        }
+        IntStream.range(span.from, span.to)
+            .filter(result::isPresent)
+            .forEach(row -> result.states()[row] = CellState.MISSING);
+      }
+      step.accept(result, span.from, span.to);
+    }
+    PhysicalLimits limits = PhysicalLimits.of(cells.column());
+    if (limits != null) {
+      for (Span span : own) {
+        limits.apply(cells, result, span.from, span.to);
+        step.accept(result, span.from, span.to);
+      }
+    }
+    calms.stream()
+        .filter(row -> result.isPresent(row) && Adjustment.sign(cells, row) == 0)
+        .forEach(row -> Adjustment.setZero(result, row, cells.states()[row]));
+    return result;
+  }
+
+  /**
+   * @param repeats null if no adjustments overlap
+   */
+  private static void apply(Span span, ColumnVector cells, @Nullable Repeats repeats) {
+    Rule rule = span.rule;
+    Adjustment adjustment = rule.adjustment(cells.column());
+    if (repeats == null) {
+      adjustment.apply(cells, span.from, span.to);
+    } else {
+      repeats.add(
+          adjustment.effect(),
+          new Repeats.Entry(rule.edit.stamp().cluster(), rule.target, rule.edit.period()),
+          span.from,
+          span.to,
+          (from, to) -> adjustment.apply(cells, (int) from, (int) to));
+    }
+  }
+
+  /** The number in a row that has one. */
+  public static double value(ColumnVector cells, int row) {
+    return cells instanceof ColumnVector.Decimals decimals
+        ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
+        : ((ColumnVector.Floats) cells).values()[row];
+  }
+
+  private static boolean hasValue(ColumnVector cells, Span span) {
+    int row = span.from;
+    while (row < span.to && !cells.isPresent(row)) {
+      row++;
+    }
+    return row < span.to;
+  }
+
+  private ColumnVector copy(ColumnVector cells) {
+    byte[] states = Arrays.copyOf(cells.states(), rows);
+    return cells instanceof ColumnVector.Decimals decimals
+        ? new ColumnVector.Decimals(
+            cells.column(), rows, states, Arrays.copyOf(decimals.unscaled(), rows))
+        : new ColumnVector.Floats(
+            cells.column(),
+            rows,
+            states,
+            Arrays.copyOf(((ColumnVector.Floats) cells).values(), rows));
+  }
+
+  /** Per row whether an adjustment covers a column; null if none does. */
+  public boolean @Nullable [] adjusted(Column column) {
+    boolean[] adjusted = null;
+    for (Span span : spans(column)) {
+      if (span.rule.adjusts()) {
+        adjusted = adjusted == null ? new boolean[rows] : adjusted;
+        Arrays.fill(adjusted, span.from, span.to, true);
+      }
+    }
+    return adjusted;
+  }
+
+  /** Rows with a flag. */
+  @Internal(shared = true)
+  public record Flagged(int from, int to, Grade grade) {}
+
+  /** The flags of a column. Where they overlap, the later one applies. */
+  public List<Flagged> flags(Column column) {
+    var flags = new ArrayList<Flagged>();
+    for (Span span : spans(column)) {
+      if (span.rule.edit.change() instanceof Change.Flag flag) {
+        flags.add(new Flagged(span.from, span.to, flag.grade()));
+      }
+    }
+    if (coversSpeed(column)) {
+      calms(column, true).stream().forEach(row -> flags.add(new Flagged(row, row + 1, Grade.BAD)));
+    }
+    return flags;
+  }
+
+  /** Per row the grade of the latest flag of a column, or null; null if no row has one. */
+  public @Nullable Grade @Nullable [] grades(Column column) {
+    @Nullable Grade[] grades = null;
+    for (Flagged flag : flags(column)) {
+      grades = grades == null ? new @Nullable Grade[rows] : grades;
+      Arrays.fill(grades, flag.from, flag.to, flag.grade);
+    }
+    return grades;
+  }
+
+  /**
+   * Passes on each adjustment of a column, and each join of a counter, with each row whose value it
+   * covers.
+   */
+  public void forEachChange(ColumnVector cells, ObjIntConsumer<Edit> action) {
+    for (Span span : spans(cells.column())) {
+      if (span.rule.adjusts() || (span.rule.joins() && Target.isCounter(cells.column()))) {
+        IntStream.range(span.from, span.to)
+            .filter(cells::isPresent)
+            .forEach(row -> action.accept(span.rule.edit, row));
+      }
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package org.mesohub.quality.check;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Rules;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
+
+/**
+ * Runs all checks on some stations. It reads their history and their neighbours first, then the
+ * selected rows. Blocks; not thread-safe.
+ */
+@Internal(shared = true)
+public final class CheckSuite {
+  /** Receives the outcomes, in no particular order. */
+  @Internal(shared = true)
+  public interface Outcomes {
+    Outcomes IGNORED = finding -> {};
+
+    void found(Finding finding);
+
+    default void unchecked(Unchecked values) {}
+
+    /** Counts rows with a value of a requested variable; a station may be counted in parts. */
+    default void tested(StationKey station, long rows) {}
+  }
+
+  /**
+   * Limits of a check.
+   *
+   * @param groupHoursMax the hourly values of each variable that it holds at a time
+   * @param historyDaysMax it reads a few days in any case
+   */
+  @Internal(shared = true)
+  public record Budget(long groupHoursMax, long historyDaysMax) {}
+
+  private final Observations observations;
+  private final List<CheckedSite> sites;
+  private final List<Edit> flags;
+  private final Budget budget;
+
+  /**
+   * @param sites of all stations that may serve as neighbours
+   * @param flags those in force, of any station and time
+   */
+  public CheckSuite(Observations observations, List<CheckedSite> sites, List<Edit> flags) {
+    this(observations, sites, flags, ReadPlan.GROUP_HOURS_MAX);
+  }
+
+  CheckSuite(Observations observations, List<CheckedSite> sites, List<Edit> flags, long groupHoursMax) {
+    this(observations, sites, flags, new Budget(groupHoursMax, Long.MAX_VALUE));
+  }
+
+  public CheckSuite(Observations observations, List<CheckedSite> sites, List<Edit> flags, Budget budget) {
+    this.observations = observations;
+    this.sites = sites;
+    this.flags = flags;
+    this.budget = budget;
+  }
+
+  /** The variables that have checks, ascending. */
+  public static List<String> variables() {
+    return Stream.concat(Limits.BY_VARIABLE.keySet().stream(), Gauges.VARIABLES.stream())
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * Throws {@link FailedRead}, possibly after some outcomes.
+   *
+   * @param named some of {@link #variables()}
+   */
+  public void run(
+      Predicate<StationKey> stations, Set<String> named, TimeRange range, Outcomes outcomes) {
+    List<CheckedSite> selected =
+        sites.stream()
+            .filter(site -> stations.test(site.station()))
+            .filter(site -> !site.stored().intersect(range).isEmpty())
+            .toList();
+    if (selected.isEmpty()) {
+      return;
+    }
+    TimeRange stored =
+        selected.stream().map(CheckedSite::stored).reduce(CheckSuite::hull).orElseThrow().intersect(range);
+    var variables = new TreeSet<>(named);
+    // A total may come from any kind of report.
+    boolean withGauges = Gauges.VARIABLES.stream().anyMatch(named::contains);
+    if (withGauges) {
+      variables.addAll(Gauges.VARIABLES);
+    }
+    List<ReadPlan> plans = ReadPlan.of(sites, selected, variables, stored, budget);
+    Rules rules = Rules.of(new Ledger(flags));
+    Rules forHistory = withoutOwnFlags(stations, range);
+    for (ReadPlan plan : plans) {
+      var sensors = checkValues(plan, variables, stored, rules, forHistory, outcomes).gauges();
+      if (withGauges && plan.checked().stream().anyMatch(CheckedSite::hasGauge)) {
+        readGauges(plan, stored).check(plan.checked(), sensors, stored, rules, outcomes);
+      }
+    }
+  }
+
+  /**
+   * The flags without those that this very check may have stored. Their values are analysed again,
+   * so that a repeated check sees the same data and finds nothing new. They are never reported.
+   */
+  private Rules withoutOwnFlags(Predicate<StationKey> stations, TimeRange range) {
+    Predicate<Edit> own =
+        edit ->
+            Finding.isFlag(edit)
+                && stations.test(edit.station())
+                && edit.period().intersect(range).equals(edit.period());
+    return Rules.of(new Ledger(flags.stream().filter(own.negate()).toList()));
+  }
+
+  private RowChecks checkValues(
+      ReadPlan plan,
+      Set<String> variables,
+      TimeRange range,
+      Rules rules,
+      Rules forHistory,
+      Outcomes outcomes) {
+    var read = new TreeSet<>(variables);
+    read.removeAll(Gauges.VARIABLES);
+    Consistency.ALL.stream()
+        .filter(rule -> variables.contains(rule.variable()))
+        .forEach(rule -> read.add(rule.other()));
+    if (read.contains("wind_from_direction")) {
+      read.add("wind_speed");
+    }
+    Set<StationKey> checked = stations(plan.checked());
+    var background = new Background(plan.needed(), forHistory, plan.context());
+    if (!read.isEmpty()) {
+      for (TimeRange months : plan.earlierYears()) {
+        if (plan.checked().stream().anyMatch(site -> !site.stored().intersect(months).isEmpty())) {
+          FailedRead.<ObservationBatch>guard(
+              checked, background::add, (some, to) -> observations.read(some, read, months, to));
+        }
+      }
+      FailedRead.<ObservationBatch>guard(
+          stations(plan.needed()),
+          background::add,
+          (some, to) -> observations.read(some, read, plan.context(), to));
+      background.finish(plan.checked(), range);
+    }
+    read.addAll(variables);
+    var rows = new RowChecks(background, plan.checked(), variables, rules, outcomes);
+    FailedRead.<ObservationBatch>guard(
+        checked, rows::add, (some, to) -> observations.readSelected(some, read, range, to));
+    rows.finish();
+    return rows;
+  }
+
+  private Gauges readGauges(ReadPlan plan, TimeRange range) {
+    List<CheckedSite> needed = plan.needed().stream().filter(CheckedSite::hasGauge).toList();
+    TimeRange days =
+        new TimeRange(
+                range.firstDay().startMicros() - Gauges.HISTORY_DAYS * Day.MICROS,
+                range.lastDay().endMicros() + Day.MICROS)
+            .intersect(plan.context());
+    var gauges = new Gauges(needed, days);
+    FailedRead.<Observations.DailyTotal>guard(
+        stations(needed), gauges::add, (some, to) -> observations.readTotals(some, days, to));
+    return gauges;
+  }
+
+  static TimeRange hull(TimeRange a, TimeRange b) {
+    return new TimeRange(
+        Math.min(a.fromMicros(), b.fromMicros()), Math.max(a.toMicros(), b.toMicros()));
+  }
+
+  private static Set<StationKey> stations(Collection<CheckedSite> sites) {
+    return sites.stream().map(CheckedSite::station).collect(Collectors.toCollection(TreeSet::new));
+  }
+}

@@ -1,0 +1,51 @@
+package org.mesohub.quality.check;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Located;
+
+/**
+ * A station while it stayed in one place. Values from before a move are no baseline for later ones.
+ *
+ * @param period the sites of a station do not overlap
+ * @param stored the part of the period from the station's first row to its last
+ * @param latitude degrees, NaN if unknown; likewise the longitude, and the elevation in metres
+ * @param variables the dictionary ids of the station's values
+ * @param rowsPerDay an estimate, for planning reads
+ */
+@Internal(shared = true)
+public record CheckedSite(
+    StationKey station,
+    TimeRange period,
+    TimeRange stored,
+    double latitude,
+    double longitude,
+    double elevation,
+    Set<String> variables,
+    double rowsPerDay) {
+  boolean hasPosition() {
+    return !Double.isNaN(latitude + longitude);
+  }
+
+  double kilometresTo(CheckedSite other) {
+    return NearestSites.EARTH_RADIUS_KM
+        * Located.centralAngle(latitude, longitude, other.latitude, other.longitude);
+  }
+
+  boolean hasGauge() {
+    return Gauges.VARIABLES.stream().anyMatch(variables::contains);
+  }
+
+  @Override
+  public int hashCode() {
+    return station.hashCode() + Long.hashCode(period.fromMicros());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof CheckedSite site && station.equals(site.station) && period.equals(site.period);
+  }
+}

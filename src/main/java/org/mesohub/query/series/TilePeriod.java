@@ -1,0 +1,46 @@
+package org.mesohub.query.series;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.hash.Sha256;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * Consecutive days that share tile files.
+ *
+ * @param range from the first to the last day with rows
+ * @param files null until they are built
+ */
+record TilePeriod(TimeRange range, Set<String> networks, @Nullable TileSet files) {
+  boolean overlaps(TimeRange other) {
+    return !range.intersect(other).isEmpty();
+  }
+
+  static String nameOf(Column column) {
+    return hash(
+        column.variable(),
+        column.level(),
+        column.sensor(),
+        column.intervalSeconds(),
+        column.unit(),
+        column.kind());
+  }
+
+  /** 128 bits, in hexadecimal. */
+  static String hash(Object... parts) {
+    var text = new StringBuilder();
+    for (Object part : parts) {
+      text.append(part.toString().length()).append(' ').append(part);
+    }
+    byte[] hash = Sha256.newDigest().digest(text.toString().getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(hash, 0, 16);
+  }
+
+  /** The days that a range touches. */
+  static int days(TimeRange range) {
+    return range.isEmpty() ? 0 : range.lastDay().epochDay() - range.firstDay().epochDay() + 1;
+  }
+}

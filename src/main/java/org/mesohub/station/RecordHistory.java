@@ -1,0 +1,106 @@
+package org.mesohub.station;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.mesohub.Internal;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Description.Field;
+
+/**
+ * What the records of a station say about each time. Immutable.
+ *
+ * @param periods in time order; they cover {@link TimeRange#ALL}, and neighbours differ
+ * @param notes edits, in the order of their periods
+ */
+@Internal(shared = true)
+public record RecordHistory(List<Period> periods, List<Edit> notes, List<String> formerIds) {
+  public static final RecordHistory NONE = of(Description.NONE);
+
+  /** Of a station that has always had one description. */
+  public static RecordHistory of(Description description) {
+    return new RecordHistory(List.of(Period.always(description)), List.of(), List.of());
+  }
+
+  /** Whether it has more to say than {@link #of} a description. */
+  public boolean isDetailed() {
+    return !equals(of(periods.get(0).description()));
+  }
+
+  /** The period that contains a time. Where it has no position, none is known for that time. */
+  public Period at(long timeMicros) {
+    int low = 0;
+    int high = periods.size() - 1;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (periods.get(middle).range().toMicros() <= timeMicros) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return periods.get(low);
+  }
+
+  /**
+   * The description under which the station is listed at a time. A field that is unknown then has
+   * its last earlier value, else its first later one: a closed station keeps its name and position.
+   */
+  public Description listedAt(long timeMicros) {
+    Period now = at(timeMicros);
+    if (periods.size() == 1) {
+      return now.description();
+    }
+    int position = periods.indexOf(now);
+    Description known = now.description();
+    for (int i = 1; i < periods.size(); i++) {
+      Period other = periods.get(i <= position ? position - i : i);
+      Description filled = known.orElse(other.description());
+      boolean located = !known.get(Field.LATITUDE).isEmpty();
+      // An elevation belongs to its position, and a status to its period.
+      Description before = known;
+      known =
+          Description.from(
+              field ->
+                  field == Field.STATUS || (located && field.isCoordinate())
+                      ? before.get(field)
+                      : filled.get(field));
+    }
+    return known;
+  }
+
+  /** Whether a field has several values over time, counting an unknown one. */
+  public boolean varies(Field field) {
+    return varies(period -> period.description().get(field));
+  }
+
+  /** Whether a coordinate {@link #varies}. */
+  public boolean hasMoved() {
+    return varies(Field.LATITUDE) || varies(Field.LONGITUDE) || varies(Field.ELEVATION);
+  }
+
+  private boolean varies(Function<Period, Object> fact) {
+    return periods.size() > 1
+        && periods.stream()
+            .anyMatch(other -> !Objects.equals(fact.apply(other), fact.apply(periods.get(0))));
+  }
+
+  public RecordHistory withFormerIds(List<String> ids) {
+    return ids.equals(formerIds) ? this : new RecordHistory(periods, notes, ids);
+  }
+
+  /** Applies a later edit. It copies the history, so do not call it in a loop. */
+  public RecordHistory with(Edit edit) {
+    return withAll(List.of(edit));
+  }
+
+  /** Applies later edits in order; only a {@link Change.Entry} changes anything. */
+  public RecordHistory withAll(List<Edit> edits) {
+    if (edits.isEmpty()) {
+      return this;
+    }
+    var builder = new HistoryBuilder(this);
+    edits.forEach(builder::add);
+    return builder.build();
+  }
+}

@@ -1,0 +1,241 @@
+package org.mesohub.web.report;
+
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.UnitSymbols;
+import org.mesohub.statistics.Stage;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.index.IndexColumn;
+import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.web.report.ReportRequest.NoDataException;
+
+/**
+ * The figures of one report. The stages of {@code mesohub indices} compute all of them; this class
+ * only selects and compares their results.
+ */
+final class ClimateFigures {
+  private static final double DAY_MICROS = 86_400e6;
+
+  final ReportRequest request;
+  final ZoneId zone;
+
+  /** The month or year, up to its last finished day. */
+  final Period whole;
+
+  /** Its days, or the months of a year. */
+  final List<Period> parts;
+
+  /** The same period in each year of the record. */
+  final List<Period> years;
+
+  private final List<Figure> figures;
+  private final List<IndexColumn> columns;
+  private final List<StatisticsRow> statistics;
+  private final List<StatisticsRow> traces;
+
+  /** The days of the record that have a value, by date. */
+  private final NavigableMap<String, Period> record = new TreeMap<>();
+
+  /** A day, month or year. An unknown figure is NaN. */
+  final class Period {
+    /** {@code 2024-05-17}, {@code 2024-05} or {@code 2024}. */
+    final String label;
+
+    private final StatisticsRow row;
+
+    private Period(String label, StatisticsRow row) {
+      this.label = label;
+      this.row = row;
+    }
+
+    double value(Figure figure) {
+      return row.values()[figures.indexOf(figure) * (row.values().length / figures.size())];
+    }
+
+    /** Only of {@link #whole} and {@link #parts}, as is the departure. */
+    double normal(Figure figure) {
+      return row.values()[3 * figures.indexOf(figure) + 1];
+    }
+
+    double departure(Figure figure) {
+      return row.values()[3 * figures.indexOf(figure) + 2];
+    }
+
+    TimeRange range() {
+      return row.range();
+    }
+
+    List<String> basis() {
+      return List.of(row.basis().split(" ", -1));
+    }
+
+    String year() {
+      return label.substring(0, 4);
+    }
+
+    /** In days. */
+    int length() {
+      return (int) Math.round((range().toMicros() - range().fromMicros()) / DAY_MICROS);
+    }
+
+    /** Its days that have a value. */
+    List<Period> days(Figure figure) {
+      return known(record.subMap(label, label + "~").values().stream(), figure);
+    }
+
+    boolean lacksDays(Figure figure) {
+      return days(figure).size() < length();
+    }
+
+    boolean hasTrace(Figure figure) {
+      String variable = figure.traceVariable();
+      return !variable.isEmpty()
+          && traces.stream()
+              .anyMatch(one -> one.period().startsWith(label) && one.variable().equals(variable));
+    }
+
+    /** The days with a value that fall on its dates in any year. */
+    List<Period> daysInAllYears(Figure figure) {
+      String date = label.substring(4);
+      return known(record.values().stream().filter(day -> day.label.startsWith(date, 4)), figure);
+    }
+  }
+
+  /**
+   * Throws {@link NoDataException}.
+   *
+   * @param statistics the result of {@link ReportRequest#statistics}
+   */
+  ClimateFigures(ReportRequest request, StationKey station, List<StatisticsRow> statistics) {
+    this.request = request;
+    this.statistics = statistics;
+    this.figures = request.figures();
+    this.zone = statistics.isEmpty() ? ZoneOffset.UTC : ZoneId.of(statistics.get(0).zone());
+    int trace = request.tracePosition();
+    this.traces = statistics.stream().filter(row -> row.values()[trace] == 1).toList();
+    IndexRequest daily = request.ofRecord("day");
+    this.columns = daily.columns();
+    compute(daily).stream()
+        .filter(day -> figures.stream().anyMatch(one -> !Double.isNaN(day.value(one))))
+        .forEach(day -> record.put(day.label, day));
+
+    String period = request.period(zone);
+    requireOverlap(station, period);
+    this.whole = toDate(period, request.basePeriod());
+    this.parts = parts(period);
+    this.years =
+        compute(request.ofRecord(request.unitOfTime())).stream()
+            .filter(other -> other.label.endsWith(period.substring(4)))
+            .toList();
+  }
+
+  /** A gap within the record has a report; a period outside it is more likely a mistake. */
+  private void requireOverlap(StationKey station, String period) {
+    List<String> dates = statistics.stream().map(StatisticsRow::period).toList();
+    if (dates.isEmpty()) {
+      throw new NoDataException(
+          "station: %s has no temperature, precipitation or wind; use 'mesohub stats' for other variables"
+              .formatted(station));
+    }
+    String first = Collections.min(dates);
+    String last = Collections.max(dates);
+    if (last.compareTo(period) < 0 || first.compareTo(period + "~") > 0) {
+      throw new NoDataException(
+          "%s: station %s has no values in %s; its record is from %s to %s"
+              .formatted(request.unitOfTime(), station, period, first, last));
+    }
+  }
+
+  private List<Period> compute(IndexRequest indices) {
+    Stage stage = indices.stage(List.of());
+    var periods = new ArrayList<Period>();
+    // An empty list ends the input.
+    for (List<StatisticsRow> input : List.of(statistics, List.<StatisticsRow>of())) {
+      stage.add(input).forEachRemaining(row -> periods.add(new Period(row.period(), row)));
+    }
+    return periods;
+  }
+
+  /** A month or year up to its last finished day. Throws {@link NoDataException} without one. */
+  Period toDate(String period, String base) {
+    List<Period> all = compute(request.withNormals("all", period, base));
+    if (all.isEmpty()) {
+      throw new NoDataException(
+          "%s: no day of %s has ended yet; choose an earlier one, or last"
+              .formatted(request.unitOfTime(), period));
+    }
+    return new Period(period, all.get(0).row);
+  }
+
+  private List<Period> parts(String period) {
+    long end = whole.range().toMicros();
+    String every = request.isYear() ? "month" : "day";
+    return compute(request.withNormals(every, period, request.basePeriod())).stream()
+        .filter(part -> part.range().fromMicros() < end)
+        .map(
+            part -> part.range().toMicros() > end ? toDate(part.label, request.basePeriod()) : part)
+        .toList();
+  }
+
+  static List<Period> known(Stream<Period> periods, Figure figure) {
+    return periods.filter(one -> !Double.isNaN(one.value(figure))).toList();
+  }
+
+  /**
+   * The period with the highest or lowest value; of equal ones the latest.
+   *
+   * @param periods in time order, all with a value
+   */
+  static Optional<Period> extreme(Collection<Period> periods, Figure figure, boolean highest) {
+    Comparator<Period> order = Comparator.comparingDouble(one -> one.value(figure));
+    return periods.stream()
+        .max((highest ? order : order.reversed()).thenComparing(one -> one.label));
+  }
+
+  /** From the first day with a value to the last; empty if there is none. */
+  String span() {
+    return record.isEmpty() ? "" : record.firstKey() + " to " + record.lastKey();
+  }
+
+  /** The number of the report's days that its best-covered figure has. */
+  int daysWithData() {
+    return figures.stream().mapToInt(one -> whole.days(one).size()).max().orElseThrow();
+  }
+
+  /** Whether any day of the record has a value. */
+  boolean has(Figure figure) {
+    return record.values().stream().anyMatch(day -> !Double.isNaN(day.value(figure)));
+  }
+
+  boolean hasNormals(Period period) {
+    return figures.stream().anyMatch(one -> !Double.isNaN(period.normal(one)));
+  }
+
+  /** Whether another year has values on the dates of the report. */
+  boolean hasRecords() {
+    return Stream.of(Figure.MAXIMUM, Figure.MINIMUM, Figure.PRECIPITATION)
+        .flatMap(figure -> whole.daysInAllYears(figure).stream())
+        .anyMatch(day -> !day.year().equals(whole.year()));
+  }
+
+  String unit(Figure figure) {
+    return UnitSymbols.of(columns.get(figures.indexOf(figure)).unit());
+  }
+
+  /** As {@code 18 °C}. The column of degree days is named after their base. */
+  String degreeDayBase() {
+    String name = columns.get(figures.indexOf(Figure.HEATING)).name();
+    return name.replaceAll("[A-Z]", "") + " " + unit(Figure.HEATING);
+  }
+}

@@ -1,0 +1,69 @@
+package org.mesohub.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.quality.check.Check;
+import org.mesohub.quality.check.Finding;
+import org.mesohub.station.Description;
+import org.mesohub.station.RecordHistory;
+
+class StationStatusTest {
+  private static final long NOW = 400 * Day.MICROS;
+  private static final StationKey KEY = new StationKey("open", "A");
+
+  private static Status status(long lastMicros, long changed, long revised) {
+    return new Status(
+        new Listing(KEY, Description.NONE, 0, lastMicros, 9, List.of(), List.of(), RecordHistory.NONE),
+        lastMicros,
+        300_000_000,
+        new Current.Factory().of(List.of()),
+        new Today(ZoneOffset.UTC, NOW).figures(),
+        List.of(),
+        List.of(),
+        false,
+        changed,
+        revised);
+  }
+
+  @Test
+  void aMissingOrOutdatedCheckIsReported() {
+    Checked first = Checked.of(status(NOW - 600_000_000, 1, 1), List.of(), NOW);
+    Checked old = Checked.of(status(NOW - Day.MICROS, 1, 1), List.of(), NOW);
+    StationStatus missing = StationStatus.of(status(NOW, 1, 1), null, any -> true, NOW);
+    assertThat(missing.findings()).isNull();
+    assertThat(missing.unchecked()).isTrue();
+    assertThat(StationStatus.of(status(NOW, 2, 1), first, any -> true, NOW).unchecked()).isFalse();
+    assertThat(StationStatus.of(status(NOW, 2, 2), first, any -> true, NOW).unchecked()).isTrue();
+    assertThat(StationStatus.of(status(NOW, 2, 1), old, any -> true, NOW).unchecked()).isTrue();
+  }
+
+  @Test
+  void evidenceFromHiddenNetworksIsLeftOut() {
+    var finding =
+        new Finding(
+            KEY,
+            Column.decimal("air_temperature", 0, "Cel"),
+            Check.NEIGHBOURS,
+            NOW,
+            NOW,
+            1,
+            20,
+            Double.NaN,
+            5,
+            List.of(new StationKey("secret", "B")),
+            "expected 5 Cel",
+            null);
+    Status status = status(NOW, 1, 1);
+    Checked checked = Checked.of(status, List.of(finding), NOW);
+    String phrase = "air_temperature: neighbours at 1971-02-05T00:00:00Z";
+    assertThat(StationStatus.of(status, checked, "open"::equals, NOW).findings()).containsExactly(phrase);
+    assertThat(StationStatus.of(status, checked, any -> true, NOW).findings())
+        .containsExactly(phrase + " (expected 5 Cel)");
+  }
+}

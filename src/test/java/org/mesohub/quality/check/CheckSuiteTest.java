@@ -1,0 +1,361 @@
+package org.mesohub.quality.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+import static org.mesohub.quality.check.Network.HOUR;
+import static org.mesohub.quality.check.Network.TEMPERATURE;
+import static org.mesohub.quality.check.Network.at;
+import static org.mesohub.quality.check.Network.key;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.check.Unchecked.Reason;
+import org.mesohub.station.Change;
+import org.mesohub.station.Change.Grade;
+import org.mesohub.station.Edit;
+
+class CheckSuiteTest {
+  private static final Column DEW_POINT = Column.decimal("dew_point_temperature", 0, "Cel");
+  private static final Column HOURLY_RAIN = Column.decimal(Gauges.TOTAL.variable(), 3_600, "mm");
+
+  /** Station, check, first and last hour, and rows. */
+  private static List<String> spans(List<Finding> findings) {
+    return findings.stream()
+        .map(
+            one ->
+                "%s %s %d-%d %d"
+                    .formatted(
+                        one.station().station(),
+                        one.check(),
+                        (one.fromMicros() - at(0)) / HOUR,
+                        (one.toMicros() - at(0)) / HOUR,
+                        one.rows()))
+        .toList();
+  }
+
+  private static Network alone(int days) {
+    var network = new Network();
+    network.place(0, 0, days);
+    return network;
+  }
+
+  private static Edit flag(int station, double from, double to, Grade grade) {
+    return new Edit(
+        key(station), new TimeRange(at(from), at(to)), new Change.Flag("all", grade), "seen");
+  }
+
+  @Test
+  void a_healthy_network_has_no_findings_and_is_compared_throughout() {
+    var network = Network.withTemperatures(15, 31);
+    assertThat(network.check()).isEmpty();
+    assertThat(network.unchecked).allMatch(one -> one.rows() <= 3);
+  }
+
+  @Test
+  void single_errors_are_found_in_any_unit_and_between_full_hours() {
+    var network = Network.withTemperatures(15, 10);
+    network.shift(6, 100, 101, 5);
+    network.shift(8, 120, 121, -9);
+    network.shift(4, 140.3, 140.6, 6);
+    List<Finding> found = network.check();
+    assertThat(spans(found))
+        .containsExactly(
+            "S4 neighbours 140-140 2", "S6 neighbours 100-100 1", "S8 neighbours 120-120 1");
+    assertThat(found.get(2).value() - found.get(2).expected()).isCloseTo(-9, within(2.0));
+    assertThat(found.get(2).neighbours()).hasSize(8).contains(key(7)).doesNotContain(key(8));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "60,  2, 700,  868, offset",
+    "60,  8, 1370, 1440, offset",
+    "4,   8, 55,   96,  level",
+    "120, 8, 730,  2880, offset",
+    "120, 4, 730,  2600, offset",
+    "40,  8, 0,    960, level",
+    "40, -8, 0,    700, level",
+    "2,   8, 0,    48,  level"
+  })
+  void a_lasting_error_is_blamed_on_its_station_alone(
+      int days, int kelvins, int from, int to, String check) {
+    var network = Network.withTemperatures(10, days);
+    network.shift(6, from, to, kelvins);
+    List<Finding> found = network.check();
+    assertThat(found).extracting(Finding::station).containsOnly(key(6));
+    assertThat(spans(found)).hasSize(1);
+    assertThat(found.get(0).check()).hasToString(check);
+    assertThat(found.get(0).fromMicros()).isEqualTo(at(from));
+    assertThat(found.get(0).toMicros()).isEqualTo(at(to - 1));
+    assertThat(found.get(0).value() - found.get(0).expected()).isCloseTo(kelvins, within(1.2));
+  }
+
+  @Test
+  void one_day_of_one_station_is_judged_by_the_history_and_the_neighbours() {
+    var network = Network.withTemperatures(10, 120);
+    network.shift(6, 30 * 24, 120 * 24, 4);
+    var lastDay = new TimeRange(at(119 * 24), at(120 * 24));
+    assertThat(spans(network.check(key(6)::equals, lastDay)))
+        .containsExactly("S6 offset 2856-2879 24");
+    assertThat(network.check(key(7)::equals, lastDay)).isEmpty();
+  }
+
+  @Test
+  void groups_of_stations_find_the_same() {
+    var network = Network.withTemperatures(15, 20);
+    network.shift(6, 200, 368, 3);
+    network.shift(13, 100, 101, 6);
+    List<Finding> whole = network.check();
+    network.groupHoursMax = 9_000;
+    assertThat(network.check()).hasSize(2).isEqualTo(whole);
+  }
+
+  @Test
+  void a_summit_is_no_fault_and_without_its_elevation_is_not_judged() {
+    var network = Network.withTemperatures(10, 5);
+    double elevation = network.sites.get(6).elevation();
+    network.shift(6, 0, 120, -9);
+    network.place(6, elevation + 1_400, 5);
+    assertThat(network.check()).isEmpty();
+    network.place(6, Double.NaN, 5);
+    assertThat(network.check()).isEmpty();
+    assertThat(network.unchecked)
+        .filteredOn(one -> one.check() == Check.LEVEL)
+        .extracting(Unchecked::station, Unchecked::reason)
+        .containsExactly(tuple(key(6), Reason.NO_ELEVATION));
+  }
+
+  @Test
+  void values_flagged_good_or_bad_are_not_reported_and_bad_ones_are_no_neighbours() {
+    var network = Network.withTemperatures(4, 5);
+    network.shift(0, 50, 53, 9);
+    network.flag(flag(0, 51, 52, Grade.GOOD));
+    assertThat(spans(network.check()))
+        .containsExactly("S0 neighbours 50-50 1", "S0 neighbours 52-52 1");
+    network.flag(flag(1, 0, 120, Grade.BAD));
+    assertThat(network.check()).isEmpty();
+    assertThat(network.unchecked)
+        .filteredOn(one -> one.check() == Check.NEIGHBOURS)
+        .extracting(Unchecked::station, Unchecked::reason)
+        .containsExactlyInAnyOrder(
+            tuple(key(0), Reason.TOO_FEW_NEIGHBOURS),
+            tuple(key(2), Reason.TOO_FEW_NEIGHBOURS),
+            tuple(key(3), Reason.TOO_FEW_NEIGHBOURS));
+  }
+
+  @Test
+  void after_its_flags_a_check_finds_nothing() {
+    var network = Network.withTemperatures(10, 30);
+    network.shift(6, 200, 400, 5);
+    network.shift(3, 100, 101, 30);
+    List<Finding> found = network.check();
+    assertThat(spans(found))
+        .containsExactly(
+            "S6 offset 200-399 200", "S3 step 99-100 2", "S3 spike 100-100 1", "S3 step 100-101 2");
+    found.stream().map(one -> one.flag(Grade.BAD)).filter(Objects::nonNull).forEach(network::flag);
+    assertThat(network.flags)
+        .extracting(Edit::period)
+        .containsExactly(new TimeRange(at(200), at(399) + 1), new TimeRange(at(100), at(100) + 1));
+    assertThat(network.check()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 5, true", "60, 5, false", "60, 16, true", "180, 16, false", "1440, 30, false"})
+  void the_step_limit_fits_the_interval(int minutes, int change, boolean fails) {
+    var network = alone(2);
+    network.put(0, TEMPERATURE, 0, 0);
+    network.put(0, TEMPERATURE, minutes * HOUR / 60, change);
+    assertThat(network.check())
+        .hasSize(fails ? 1 : 0)
+        .allMatch(one -> one.check() == Check.STEP && one.wrong() == null);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "air_temperature, Cel, 0.1, 12, 5, 7, true",
+    "air_temperature, Cel, 1, 12, 5, 7, false",
+    "air_temperature, Cel, 1, 12, 60, 25, true",
+    "air_temperature, Cel, 0.1, 0, 5, 12, false",
+    "air_temperature, Cel, 0.1, 12, 1440, 96, false",
+    "relative_humidity, %, 1, 100, 60, 96, false",
+    "relative_humidity, %, 1, 60, 60, 24, true",
+    "wind_speed, m/s, 0.1, 0, 10, 16, false",
+    "wind_speed, m/s, 0.1, 3, 10, 16, true",
+    "wind_speed, m/s, 0.1, 0, 10, 96, true"
+  })
+  void the_persistence_limit_fits_the_resolution_the_interval_and_the_weather(
+      String variable,
+      String unit,
+      double digit,
+      int value,
+      int minutes,
+      int hours,
+      boolean fails) {
+    var network = alone(40);
+    Column column = Column.decimal(variable, 0, unit);
+    for (int i = 0; i <= 20 + hours * 60 / minutes; i++) {
+      double earlier = Math.abs(value - digit * (1 + i % 2));
+      network.put(0, column, i * minutes * HOUR / 60, i < 20 ? earlier : value);
+    }
+    assertThat(network.check())
+        .hasSize(fails ? 1 : 0)
+        .allMatch(
+            one -> one.check() == Check.PERSISTENCE && one.rows() == hours * 60 / minutes + 1);
+  }
+
+  @Test
+  void contradictions_are_found_across_units_but_not_across_unlike_intervals() {
+    var network = alone(1);
+    network.put(0, Column.decimal("air_temperature", 0, "[degF]"), 0, 50);
+    network.put(0, DEW_POINT, 0, 12);
+    network.put(0, Column.decimal("wind_speed", 0, "[kn_i]"), 0, 20);
+    network.put(0, Column.decimal("wind_speed_of_gust", 0, "m/s"), 0, 8);
+    network.put(0, Column.decimal("air_temperature_maximum", 86_400, "Cel"), 0, 5);
+    network.put(0, Column.decimal("air_temperature_minimum", 86_400, "Cel"), 0, 6);
+    assertThat(network.check())
+        .extracting(Finding::evidence)
+        .containsExactly(
+            "6 Cel is 1 Cel above air_temperature_maximum (5 Cel)",
+            "12 Cel is 2 Cel above air_temperature (10 Cel)",
+            "8 m/s is 2.29 m/s below wind_speed (10.29 m/s)");
+  }
+
+  @Test
+  void a_wrong_temperature_does_not_flag_the_dew_point() {
+    var network = alone(1);
+    for (int hour = 0; hour < 3; hour++) {
+      network.put(0, TEMPERATURE, hour * HOUR, hour == 1 ? 8 : 20);
+      network.put(0, DEW_POINT, hour * HOUR, 15);
+    }
+    assertThat(network.check())
+        .extracting(Finding::check, one -> one.wrong() != null)
+        .containsExactly(tuple(Check.SPIKE, true), tuple(Check.CONSISTENCY, false));
+  }
+
+  @Test
+  void a_daily_table_is_checked_against_its_month_in_other_years() {
+    var network = alone(800);
+    for (int day = 0; day < 800; day++) {
+      double value = 10 + 15 * Math.sin((day - 45) * 2 * Math.PI / 365) + day % 3;
+      network.put(0, TEMPERATURE, day * Day.MICROS, day == 680 ? 24 : value);
+    }
+    assertThat(spans(network.check(any -> true, new TimeRange(at(679 * 24), at(682 * 24)))))
+        .containsExactly("S0 climate 16320-16320 1");
+    assertThat(network.unchecked)
+        .extracting(Unchecked::check, Unchecked::reason)
+        .containsExactly(
+            tuple(Check.STEP, Reason.TOO_FEW_REPORTS),
+            tuple(Check.NEIGHBOURS, Reason.TOO_FEW_REPORTS));
+  }
+
+  @Test
+  void a_gauge_is_reported_if_it_misses_or_invents_rain_but_not_for_a_shower() {
+    var network = new Network();
+    double[] usual = {0, 0, 18, 0, 22, 0, 0, 0};
+    for (int station = 0; station < 10; station++) {
+      network.place(station, 0, usual.length);
+      double[] own = station == 2 ? new double[usual.length] : usual.clone();
+      own[0] = station == 5 ? 12 : 0;
+      own[6] = station == 8 ? 90 : 0;
+      for (int day = 0; day < own.length; day++) {
+        network.totals.add(
+            new Observations.DailyTotal(key(station), Day.of(at(24 * day)), own[day], 1));
+      }
+    }
+    List<Finding> found = network.check();
+    assertThat(spans(found)).containsExactly("S2 dry_gauge 48-120 3", "S8 wet_gauge 144-168 1");
+    assertThat(found.get(0).evidence()).isEqualTo("0 mm while its neighbours had 40 mm");
+  }
+
+  @Test
+  void a_flag_on_one_amount_settles_its_day() {
+    var network = new Network();
+    for (int station = 0; station < 5; station++) {
+      network.place(station, 0, 1);
+      network.totals.add(
+          new Observations.DailyTotal(key(station), Day.of(at(0)), station == 2 ? 90 : 0, 1));
+    }
+    assertThat(spans(network.check())).containsExactly("S2 wet_gauge 0-24 1");
+    var amount = new Change.Flag(HOURLY_RAIN.variable() + "/3600s", Grade.GOOD);
+    network.flag(new Edit(key(2), new TimeRange(at(14), at(14) + 1), amount, "a cloudburst"));
+    assertThat(network.check()).isEmpty();
+  }
+
+  @Test
+  void a_gauge_without_totals_has_its_range_checked_and_is_not_compared() {
+    var network = alone(2);
+    network.put(0, HOURLY_RAIN, HOUR, 999);
+    network.put(0, HOURLY_RAIN, 30 * HOUR, 1);
+    assertThat(spans(network.check())).containsExactly("S0 range 1-1 1");
+    assertThat(network.unchecked)
+        .extracting(Unchecked::check, Unchecked::rows)
+        .containsExactly(tuple(Check.DRY_GAUGE, 2L), tuple(Check.WET_GAUGE, 2L));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, 9, true", "60, 10, false", "5, 60, true", "5, 80, false"})
+  void a_record_too_short_to_freeze_is_not_checked(int minutes, int reports, boolean omitted) {
+    var network = alone(1);
+    for (int i = 0; i < reports; i++) {
+      network.put(0, TEMPERATURE, i * minutes * HOUR / 60, 10 + i % 2);
+    }
+    network.check();
+    assertThat(network.unchecked.stream().anyMatch(one -> one.check() == Check.PERSISTENCE))
+        .isEqualTo(omitted);
+  }
+
+  @Test
+  void a_series_that_alternates_between_units_stays_in_time_order() {
+    var network = alone(1);
+    Column fahrenheit = Column.decimal("air_temperature", 0, "[degF]");
+    for (int hour = 0; hour < 20; hour++) {
+      double value = hour == 10 ? 30 : hour;
+      network.put(
+          0,
+          hour % 2 == 0 ? TEMPERATURE : fahrenheit,
+          hour * HOUR,
+          hour % 2 == 0 ? value : value * 1.8 + 32);
+    }
+    assertThat(spans(network.check()))
+        .containsExactlyInAnyOrder("S0 step 9-10 2", "S0 spike 10-10 1", "S0 step 10-11 2");
+  }
+
+  @Test
+  void the_index_returns_the_nearest_sites_also_across_the_date_line() {
+    var random = new Random(1);
+    List<CheckedSite> sites =
+        IntStream.range(0, 300)
+            .mapToObj(
+                i ->
+                    new CheckedSite(
+                        key(i),
+                        TimeRange.ALL,
+                        TimeRange.ALL,
+                        60 + 10 * random.nextDouble(),
+                        (350 + 20 * random.nextDouble()) % 360 - 180,
+                        0,
+                        Set.of(),
+                        24))
+            .toList();
+    var index = new NearestSites<>(sites.stream(), site -> site);
+    for (CheckedSite centre : sites) {
+      assertThat(index.near(centre, 5, 1_000))
+          .isEqualTo(
+              sites.stream()
+                  .sorted(Comparator.comparingDouble(centre::kilometresTo))
+                  .skip(1)
+                  .limit(5)
+                  .toList());
+    }
+  }
+}
