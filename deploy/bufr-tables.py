@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes src/main/resources/org/mesohub/format/bufr/tables.txt to standard output.
+"""Writes src/main/resources/org/mesohub/format/source/bufr/tables.txt to standard output.
 
 usage: bufr-tables.py TABLE_B.csv TABLE_D.csv ECCODES_WMO_TABLES
 

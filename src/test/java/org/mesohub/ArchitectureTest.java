@@ -351,7 +351,7 @@ class ArchitectureTest {
 
   @Test
   void subPackagesHaveNoCycles() {
-    slices().matching("org.mesohub.(*).(*)..").should().beFreeOfCycles().check(classes);
+    slices().matching("org.mesohub.(*).(**)").should().beFreeOfCycles().check(classes);
   }
 
   /** A root and its sub-packages use each other, which could hide a cycle between two of these. */

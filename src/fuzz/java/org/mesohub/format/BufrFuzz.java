@@ -3,7 +3,7 @@ package org.mesohub.format;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.mesohub.format.bufr.BufrReaderTest;
+import org.mesohub.format.source.bufr.BufrReaderTest;
 
 /** BUFR messages with replication, operators and compression. */
 class BufrFuzz {

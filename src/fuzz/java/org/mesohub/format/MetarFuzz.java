@@ -4,7 +4,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.mesohub.format.metar.MetarReaderTest;
+import org.mesohub.format.source.metar.MetarReaderTest;
 
 /** Bulletins, downloads and months of METAR reports. */
 class MetarFuzz {

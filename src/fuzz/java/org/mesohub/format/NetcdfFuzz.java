@@ -3,8 +3,8 @@ package org.mesohub.format;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.mesohub.format.madis.Netcdf4ReaderTest;
-import org.mesohub.format.madis.NetcdfReaderTest;
+import org.mesohub.format.source.madis.Netcdf4ReaderTest;
+import org.mesohub.format.source.madis.NetcdfReaderTest;
 
 /** MADIS files: a binary header that counts and places everything, then records. */
 class NetcdfFuzz {

@@ -4,7 +4,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.mesohub.format.metar.SynopBulletinTest;
+import org.mesohub.format.source.metar.SynopBulletinTest;
 
 /** Bulletins and downloads of SYNOP reports. */
 class SynopFuzz {

@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.mesohub.format.metar.MetarReaderTest;
+import org.mesohub.format.source.metar.MetarReaderTest;
 import org.mesohub.format.read.TableReadersTest;
-import org.mesohub.format.synoptic.SynopticReaderTest;
+import org.mesohub.format.source.synoptic.SynopticReaderTest;
 
 /** Tables and bulletins of other networks, in whatever encoding. */
 class TextFormatsFuzz {

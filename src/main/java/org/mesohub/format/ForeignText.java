@@ -2,7 +2,7 @@ package org.mesohub.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.mesohub.format.contract.Dialects;
+import org.mesohub.format.source.contract.Dialects;
 import org.mesohub.format.read.RejectReporter;
 
 /**

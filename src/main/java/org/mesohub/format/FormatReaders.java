@@ -3,7 +3,7 @@ package org.mesohub.format;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
-import org.mesohub.format.campbell.LoggerColumns;
+import org.mesohub.format.source.campbell.LoggerColumns;
 import org.mesohub.format.detect.AdjustedCheck;
 import org.mesohub.format.detect.ContextSkipper;
 import org.mesohub.format.detect.DetectingReader;

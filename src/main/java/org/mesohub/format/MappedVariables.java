@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
-import org.mesohub.format.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.Units;

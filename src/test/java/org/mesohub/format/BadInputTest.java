@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
-import org.mesohub.format.influx.LineProtocolReaderTest;
+import org.mesohub.format.source.influx.LineProtocolReaderTest;
 import org.mesohub.observation.Day;
 
 public class BadInputTest {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
 

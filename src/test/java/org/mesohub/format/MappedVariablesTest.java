@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mesohub.format.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.VariableDictionary;
 
 class MappedVariablesTest {

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.container.Layer;
+import org.mesohub.format.binary.container.Layer;
 
 /**
  * A reader that detects the format: buffers the first bytes until they identify a container or a

@@ -5,7 +5,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
-import org.mesohub.format.container.Layer;
+import org.mesohub.format.binary.container.Layer;
 
 /**
  * A streaming gzip (RFC 1952) decompressor that feeds another reader, member after member. Checks

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.mesohub.Internal;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnMapping;
 
 /** A named mapping. Several profiles share a name if a format has variants. */
 @Internal

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.mapping.Glob;
+import org.mesohub.format.table.mapping.Glob;
 
 /** The profiles that a reader may use, in the order in which they are tried. Immutable. */
 @Internal(shared = true)

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.noaa.IsdRecord;
+import org.mesohub.format.source.noaa.IsdRecord;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.text.LineSplitter;
 

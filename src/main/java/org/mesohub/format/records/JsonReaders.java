@@ -13,7 +13,7 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.records.JsonRowsReader.Shape;
-import org.mesohub.format.synoptic.SynopticReader;
+import org.mesohub.format.source.synoptic.SynopticReader;
 import org.mesohub.format.text.LineDecoder;
 
 /** Chooses the reader of a JSON input by the members of its first value. */

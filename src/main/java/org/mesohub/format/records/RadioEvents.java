@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.heading.ColumnNames;
-import org.mesohub.format.heading.SenderNames;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 

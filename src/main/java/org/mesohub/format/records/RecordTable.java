@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.heading.OwnNames;
+import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;

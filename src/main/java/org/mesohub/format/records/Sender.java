@@ -5,10 +5,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReaderOptions;
-import org.mesohub.format.heading.Heading;
-import org.mesohub.format.heading.HeadingVocabulary;
-import org.mesohub.format.heading.KeyHeadings;
-import org.mesohub.format.heading.SenderNames;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.heading.SenderNames;
 
 /** The programs whose JSON records are read without a mapping. */
 enum Sender {

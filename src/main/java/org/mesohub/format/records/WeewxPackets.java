@@ -3,9 +3,9 @@ package org.mesohub.format.records;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.heading.ColumnNames;
-import org.mesohub.format.heading.HeadingVocabulary;
-import org.mesohub.format.heading.SenderNames;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.observation.Column;
 
 /** Unpacks the loop packets and archive records of weewx. */

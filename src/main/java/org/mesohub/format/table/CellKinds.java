@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.mesohub.format.time.TimeScanner;
+import org.mesohub.format.table.time.TimeScanner;
 
 /** Classifies the cells of a sample by their text. */
 public final class CellKinds {

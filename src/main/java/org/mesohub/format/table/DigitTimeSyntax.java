@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.format.time.ClockTime;
-import org.mesohub.format.time.TimeSyntax;
+import org.mesohub.format.table.time.ClockTime;
+import org.mesohub.format.table.time.TimeSyntax;
 import org.mesohub.observation.Day;
 
 /**

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.heading.UnitNames;
+import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;

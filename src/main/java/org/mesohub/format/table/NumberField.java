@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
-import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.text.CsvFields;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.heading.UnitNames;
+import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.text.DecimalParser;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ValueRange;

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.heading.ColumnNames;
-import org.mesohub.format.heading.Heading;
-import org.mesohub.format.heading.HeadingVocabulary;
-import org.mesohub.format.heading.KeyHeadings;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.KeyHeadings;
 
 /** The first records of a table, from which a layout makes its plan. */
 public final class TableSample {

@@ -11,8 +11,8 @@ import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.read.RejectReporter;
-import org.mesohub.format.time.ClockTime;
-import org.mesohub.format.time.ZoneNames;
+import org.mesohub.format.table.time.ClockTime;
+import org.mesohub.format.table.time.ZoneNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 

@@ -15,12 +15,12 @@ import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.text.CsvFields;
-import org.mesohub.format.time.ClockTime;
-import org.mesohub.format.time.CommonTimeSyntax;
-import org.mesohub.format.time.DateOrder;
-import org.mesohub.format.time.PatternTimeSyntax;
-import org.mesohub.format.time.TimeSample;
-import org.mesohub.format.time.TimeSyntax;
+import org.mesohub.format.table.time.ClockTime;
+import org.mesohub.format.table.time.CommonTimeSyntax;
+import org.mesohub.format.table.time.DateOrder;
+import org.mesohub.format.table.time.PatternTimeSyntax;
+import org.mesohub.format.table.time.TimeSample;
+import org.mesohub.format.table.time.TimeSyntax;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 

@@ -12,7 +12,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.format.BadInputTest;
-import org.mesohub.format.container.Archives;
+import org.mesohub.format.binary.container.Archives;
 
 class RowEstimateTest {
   private static final int ROWS = 20_000;

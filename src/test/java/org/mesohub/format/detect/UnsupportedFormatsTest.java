@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.format.BadInputTest.gzip;
-import static org.mesohub.format.container.Archives.files;
-import static org.mesohub.format.container.Archives.zip;
+import static org.mesohub.format.binary.container.Archives.files;
+import static org.mesohub.format.binary.container.Archives.zip;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -12,7 +12,7 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormatReaders;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
-import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;

@@ -23,7 +23,7 @@ import org.mesohub.format.NdjsonWriter;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.synoptic.SynopticReaderTest;
+import org.mesohub.format.source.synoptic.SynopticReaderTest;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.mesohub.format.time.ClockTime;
-import org.mesohub.format.time.PatternTimeSyntax;
-import org.mesohub.format.time.TimeSyntax;
+import org.mesohub.format.table.time.ClockTime;
+import org.mesohub.format.table.time.PatternTimeSyntax;
+import org.mesohub.format.table.time.TimeSyntax;
 
 class DigitTimeSyntaxTest {
   @Test

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.config.ConfigFile;
-import org.mesohub.format.container.Archives;
-import org.mesohub.format.workbook.WorkbookTest;
+import org.mesohub.format.binary.container.Archives;
+import org.mesohub.format.binary.workbook.WorkbookTest;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.alerts.Hook;
 

@@ -1,0 +1,265 @@
+package org.mesohub.format.binary.container;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReader;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.Reject;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.StationRecord;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.SourceRules;
+import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.observation.ObservationBatch;
+
+/**
+ * Combines the files of an archive, or the sheets of a workbook, into one input. Rejects, warnings
+ * and errors name their member. A put stores either observations or stations, so station lists are
+ * held back and delivered only if no member has observations.
+ */
+public final class ArchiveMembers {
+  private static final int NAME_CHARS_MAX = 200;
+
+  /** Distinct warnings that are merged across members; further ones are passed on at once. */
+  private static final int WARNINGS_MAX = 100;
+
+  /** Heap of a held station, bytes. */
+  private static final int STATION_BYTES = 400;
+
+  private final Layer layer;
+  private final BatchJoiner batches;
+  private final Set<String> rowFormats = new TreeSet<>();
+  private final Set<String> otherFormats = new TreeSet<>();
+  private final Map<String, Names> warnings = new LinkedHashMap<>();
+  private final List<StationRecord> stations = new ArrayList<>();
+  private final Names lists = new Names();
+  private final Names skipped = new Names();
+  private @Nullable SourceRules mapped;
+
+  public ArchiveMembers(Layer layer) {
+    this.layer = layer;
+    this.batches = new BatchJoiner(layer.sink(), layer.options().batchRowsMax());
+  }
+
+  /** The format of the members with observations; several are joined by {@code +}. */
+  public String format() {
+    return String.join("+", rowFormats.isEmpty() ? otherFormats : rowFormats);
+  }
+
+  /** The reader for a regular file of an archive; null if the file is skipped. */
+  @Nullable Member openFile(String path, long size) {
+    MemberKind kind = MemberKind.of(path);
+    if (kind == MemberKind.SYSTEM) {
+      return null;
+    }
+    if (kind == MemberKind.DOCUMENT || size == 0 || isExcluded(path)) {
+      skipped.add(label(path) + (size == 0 ? " (empty)" : ""));
+      return null;
+    }
+    ReaderOptions options = layer.options().withHints(layer.options().hints().withName(path));
+    return open(label(path), sink -> layer.openContent(options, sink));
+  }
+
+  /** By the mapping's rules if it names members, else also by those of the profiles. */
+  private boolean isExcluded(String path) {
+    String name = path.substring(path.lastIndexOf('/') + 1);
+    SourceRules rules = mapped;
+    if (rules == null) {
+      rules = ColumnMapping.parse(layer.options().hints().mapping()).source();
+      mapped = rules;
+    }
+    return rules.skipsMember(name)
+        || (rules.members().isEmpty() && layer.options().profiles().skipsMember(name));
+  }
+
+  /** A member with the given name in messages. */
+  public Member open(String label, Function<RowSink, FormatReader> reader) {
+    return new Member(label, reader);
+  }
+
+  /** Ends an archive, which must have had a file to read. */
+  void finishArchive(String archive) {
+    if (rowFormats.isEmpty() && otherFormats.isEmpty()) {
+      throw new FormatException(
+          "the %s holds no data files%s; check its content"
+              .formatted(archive, skipped.count == 0 ? "" : ", only " + skipped),
+          0);
+    }
+    if (skipped.count > 0) {
+      layer.sink().warn("skipped as not being data: " + skipped);
+    }
+    finish();
+  }
+
+  /** Delivers what was held back. */
+  public void finish() {
+    batches.flush();
+    RowSink sink = layer.sink();
+    if (!stations.isEmpty() && rowFormats.isEmpty()) {
+      sink.stations(stations);
+    } else if (!stations.isEmpty()) {
+      sink.warn(
+          "%s: the station list was not stored, because a put holds either observations or stations; put it separately"
+              .formatted(lists));
+    }
+    warnings.forEach((text, names) -> sink.warn(names + ": " + text));
+  }
+
+  /** A member's name as messages show it. */
+  public static String label(String name) {
+    return printable(name.startsWith("./") ? name.substring(2) : name, NAME_CHARS_MAX);
+  }
+
+  static String printable(String text, int charsMax) {
+    String cut = text.length() > charsMax ? text.substring(0, charsMax) + "..." : text;
+    return cut.replaceAll("\\p{Cc}", "?");
+  }
+
+  /** The first few names of a group of members, and their number. */
+  private static final class Names {
+    private static final int SHOWN_MAX = 5;
+
+    private final List<String> shown = new ArrayList<>();
+    private String last = "";
+    private long count;
+
+    void add(String name) {
+      if (count > 0 && name.equals(last)) {
+        return;
+      }
+      last = name;
+      if (count++ < SHOWN_MAX) {
+        shown.add(name);
+      }
+    }
+
+    @Override
+    public String toString() {
+      return String.join(", ", shown)
+          + (count > shown.size() ? " and " + (count - shown.size()) + " more" : "");
+    }
+  }
+
+  /** The reader of one member. It fails if the member has rows and none of them is readable. */
+  public final class Member implements FormatReader {
+    private final String label;
+    private final FormatReader reader;
+    private boolean hasRows;
+    private boolean hasStations;
+    private boolean refused;
+    private @Nullable Reject firstReject;
+
+    private Member(String label, Function<RowSink, FormatReader> open) {
+      this.label = label;
+      this.reader = open.apply(new Sink());
+    }
+
+    /** Whether observations or stations of this member have been accepted. */
+    public boolean hasDelivered() {
+      return hasRows || hasStations;
+    }
+
+    /** Whether the member's own reader failed, and not the container around it. */
+    public boolean wasRefused() {
+      return refused;
+    }
+
+    @Override
+    public String format() {
+      return reader.format();
+    }
+
+    @Override
+    public void feed(byte[] buf, int off, int len) {
+      try {
+        reader.feed(buf, off, len);
+      } catch (FormatException e) {
+        throw named(e);
+      }
+    }
+
+    @Override
+    public void finish() {
+      try {
+        reader.finish();
+      } catch (FormatException e) {
+        throw named(e);
+      }
+      if (firstReject != null && !hasDelivered()) {
+        throw named(
+            new FormatException(
+                "none of its rows can be read; line %d: %s"
+                    .formatted(firstReject.line(), firstReject.reason()),
+                0));
+      }
+      (hasRows ? rowFormats : otherFormats).addAll(List.of(format().split("\\+", -1)));
+    }
+
+    @Override
+    public void close() {
+      reader.close();
+    }
+
+    private FormatException named(FormatException e) {
+      refused = true;
+      return new FormatException(label + ": " + e.getMessage(), e.offset(), e);
+    }
+
+    private Reject named(Reject reject) {
+      return new Reject(reject.line(), label + ": " + reject.reason(), reject.text());
+    }
+
+    private final class Sink extends ForwardingSink {
+      Sink() {
+        super(layer.sink());
+      }
+
+      @Override
+      public void batch(ObservationBatch batch) {
+        hasRows = true;
+        batches.add(batch);
+      }
+
+      @Override
+      public void stations(List<StationRecord> more) {
+        hasStations = true;
+        lists.add(label);
+        layer.reserve(
+            layer.reserved()
+                + more.stream().mapToLong(one -> STATION_BYTES + one.details().weight()).sum(),
+            "the station list",
+            "put it separately");
+        stations.addAll(more);
+      }
+
+      @Override
+      public void reject(Reject reject) {
+        if (firstReject == null) {
+          firstReject = reject;
+        }
+        super.reject(named(reject));
+      }
+
+      @Override
+      public void rejectCell(Reject reject) {
+        super.rejectCell(named(reject));
+      }
+
+      @Override
+      public void warn(String text) {
+        if (warnings.size() < WARNINGS_MAX || warnings.containsKey(text)) {
+          warnings.computeIfAbsent(text, key -> new Names()).add(label);
+        } else {
+          super.warn(label + ": " + text);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package org.mesohub.format.binary.container;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdIOException;
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import java.io.IOException;
+import java.io.InputStream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+import org.tukaani.xz.MemoryLimitException;
+import org.tukaani.xz.XZInputStream;
+
+/** Compressed streams whose decoders pull their input. Each reads concatenated streams. */
+public enum Compression {
+  BZIP2(6 << 20) {
+    @Override
+    InputStream open(InputStream in, long memoryBytes) throws IOException {
+      return new BZip2CompressorInputStream(in, true);
+    }
+
+    @Override
+    long memoryNeeded(IOException failure, long memoryBytes) {
+      return 0;
+    }
+  },
+
+  XZ(9 << 20) {
+    @Override
+    InputStream open(InputStream in, long memoryBytes) throws IOException {
+      return new XZInputStream(in, (int) (memoryBytes >> 10));
+    }
+
+    @Override
+    long memoryNeeded(IOException failure, long memoryBytes) {
+      return failure instanceof MemoryLimitException limit
+          ? (long) limit.getMemoryNeeded() << 10
+          : 0;
+    }
+  },
+
+  ZSTD(8 << 20) {
+    @Override
+    InputStream open(InputStream in, long memoryBytes) throws IOException {
+      return new ZstdInputStreamNoFinalizer(in).setLongMax(Long.numberOfTrailingZeros(memoryBytes));
+    }
+
+    @Override
+    long memoryNeeded(IOException failure, long memoryBytes) {
+      return failure instanceof ZstdIOException zstd
+              && zstd.getErrorCode() == Zstd.errFrameParameterWindowTooLarge()
+          ? 2 * memoryBytes
+          : 0;
+    }
+  };
+
+  /** Memory that suffices for the default settings of the compressor, bytes. */
+  final long usualMemoryBytes;
+
+  Compression(long usualMemoryBytes) {
+    this.usualMemoryBytes = usualMemoryBytes;
+  }
+
+  /** A decoder that fails if it needs more than the given memory. */
+  abstract InputStream open(InputStream in, long memoryBytes) throws IOException;
+
+  /** The memory to try next if a failure was for lack of it, bytes; otherwise 0. */
+  abstract long memoryNeeded(IOException failure, long memoryBytes);
+}

@@ -1,0 +1,85 @@
+package org.mesohub.format.binary.container;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.function.Function;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReader;
+
+/** Reads the files of a zip archive. It is spooled, because its directory is at its end. */
+public final class ZipReader extends SpoolingReader {
+  private static final int OUTPUT_BYTES = 64 << 10;
+
+  private final Layer layer;
+  private final Function<ZipArchive, String> workbooks;
+  private String format = "";
+
+  /**
+   * @param workbooks reads an archive that is an Excel workbook, and returns its format
+   */
+  public ZipReader(Layer layer, Function<ZipArchive, String> workbooks) {
+    super(layer);
+    this.layer = layer;
+    this.workbooks = workbooks;
+  }
+
+  @Override
+  public String format() {
+    return format;
+  }
+
+  @Override
+  protected void read(InputSpool input) {
+    var archive = new ZipArchive(layer, input);
+    try {
+      refuseDocuments(archive);
+      format = archive.contains("[Content_Types].xml") ? workbooks.apply(archive) : files(archive);
+    } finally {
+      archive.close();
+    }
+  }
+
+  private static void refuseDocuments(ZipArchive archive) {
+    String name;
+    if (archive.contains("mimetype") && archive.contains("content.xml")) {
+      name = "an OpenDocument file (.ods); save it as .xlsx or CSV";
+    } else if (archive.contains("xl/workbook.bin")) {
+      name = "a binary Excel workbook (.xlsb); save it as .xlsx or CSV";
+    } else if (archive.contains("Index/Document.iwa")) {
+      name = "an Apple Numbers document; export it as .xlsx or CSV";
+    } else if (archive.contains("word/document.xml") || archive.contains("ppt/presentation.xml")) {
+      name = "a Word or PowerPoint document; save its table as .xlsx or CSV";
+    } else {
+      return;
+    }
+    throw new FormatException("input is " + name, 0);
+  }
+
+  private String files(ZipArchive archive) {
+    var members = new ArchiveMembers(layer);
+    var output = new byte[OUTPUT_BYTES];
+    for (ZipArchiveEntry entry : archive.entries()) {
+      if (entry.isUnixSymlink() || (entry.isDirectory() && entry.getSize() == 0)) {
+        continue;
+      }
+      FormatReader member = members.openFile(entry.getName(), entry.getSize());
+      if (member == null) {
+        continue;
+      }
+      try (InputStream in = archive.open(entry)) {
+        for (int count = in.read(output); count >= 0; count = in.read(output)) {
+          member.feed(output, 0, count);
+        }
+        member.finish();
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot read a temporary file", e);
+      } finally {
+        member.close();
+      }
+    }
+    members.finishArchive("zip archive");
+    return members.format();
+  }
+}

@@ -1,0 +1,35 @@
+package org.mesohub.format.binary.netcdf;
+
+import org.mesohub.format.binary.container.Decoding;
+import org.mesohub.format.binary.container.Layer;
+import org.mesohub.format.binary.container.InputSpool;
+import org.mesohub.format.binary.container.SpoolingReader;
+import org.mesohub.format.binary.container.TextReaders;
+
+/**
+ * Reads a classic file as a {@link NetcdfTable}. It is spooled, as its variables follow each other.
+ */
+final class NetcdfTableReader extends SpoolingReader {
+  static final Decoding DECODING = new Decoding("the netCDF file");
+
+  private final Layer layer;
+  private final TextReaders readers;
+  private final Header header;
+
+  NetcdfTableReader(Layer layer, TextReaders readers, Header header) {
+    super(layer);
+    this.layer = layer;
+    this.readers = readers;
+    this.header = header;
+  }
+
+  @Override
+  public String format() {
+    return "netcdf";
+  }
+
+  @Override
+  protected void read(InputSpool input) {
+    new NetcdfTable(layer, header, new ClassicStorage(input, header)).read(readers);
+  }
+}

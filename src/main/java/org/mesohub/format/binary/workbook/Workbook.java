@@ -1,0 +1,215 @@
+package org.mesohub.format.binary.workbook;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.InputTable;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.ReadSettings;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.SourceHints;
+import org.mesohub.format.binary.container.CsvFeed;
+import org.mesohub.format.binary.container.Decoding;
+import org.mesohub.format.binary.container.Layer;
+import org.mesohub.format.binary.container.ArchiveMembers;
+import org.mesohub.format.binary.container.TextReaders;
+import org.mesohub.format.binary.container.ZipArchive;
+import org.mesohub.format.binary.workbook.Book.Sheet;
+
+/**
+ * Reads each visible or selected sheet of an Excel workbook as a CSV file. A sheet that is refused
+ * and does not look like observations is skipped with a warning, provided that another sheet is
+ * read.
+ */
+public final class Workbook {
+  static final Decoding DECODING = new Decoding("the workbook");
+
+  private static final int REFUSALS_SHOWN_MAX = 3;
+
+  /** Rows with a date and a number from which a sheet is taken to hold observations. */
+  private static final int DATED_ROWS_MIN = 2;
+
+  private final Layer layer;
+  private final TextReaders readers;
+  private final ArchiveMembers sheets;
+  private final Book book;
+  private final CellTexts cells;
+  private final SheetOverlap overlap = new SheetOverlap();
+  private final List<Sheet> stationSheets = new ArrayList<>();
+  private final Map<Sheet, FormatException> refusals = new LinkedHashMap<>();
+  private boolean delivered;
+
+  /** Null until a sheet lacks a station. */
+  private @Nullable Boolean hasSheetPerStation;
+
+  private Workbook(Layer layer, TextReaders readers, Book book) {
+    this.layer = layer;
+    this.readers = readers;
+    this.sheets = new ArchiveMembers(layer);
+    this.book = book;
+    this.cells = new CellTexts(book, layer.sink());
+  }
+
+  /** Reads an .xlsx file and returns the name of its format. */
+  public static String read(ZipArchive archive, Layer layer, TextReaders readers) {
+    var book = new BookParts(archive, layer);
+    read(book, layer, readers);
+    return book.format();
+  }
+
+  static void read(Book book, Layer layer, TextReaders readers) {
+    new Workbook(layer, readers, book).read();
+  }
+
+  private void read() {
+    String wanted = layer.options().hints().settings().sheets();
+    layer.sink().sheets(book.sheets().stream().map(Sheet::name).toList());
+    for (Sheet sheet : SheetNames.select(book.sheets(), wanted)) {
+      read(sheet, !wanted.isEmpty());
+      overlap.check();
+    }
+    layer.sink().applied(ReadOption.SHEET);
+    List<Sheet> hidden =
+        wanted.isEmpty() ? book.sheets().stream().filter(Sheet::hidden).toList() : List.of();
+    String skipped =
+        "skipped the hidden %s %s; --sheet NAME reads one"
+            .formatted(hidden.size() == 1 ? "sheet" : "sheets", SheetNames.list(hidden));
+    if (!delivered && (!refusals.isEmpty() || sheets.format().isEmpty())) {
+      String reason =
+          refusals.isEmpty()
+              ? "the workbook has no cells with values; check the file"
+              : refusals.values().stream()
+                  .limit(REFUSALS_SHOWN_MAX)
+                  .map(Throwable::getMessage)
+                  .collect(Collectors.joining("\n"));
+      String message = hidden.isEmpty() ? reason : skipped + "\n" + reason;
+      throw refusals.size() == 1
+          ? new FormatException(message, 0, refusals.values().iterator().next())
+          : new FormatException(message, 0);
+    }
+    if (!hidden.isEmpty()) {
+      layer.sink().warn(skipped);
+    }
+    if (!stationSheets.isEmpty()) {
+      layer
+          .sink()
+          .warn(
+              "no column names the station, so each sheet's name is its station: %s; for another id, give --sheet NAME --station ID"
+                  .formatted(SheetNames.list(stationSheets)));
+    }
+    refusals.forEach(
+        (sheet, refusal) ->
+            layer
+                .sink()
+                .warn(
+                    "skipped %s; if it holds observations, put the file again with --sheet %s, which says how to store them"
+                        .formatted(
+                            String.valueOf(refusal.getMessage()).split("[;\n]", 2)[0],
+                            SheetNames.quoted(sheet))));
+    if (cells.lacksResults()) {
+      layer
+          .sink()
+          .warn(
+              "the workbook has formulas that were never calculated, which are read as empty; open it in a spreadsheet program, recalculate it, save it and put it again");
+    }
+    sheets.finish();
+  }
+
+  /**
+   * @param required whether the sender named the sheet
+   */
+  private void read(Sheet sheet, boolean required) {
+    ReaderOptions options = layer.options();
+    SourceHints hints = options.hints();
+    var merges = new MergedRanges(book, sheet);
+    FormatException refusal = tryRead(sheet, merges, options);
+    if (refusal != null
+        && hints.settings().station().isEmpty()
+        && String.valueOf(refusal.getMessage()).contains(ReadOption.STATION.flag())
+        && isStation(sheet)) {
+      ReadSettings named = hints.settings().withStation(sheet.name().strip());
+      refusal = tryRead(sheet, merges.rewound(), options.withHints(hints.withSettings(named)));
+      if (refusal == null) {
+        stationSheets.add(sheet);
+      } else {
+        refusal = withoutLine(refusal, "station : " + named.station());
+      }
+    }
+    if (refusal != null) {
+      if (required || hasObservations(sheet)) {
+        throw refusal;
+      }
+      refusals.put(sheet, refusal);
+    }
+  }
+
+  /** Removes a line from an offered mapping, which would apply it to all sheets. */
+  private static FormatException withoutLine(FormatException refusal, String line) {
+    InputTable table = refusal.table();
+    if (table == null) {
+      return refusal;
+    }
+    String whole = "\n" + line + "\n";
+    return FormatException.asking(
+        String.valueOf(refusal.getMessage()).replace(whole, "\n"),
+        refusal.questions(),
+        new InputTable(table.settings(), table.columns(), table.draft().replace(whole, "\n")));
+  }
+
+  /** Returns why the sheet was refused before any of its rows was read, else null. */
+  private @Nullable FormatException tryRead(
+      Sheet sheet, MergedRanges merges, ReaderOptions options) {
+    String label = "sheet " + SheetNames.quoted(sheet);
+    ArchiveMembers.Member member =
+        sheets.open(label, sink -> readers.open(options, overlap.observe(sheet, sink)));
+    try (Book.Rows rows = book.rows(sheet)) {
+      var table = new SheetTable(merges, new CsvFeed(layer, book.format(), member));
+      var midnights = new Midnights();
+      while (rows.next()) {
+        List<String> texts = cells.of(rows.cells(), midnights);
+        if (!texts.isEmpty()) {
+          table.add(rows.number(), texts);
+        }
+      }
+      table.finish(text -> layer.sink().warn(label + ": " + text));
+    } catch (FormatException e) {
+      if (!member.wasRefused() || member.hasDelivered()) {
+        throw e;
+      }
+      return e;
+    }
+    delivered |= member.hasDelivered();
+    return null;
+  }
+
+  /** The name of a workbook's only table is more likely that of its file or its subject. */
+  private boolean isStation(Sheet sheet) {
+    if (hasSheetPerStation == null) {
+      hasSheetPerStation =
+          book.sheets().stream()
+                  .filter(one -> !one.hidden() && SheetNames.mayBeStation(one))
+                  .filter(this::hasObservations)
+                  .limit(2)
+                  .count()
+              == 2;
+    }
+    return hasSheetPerStation && SheetNames.mayBeStation(sheet);
+  }
+
+  /** Whether a sheet has rows with a date and a number. If not, its checksum has been verified. */
+  private boolean hasObservations(Sheet sheet) {
+    try (Book.Rows rows = book.rows(sheet)) {
+      var midnights = new Midnights();
+      int dated = 0;
+      while (dated < DATED_ROWS_MIN && rows.next()) {
+        var line = new Line(rows.number(), cells.of(rows.cells(), midnights), List.of());
+        dated += line.hasDateAndNumber() ? 1 : 0;
+      }
+      return dated == DATED_ROWS_MIN;
+    }
+  }
+}

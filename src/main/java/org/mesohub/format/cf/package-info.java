@@ -1,5 +1,0 @@
-/** What the CF conventions say about a variable, for netCDF and NCCSV. See {@link CfColumns}. */
-@NullMarked
-package org.mesohub.format.cf;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Derives a column's variable, unit and role from its {@link Heading}. */
-@NullMarked
-package org.mesohub.format.heading;
-
-import org.jspecify.annotations.NullMarked;

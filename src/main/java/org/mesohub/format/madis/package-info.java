@@ -1,5 +1,0 @@
-/** Reads MADIS files in netCDF classic and netCDF-4. See {@link MadisRowParser}. */
-@NullMarked
-package org.mesohub.format.madis;
-
-import org.jspecify.annotations.NullMarked;

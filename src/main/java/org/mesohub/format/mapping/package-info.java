@@ -1,5 +1,0 @@
-/** Users' descriptions of the columns of a table. See {@link ColumnMapping}. */
-@NullMarked
-package org.mesohub.format.mapping;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads MesoWest records, CSV and station lists. See {@link MesoWestOrCsvReader}. */
-@NullMarked
-package org.mesohub.format.mesowest;
-
-import org.jspecify.annotations.NullMarked;

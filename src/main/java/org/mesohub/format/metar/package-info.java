@@ -1,5 +1,0 @@
-/** Reads bulletins of METAR, SPECI and SYNOP reports. See {@link MetarReader}. */
-@NullMarked
-package org.mesohub.format.metar;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads observation tables in netCDF, classic or netCDF-4. See {@link NetcdfTable}. */
-@NullMarked
-package org.mesohub.format.netcdf;
-
-import org.jspecify.annotations.NullMarked;

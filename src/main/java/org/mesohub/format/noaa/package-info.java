@@ -1,5 +1,0 @@
-/** The columns, codes and flags of NOAA's ISD, GHCNh, LCD, NDBC and USCRN. See {@link Decoder}. */
-@NullMarked
-package org.mesohub.format.noaa;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads the MDF and MTS files of the Oklahoma Mesonet. See {@link OklahomaReader}. */
-@NullMarked
-package org.mesohub.format.oklahoma;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads Parquet tables by converting them to delimited text. See {@link ParquetReader}. */
-@NullMarked
-package org.mesohub.format.parquet;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,155 @@
+package org.mesohub.format.source.campbell;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.UnitNames;
+import org.mesohub.format.read.TableCellParser;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.LoggerNames;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.Variable;
+import org.mesohub.observation.VariableDictionary;
+
+/**
+ * The meaning of a logger's column, from its name, unit and processing. Only samples and means are
+ * values of a variable, only totals are precipitation, and only the maximum of the wind is a gust.
+ */
+public final class LoggerColumns {
+  private static final String GUST = "wind_speed_of_gust";
+  private static final String DIRECTION = "wind_from_direction";
+  private static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
+
+  /** Longer names are not matched against the patterns, which take quadratic time. */
+  private static final int NAME_CHARS_MAX = 256;
+
+  /** What release 0.1.0 did not take for a variable. */
+  private static final Pattern FORMERLY_OTHER =
+      Pattern.compile(".*_(?:Max|Min|Std|TMx|TMn|SD[0-9U]*(?:_WVT)?|U_WVT)(?:\\(.*\\))?");
+
+  private static final Pattern WIND_ARRAY = Pattern.compile("(?i)(.*_WVc)\\(([1-4])\\)");
+  private static final Pattern HEIGHT = Pattern.compile("_([0-9]{1,3})m(?:_|$)");
+  private static final Set<String> LEVELS = Set.of("", "smp", "avg", "wvc");
+
+  private LoggerColumns() {}
+
+  /** Whether a processing spans the table's interval. */
+  public static boolean isAggregate(String processing) {
+    return !processing.isEmpty() && !processing.equalsIgnoreCase("Smp");
+  }
+
+  /** The dictionary's column for one of Campbell's usual names; empty for any other. */
+  public static Optional<Column> usual(
+      String name, String unit, String processing, List<String> allNames) {
+    if (name.length() > NAME_CHARS_MAX) {
+      return Optional.empty();
+    }
+    Matcher array = WIND_ARRAY.matcher(name);
+    if (array.matches() && !array.group(2).equals("1")) {
+      return isDirection(array, unit, allNames) ? inUnit(DIRECTION, "deg") : Optional.empty();
+    }
+    String folded = name.toLowerCase(Locale.ROOT);
+    String kind = processing.toLowerCase(Locale.ROOT);
+    String variable = LoggerNames.variable(folded).orElse("");
+    boolean isMaximum = kind.equals("max") || (kind.isEmpty() && folded.endsWith("_max"));
+    if (isMaximum && (variable.equals("wind_speed") || folded.matches("ws.*_max"))) {
+      return inUnit(GUST, unit);
+    }
+    boolean fits =
+        variable.equals(AMOUNT)
+            ? kind.equals("tot") || (kind.isEmpty() && folded.endsWith("_tot"))
+            : LEVELS.contains(kind);
+    boolean isOther = LoggerNames.isOtherQuantity(folded);
+    return fits && !isOther && !(array.matches() && variable.equals(DIRECTION))
+        ? inUnit(variable, unit)
+        : Optional.empty();
+  }
+
+  /** The height in a name such as {@code AirTC_10m_Avg}, in metres; empty for none. */
+  public static Optional<String> height(String name) {
+    Matcher height = HEIGHT.matcher(name);
+    return height.find()
+        ? Optional.of(String.valueOf(Integer.parseInt(height.group(1))))
+        : Optional.empty();
+  }
+
+  /**
+   * WindVector writes unnamed outputs as an array with one unit: speed and direction; these and the
+   * deviation; or speed, vector speed, direction and deviation.
+   */
+  private static boolean isDirection(Matcher array, String unit, List<String> allNames) {
+    long size = allNames.stream().filter(name -> name.startsWith(array.group(1) + "(")).count();
+    return array.group(2).equals(size == 4 ? "3" : "2")
+        && (size > 2 || UnitNames.code(unit, "m/s").isPresent());
+  }
+
+  /** The dictionary's column for an everyday name, such as {@code T2m}; empty for any other. */
+  public static Optional<Column> everyday(String name, String unit, String processing) {
+    String kind = processing.toLowerCase(Locale.ROOT);
+    String stem =
+        name.replaceFirst("(?i)_?(?:Tot|Smp|WVc)$", "").replaceFirst("^WSpeed", "WindSpeed");
+    return HeadingVocabulary.column(Heading.of(stem, unit))
+        .filter(column -> !column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT))
+        .filter(
+            column ->
+                switch (column.variable()) {
+                  case AMOUNT -> kind.equals("tot");
+                  case GUST -> kind.equals("max") || kind.equals("smp");
+                  case DIRECTION -> kind.equals("smp") || kind.equals("wvc");
+                  default -> LEVELS.contains(kind);
+                });
+  }
+
+  /** The column under the logger's own name, with its processing if the name does not show it. */
+  public static Column own(String name, String unit, String processing, ValueKind kind) {
+    String folded = name.toLowerCase(Locale.ROOT);
+    String suffix = processing.toLowerCase(Locale.ROOT);
+    boolean misleads =
+        !LEVELS.contains(suffix)
+            && !folded.contains(suffix)
+            && !(suffix.equals("std") && folded.matches(".*(stdev|sd|sigma).*"))
+            && name.length() <= NAME_CHARS_MAX
+            && LoggerNames.variable(folded).isPresent();
+    // The unit of a wind vector's array is that of its first element.
+    Matcher array = WIND_ARRAY.matcher(name.length() > NAME_CHARS_MAX ? "" : name);
+    Column column =
+        ColumnNames.custom(
+            misleads ? name + "_" + processing : name, array.matches() ? "" : unit, kind);
+    return VariableDictionary.variable(column.variable()).isEmpty()
+        ? column
+        : ColumnNames.custom(name + "_" + (processing.isEmpty() ? "Smp" : processing), unit, kind);
+  }
+
+  /** The column in which release 0.1.0 stored a column, apart from its sensor number. */
+  public static Column former(String name, String unit) {
+    String folded = name.toLowerCase(Locale.ROOT);
+    Optional<String> variable = Optional.empty();
+    if (name.length() <= NAME_CHARS_MAX) {
+      variable =
+          folded.matches("ws.*_max")
+              ? Optional.of(GUST)
+              : LoggerNames.variable(folded).filter(any -> !FORMERLY_OTHER.matcher(name).matches());
+    }
+    boolean isText = unit.isEmpty() && folded.contains("time");
+    return variable
+        .flatMap(id -> Units.code(unit).flatMap(code -> inUnit(id, code)))
+        .orElseGet(
+            () ->
+                TableCellParser.column(
+                    "toa5", name, unit, isText ? ValueKind.TEXT : ValueKind.DECIMAL));
+  }
+
+  private static Optional<Column> inUnit(String variable, String unit) {
+    return VariableDictionary.variable(variable)
+        .map(Variable::unit)
+        .flatMap(like -> UnitNames.code(unit, like))
+        .map(code -> Column.decimal(variable, 0, code));
+  }
+}

@@ -1,0 +1,343 @@
+package org.mesohub.format.source.influx;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatReader;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.SourceHints;
+import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.read.TableCellParser;
+import org.mesohub.format.text.LineSplitter;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ValueKind;
+
+/**
+ * Reads InfluxDB's line protocol, also as {@code influx_inspect export} writes it. The time format
+ * is the precision, and the mapping names the {@link StationTags}.
+ *
+ * <p>A row has no place for a measurement or for other tags. So where two series have a value of
+ * one quantity, station and time, the later value is rejected rather than taken for a correction.
+ */
+public final class LineProtocolReader implements FormatReader, LineSplitter.Lines {
+  public static final String FORMAT = "influx";
+
+  private static final String DDL = "# DDL";
+  private static final String DATABASE = "# CONTEXT-DATABASE:";
+
+  /** Rows whose series are remembered. */
+  private static final int ROWS_MAX = 100_000;
+
+  /** Heap of a remembered row, or of a field or tag of a shape, apart from its characters. */
+  private static final int ENTRY_BYTES = 200;
+
+  /** Longer numbers are rounded: a double has no more, and a cell holds 18 digits. */
+  private static final int DIGITS_MAX = 17;
+
+  private static final int NUMBER_CHARS_MAX = 64;
+
+  /** What lines with equal names have in common. */
+  private record Shape(Series series, String station, Map<String, Column> columns) {}
+
+  /** What a row remembers of a shape: its measurement and other tags, and what it has values of. */
+  private record Series(String name, Set<Column> quantities) {
+    long heapBytes() {
+      return ENTRY_BYTES / 2 + name.length();
+    }
+  }
+
+  /** What the fields of a line mean. */
+  private record Fields(Map<String, Column> columns, Set<Column> quantities) {}
+
+  private record Row(String network, String station, long micros) {}
+
+  private final SourceHints hints;
+  private final RowSink sink;
+  private final StationTags stationTags;
+  private final Precision precision;
+  private final LineSplitter splitter = new LineSplitter(this);
+  private final RejectReporter rejects;
+  private final BatchFiller filler;
+  private final TableCellParser cells;
+  private final Map<List<Object>, Shape> shapes = new HashMap<>();
+  private final Map<Row, List<Series>> rows = new LinkedHashMap<>();
+  private final Map<String, String> firstSeries = new HashMap<>();
+  private final Map<Set<Column>, Set<Column>> quantitySets = new HashMap<>();
+  private final Map<List<Object>, Fields> meanings = new HashMap<>();
+
+  /** The heap of {@link #shapes} and {@link #meanings}. */
+  private long shapeBytes;
+
+  /** The heap of {@link #firstSeries} and {@link #quantitySets}. */
+  private long tableBytes;
+
+  /** The heap of the series in {@link #rows}, if none were shared. */
+  private long seriesBytes;
+
+  private boolean hasDroppedShapes;
+  private boolean hasSeveralSeries;
+  private boolean inDefinitions;
+  private String network = "";
+
+  public LineProtocolReader(ReaderOptions options, RowSink sink) {
+    this.hints = options.hints();
+    this.sink = sink;
+    this.stationTags = new StationTags(hints.mapping());
+    this.precision = Precision.of(hints.settings().timeFormat());
+    this.rejects = new RejectReporter(sink);
+    this.filler = new BatchFiller(options, sink);
+    this.cells = new TableCellParser(filler);
+    List.of(ReadOption.MAPPING, ReadOption.TIME_FORMAT, ReadOption.NETWORK).forEach(sink::applied);
+  }
+
+  /** Whether most of the first lines of a text are points. */
+  public static boolean recognizes(List<String> lines) {
+    int votes = lines.contains(DDL) && lines.contains("# DML") ? lines.size() : 0;
+    for (String line : lines) {
+      if (!line.startsWith("#")) {
+        votes += line.indexOf('=') > 0 && isPoint(line) ? 1 : -1;
+      }
+    }
+    return votes > 0;
+  }
+
+  private static boolean isPoint(String line) {
+    try {
+      return !LinePoint.parse(line.strip()).measurement().contains("=");
+    } catch (LinePoint.Invalid e) {
+      return false;
+    }
+  }
+
+  @Override
+  public String format() {
+    return FORMAT;
+  }
+
+  @Override
+  public void feed(byte[] buf, int off, int len) {
+    splitter.feed(buf, off, len);
+  }
+
+  @Override
+  public void finish() {
+    splitter.finish();
+    filler.flush();
+  }
+
+  @Override
+  public void tooLong(byte[] b, int off, int len, long line) {
+    rejects.tooLong(line, b, off, len);
+  }
+
+  @Override
+  public void line(byte[] b, int off, int len, long line) {
+    String text = new String(b, off, len, UTF_8).strip();
+    if (text.startsWith("#")) {
+      comment(text);
+    } else if (!text.isEmpty() && !(inDefinitions && text.startsWith("CREATE "))) {
+      try {
+        add(LinePoint.parse(text)).forEach(reason -> rejects.addCell(line, reason, b, off, len));
+      } catch (LinePoint.Invalid e) {
+        rejects.add(line, String.valueOf(e.getMessage()), b, off, len);
+      }
+    }
+  }
+
+  private void comment(String text) {
+    inDefinitions |= text.equals(DDL);
+    if (text.startsWith(DATABASE) && !hints.networkGiven()) {
+      network = text.substring(DATABASE.length()).strip();
+    }
+  }
+
+  /** Adds a row, and returns why cells of it were rejected. */
+  private List<String> add(LinePoint point) throws LinePoint.Invalid {
+    long micros = micros(point);
+    Shape shape = shape(point);
+    // Columns first: a new one may end the batch, and with it the station's index.
+    shape.columns.forEach(cells::cell);
+    byte[] ids = (shape.station + network).getBytes(UTF_8);
+    int cut = shape.station.getBytes(UTF_8).length;
+    filler.startRow();
+    int station = filler.stations.intern(ids, 0, cut, cut, ids.length);
+    if (station < 0) {
+      throw new LinePoint.Invalid(filler.stations.error());
+    }
+    List<Series> earlier = remember(new Row(network, shape.station, micros), shape.series);
+    List<String> reasons = new ArrayList<>();
+    shape.columns.forEach(
+        (field, column) -> {
+          String reason = conflict(field, column, shape.series, earlier);
+          if (reason == null) {
+            byte[] value = cell(Objects.requireNonNull(point.fields().get(field)), column);
+            reason = cells.put(cells.cell(field, column), value, 0, value.length);
+          }
+          if (reason != null) {
+            reasons.add(reason);
+          }
+        });
+    filler.endRow(station, micros);
+    return reasons;
+  }
+
+  private long micros(LinePoint point) throws LinePoint.Invalid {
+    if (!point.time().isEmpty()) {
+      return precision.micros(point.time());
+    }
+    sink.note("lines without a timestamp have the time of their arrival");
+    return hints.arrivalMicros();
+  }
+
+  private Shape shape(LinePoint point) throws LinePoint.Invalid {
+    List<Object> key = new ArrayList<>(List.of(point.measurement(), point.tags()));
+    point.fields().forEach((field, value) -> key.add((value.isString() ? '"' : '=') + field));
+    Shape shape = shapes.get(key);
+    if (shape == null) {
+      // A tag that differs in every line makes as many shapes as lines.
+      if (shapeBytes > HeapPlan.READERS.bytes() / 2) {
+        shapes.clear();
+        meanings.clear();
+        shapeBytes = 0;
+        hasDroppedShapes = true;
+      }
+      shape = newShape(point, key);
+      shapes.put(key, shape);
+      shapeBytes += ENTRY_BYTES * (key.size() + point.tags().size()) + 4L * key.toString().length();
+      reserve(rows.size());
+    }
+    return shape;
+  }
+
+  private Shape newShape(LinePoint point, List<Object> key) throws LinePoint.Invalid {
+    List<String> naming = stationTags.in(point);
+    String given = hints.settings().station();
+    String station = naming.isEmpty() ? given : StationTags.station(point, naming);
+    if (station.isEmpty()) {
+      throw new LinePoint.Invalid(
+          "the line has no tag '%s': add it, or name the station with station=ID in the URL or with --station, or its tag with senders.influx.stationTag"
+              .formatted(stationTags));
+    }
+    // Beside a mapping, the given station is a fallback, which a batch need not use.
+    if (station.equals(given) || !hints.mapping().isEmpty()) {
+      sink.applied(ReadOption.STATION);
+    }
+    Fields fields = fields(point, naming, key);
+    var series = new StringBuilder(point.measurement());
+    point
+        .tags()
+        .forEach(
+            (tag, value) -> {
+              if (!naming.contains(tag)) {
+                series.append(',').append(tag).append('=').append(value);
+                sink.note("tag " + RejectReporter.quote(tag) + " is not stored");
+              }
+            });
+    String name = series.toString();
+    if (!hasSeveralSeries) {
+      String first = firstSeries.putIfAbsent(station, name);
+      hasSeveralSeries = first != null && !first.equals(name);
+      tableBytes += first == null ? ENTRY_BYTES + station.length() + name.length() : 0;
+    }
+    return new Shape(new Series(name, fields.quantities), station, fields.columns);
+  }
+
+  /**
+   * Interpreting names is slow, so shapes that differ only in meaningless tags share the result.
+   */
+  private Fields fields(LinePoint point, List<String> naming, List<Object> shapeKey)
+      throws LinePoint.Invalid {
+    var key = new ArrayList<>(shapeKey);
+    key.set(key.indexOf(point.tags()), FieldColumns.meaningOfTags(point, naming));
+    Fields fields = meanings.get(key);
+    if (fields != null) {
+      return fields;
+    }
+    Map<String, Column> columns = FieldColumns.of(point, naming, sink);
+    Set<Column> quantities =
+        columns.values().stream().map(FieldColumns::quantity).collect(Collectors.toSet());
+    Set<Column> known = quantitySets.putIfAbsent(quantities, quantities);
+    tableBytes += known == null ? (long) ENTRY_BYTES * quantities.size() : 0;
+    fields = new Fields(columns, known == null ? quantities : known);
+    meanings.put(key, fields);
+    return fields;
+  }
+
+  private void reserve(long rowCount) {
+    sink.reserve(
+        shapeBytes + tableBytes + ENTRY_BYTES * rowCount + (hasDroppedShapes ? seriesBytes : 0));
+  }
+
+  /** The series that were the first of a row to have a quantity, in order of arrival. */
+  private List<Series> remember(Row row, Series series) {
+    List<Series> known = rows.computeIfAbsent(row, any -> new ArrayList<>(1));
+    if (series.quantities.stream().anyMatch(quantity -> first(known, quantity) == null)) {
+      known.add(series);
+      seriesBytes += series.heapBytes();
+    }
+    if (rows.size() > ROWS_MAX) {
+      var oldest = rows.values().iterator();
+      oldest.next().forEach(one -> seriesBytes -= one.heapBytes());
+      oldest.remove();
+      if (hasSeveralSeries) {
+        sink.warn(
+            "a station has several measurements or tag sets, and lines more than %d rows apart were not compared: of two values of one variable and time, the later one counts"
+                .formatted(ROWS_MAX));
+      }
+    } else if (Integer.bitCount(rows.size()) == 1) {
+      reserve(2L * rows.size());
+    }
+    return known;
+  }
+
+  private static @Nullable Series first(List<Series> ofRow, Column quantity) {
+    for (Series series : ofRow) {
+      if (series.quantities.contains(quantity)) {
+        return series;
+      }
+    }
+    return null;
+  }
+
+  /** Why a value would replace that of another series; null if it would not. */
+  private static @Nullable String conflict(
+      String field, Column column, Series series, List<Series> ofRow) {
+    Series first = first(ofRow, FieldColumns.quantity(column));
+    return first == null || first.name.equals(series.name)
+        ? null
+        : "field %s of %s would replace the value that %s has for this station and time: give it another name or another station"
+            .formatted(
+                RejectReporter.quote(field),
+                RejectReporter.quote(series.name),
+                RejectReporter.quote(first.name));
+  }
+
+  private static byte[] cell(LinePoint.Value value, Column column) {
+    String text = value.text();
+    if (!value.isString()
+        && column.kind() != ValueKind.TEXT
+        && text.length() > DIGITS_MAX
+        && text.length() <= NUMBER_CHARS_MAX) {
+      var exact = new BigDecimal(text);
+      BigDecimal number = exact.scale() > 0 ? exact.round(new MathContext(DIGITS_MAX)) : exact;
+      text =
+          number.setScale(Math.min(number.scale(), DIGITS_MAX), RoundingMode.HALF_EVEN).toString();
+    }
+    return text.getBytes(UTF_8);
+  }
+}

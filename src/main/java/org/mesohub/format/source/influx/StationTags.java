@@ -1,0 +1,68 @@
+package org.mesohub.format.source.influx;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.format.FormatException;
+
+/**
+ * The tags that name a point's station. Alternatives are separated by {@code |}, and the values of
+ * tags with a {@code +} between them are joined by a hyphen: {@code station | id + channel}.
+ */
+final class StationTags {
+  /** Stands for the measurement, which is the model in the lines of rtl_433. */
+  private static final String MEASUREMENT = "measurement";
+
+  private static final Pattern MAPPING = Pattern.compile("station\\h*+=(.+)");
+
+  private final String text;
+  private final List<List<String>> alternatives;
+
+  /**
+   * @param mapping {@code station = TAGS}; empty for the tag {@code station}
+   */
+  StationTags(String mapping) {
+    String rules = mapping.replaceAll("(?m)^\\h*+#.*", "").strip();
+    Matcher line = MAPPING.matcher(rules.isEmpty() ? "station = station" : rules);
+    if (!line.matches()) {
+      throw new FormatException(
+          "a mapping of InfluxDB lines has one line, which names the station's tags, as in 'station = id + channel'",
+          0);
+    }
+    text = line.group(1).strip();
+    alternatives =
+        Stream.of(text.split("\\|", -1))
+            .map(tags -> Stream.of(tags.split("\\+", -1)).map(String::strip).toList())
+            .toList();
+  }
+
+  /** The first alternative whose first tag a point has, without absent tags; empty for none. */
+  List<String> in(LinePoint point) {
+    for (List<String> names : alternatives) {
+      if (names.stream()
+          .filter(name -> !name.equals(MEASUREMENT))
+          .limit(1)
+          .allMatch(point.tags()::containsKey)) {
+        return names.stream()
+            .filter(name -> name.equals(MEASUREMENT) || point.tags().containsKey(name))
+            .toList();
+      }
+    }
+    return List.of();
+  }
+
+  /** The station that some names of {@link #in} give. */
+  static String station(LinePoint point, List<String> names) {
+    return names.stream()
+        .map(name -> point.tags().getOrDefault(name, point.measurement()))
+        .collect(Collectors.joining("-"))
+        .strip();
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,2 @@
+/** Readers of the formats of one producer or one code form. */
+package org.mesohub.format.source;

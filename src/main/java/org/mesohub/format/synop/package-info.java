@@ -1,5 +1,0 @@
-/** Decodes SYNOP reports, and defines the columns that they share with BUFR. */
-@NullMarked
-package org.mesohub.format.synop;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,124 @@
+package org.mesohub.format.table.heading;
+
+import java.text.Normalizer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.mesohub.observation.Units;
+
+/** The spellings of units in headings, beyond those that {@link Units} accepts everywhere. */
+public final class UnitNames {
+  private static final Pattern PUNCTUATION = Pattern.compile("[^a-z0-9%]+");
+  private static final Pattern DEGREES = Pattern.compile("(?:degrees?|deg|grad|o)(.+)");
+
+  /** By spelling in lower case without punctuation. */
+  private static final Map<String, String> CODES = new HashMap<>();
+
+  static {
+    spell("Cel", "c cel celsius celcius centigrade");
+    spell("[degF]", "f fahrenheit farenheit");
+    spell("K", "k kelvin");
+    spell(
+        "m/s",
+        "ms ms1 mps msec mpers meterssecond metressecond metersecond metresecond meterspersecond"
+            + " metrespersecond meterssec metressec");
+    spell("km/h", "kmh kmh1 kph kmph kmhr kmu kilometersperhour kilometresperhour");
+    spell("[mi_i]/h", "mph mih miih mileshour milesperhour mileshr");
+    spell("[kn_i]", "kt kts kn knot knots kni");
+    spell("hPa", "hpa hectopascal hectopascals");
+    spell("mbar", "mb mbar mbars millibar millibars");
+    spell("kPa", "kpa");
+    spell("Pa", "pa");
+    spell("[in_i'Hg]", "inhg inihg incheshg inchhg inchesofmercury");
+    spell("mm[Hg]", "mmhg torr");
+    spell("%", "% %rh rh% pct percent perc prozent");
+    spell(
+        "deg",
+        "deg degs degree degrees degt degtrue degreetrue degreestrue grad graus grados gradi degres degfromn 0360");
+    spell("deg", "degfromnorth degreefromnorth degreesfromnorth");
+    spell("deg", "degreesnorth degreeseast degreenorth degreeeast degn dege");
+    spell("W/m2", "wm2 wattm2 wattsm2 wattsmeter2 wpm2");
+    spell("MJ/m2", "mjm2 mjmm");
+    spell("kJ/m2", "kjm2");
+    spell("J/cm2", "jcm2");
+    spell("mm/h", "mmh mmhr mmh1 mmhour mmperhour");
+    spell("cm/h", "cmperhour");
+    spell("[in_i]/h", "inh inhr inih incheshour inchperhour");
+    spell("mm", "mm millimetres millimeters lm2");
+    spell("cm", "cm centimetres");
+    spell("m", "m masl meters metres");
+    spell("km", "km kilometers kilometres");
+    spell("[in_i]", "in ini inch inches");
+    spell("[ft_i]", "ft fti feet");
+    spell("[mi_i]", "mi mii miles sm");
+  }
+
+  /** Units that the dictionary's variables may have, as suggestions. */
+  private static final List<List<String>> FAMILIES =
+      List.of(
+          List.of("Cel", "degF", "K"),
+          List.of("mm/h", "in/h"),
+          List.of("m/s", "km/h", "mph", "kt"),
+          List.of("Pa", "hPa", "kPa", "inHg"),
+          List.of("mm", "in", "cm"),
+          List.of("m", "ft", "km", "mi"));
+
+  private UnitNames() {}
+
+  private static void spell(String code, String spellings) {
+    for (String spelling : spellings.split(" ", -1)) {
+      CODES.put(spelling, code);
+    }
+  }
+
+  /**
+   * The UCUM code of a unit, without knowing the quantity. Short spellings that have other meanings
+   * ({@code ms} for milliseconds) are left to {@link #code(String, String)}.
+   */
+  public static Optional<String> code(String text) {
+    String unit = text.strip();
+    boolean isDistinct = unit.length() > 2 || unit.equals("℃") || unit.equals("℉");
+    return Units.code(text).or(() -> isDistinct ? loose(text) : Optional.empty());
+  }
+
+  /** The UCUM code of a unit, if it is one of the same quantity as {@code like}. */
+  public static Optional<String> code(String text, String like) {
+    if (!like.isEmpty() && text.equals(like)) {
+      return Optional.of(like);
+    }
+    Optional<String> code =
+        Units.code(text).filter(exact -> Units.convertible(exact, like)).or(() -> loose(text));
+    if (code.equals(Optional.of("[in_i]")) && Units.convertible(like, "Pa")) {
+      return Optional.of("[in_i'Hg]");
+    }
+    return code.filter(found -> Units.convertible(found, like));
+  }
+
+  private static Optional<String> loose(String text) {
+    String folded =
+        Normalizer.normalize(text.replace("º", "°"), Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+    String plain = PUNCTUATION.matcher(folded).replaceAll("");
+    if (plain.isEmpty()) {
+      return folded.contains("°") ? Optional.of("deg") : Optional.empty();
+    }
+    var degrees = DEGREES.matcher(plain);
+    return Optional.ofNullable(CODES.get(plain))
+        .or(
+            () ->
+                degrees.matches()
+                    ? Optional.ofNullable(CODES.get(degrees.group(1)))
+                        .filter(code -> Units.convertible(code, "K"))
+                    : Optional.empty());
+  }
+
+  /** Usual units of the quantity that a dictionary unit measures. */
+  public static List<String> usual(String unit) {
+    return FAMILIES.stream()
+        .filter(family -> family.contains(unit))
+        .findFirst()
+        .orElse(List.of(unit));
+  }
+}

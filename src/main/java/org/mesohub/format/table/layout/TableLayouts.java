@@ -1,0 +1,139 @@
+package org.mesohub.format.table.layout;
+
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReader;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.ReadSettings;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.SourceHints;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.profile.Profile;
+import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableContext;
+import org.mesohub.format.table.TableSample;
+import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.TableSettings;
+import org.mesohub.format.text.LineCutter;
+
+/** Makes the reader of a delimited table: by its mapping, a known layout, or its headings. */
+public final class TableLayouts {
+  /** The most specific first. */
+  private static final List<TableLayout> KNOWN =
+      List.of(
+          new Toa5Layout(),
+          new SynopticCsvLayout(),
+          new IemLayout(),
+          new Wis2boxLayout(),
+          new IsdLayout(),
+          new LcdLayout(),
+          new GhcnhLayout(),
+          new NdbcLayout(),
+          new UscrnLayout(),
+          new IsdLiteLayout(),
+          new NoaaStationListLayout(),
+          new StationListLayout());
+
+  /** How the text of a profile's {@code ask} line offers another profile. */
+  private static final Pattern OFFER = Pattern.compile("--format ([\\w-]+) \\(([^)]+)\\)");
+
+  private TableLayouts() {}
+
+  /**
+   * @param notATable makes the error for an input that is no table, from its first line
+   */
+  public static FormatReader reader(
+      ReaderOptions options, RowSink sink, Function<String, FormatException> notATable) {
+    ColumnMapping mapping = ColumnMapping.parse(options.hints().mapping());
+    var context =
+        new TableContext(
+            options, settings(options.hints(), mapping, mapping.settings().zone()), sink);
+    sink.applied(ReadOption.MAPPING);
+    return new DelimitedReader(
+        context,
+        sample ->
+            mapping.describesColumns()
+                ? new MappedPlanner("", mapping, sample, KNOWN).open()
+                : detect(sample, mapping, notATable));
+  }
+
+  /** The reader of a producer's file; throws if the profile has a question for the sender. */
+  public static FormatReader reader(Profile profile, ReaderOptions options, RowSink sink) {
+    ColumnMapping mapping = profile.mapping();
+    if (!mapping.source().question().isEmpty()) {
+      throw profileRefusal(mapping.source().question());
+    }
+    var context = new TableContext(options, settings(options.hints(), mapping, null), sink);
+    return new DelimitedReader(
+        context, sample -> new MappedPlanner(profile.name(), mapping, sample, List.of()).open());
+  }
+
+  private static FormatException profileRefusal(String text) {
+    List<Question.Choice> profiles =
+        OFFER
+            .matcher(text)
+            .results()
+            .map(offer -> new Question.Choice(offer.group(1), offer.group(2)))
+            .toList();
+    return profiles.isEmpty()
+        ? new FormatException(text, 0)
+        : FormatException.asking(text, new Question("format", text.split(";", 2)[0], profiles));
+  }
+
+  private static TableSection detect(
+      TableSample sample, ColumnMapping mapping, Function<String, FormatException> notATable) {
+    for (TableLayout layout : KNOWN) {
+      Table table = layout.find(sample);
+      if (table != null) {
+        if (!mapping.flags().isEmpty()) {
+          throw FlagFields.unused("a format with its own rules");
+        }
+        return mapping.source().detectsColumns() ? layout.open(table, mapping) : layout.open(table);
+      }
+    }
+    sample.context().checkEncoding();
+    Table table = PlainPlanner.find(sample);
+    if (table == null) {
+      throw notATable.apply(sample.rows().get(0).text());
+    }
+    return new PlainPlanner(table, mapping).open();
+  }
+
+  /** Options go before the mapping, so that one mapping can serve many stations. */
+  private static TableSettings settings(
+      SourceHints hints, ColumnMapping mapping, @Nullable ZoneId mappedZone) {
+    ReadSettings options = hints.settings();
+    ColumnMapping.Settings mapped = mapping.settings();
+    ZoneId zone = hints.zone();
+    if (zone != null && mappedZone != null && !zone.getRules().equals(mappedZone.getRules())) {
+      throw new FormatException(
+          "--zone is %s, but the mapping's zone is %s; nothing was stored: remove one of them"
+              .formatted(zone, mappedZone),
+          0);
+    }
+    return new TableSettings(
+        options.station().isEmpty()
+            ? mapping.roleConstants().getOrDefault(Role.STATION, "")
+            : options.station(),
+        mapping.roleConstants().getOrDefault(Role.NETWORK, ""),
+        zone == null ? mappedZone : zone,
+        options.timeFormat().isEmpty() ? mapped.timeFormat() : options.timeFormat(),
+        options.decimal().isEmpty()
+            ? mapped.decimal()
+            : Character.valueOf(options.decimal().charAt(0)),
+        mapped.missing(),
+        mapping.lines().widths().isEmpty()
+            ? mapped.separator()
+            : Character.valueOf(LineCutter.SEPARATOR),
+        mapped.encoding(),
+        mapping.lines());
+  }
+}

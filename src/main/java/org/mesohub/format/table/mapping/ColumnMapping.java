@@ -1,0 +1,110 @@
+package org.mesohub.format.table.mapping;
+
+import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.text.LineRules;
+import org.mesohub.observation.Column;
+
+/**
+ * A description of a table; docs/formats/mappings.md has the syntax. Columns are named by their heading, or
+ * as {@code $1}, {@code $2} and so on. A mapping with settings alone leaves the columns to be
+ * detected.
+ *
+ * @param roles by {@link Role}, the columns that hold it; several are joined
+ * @param roleConstants by {@link Role}, its text for all rows
+ * @param values by column, or by variable name in a long table, what it holds
+ * @param listed by column of a station list, the heading under which it is read
+ * @param constants variables that have the same value in all rows
+ * @param columnMissing by column, its own codes for a missing value
+ * @param scales by column, the factor of its values
+ * @param filters by column, the values of the rows to read
+ * @param required the columns of the filters that reject other rows instead of skipping them
+ * @param flags the verdicts of quality codes
+ * @param settings how the table is written
+ * @param warnings what the user should check
+ */
+public record ColumnMapping(
+    Map<Role, List<String>> roles,
+    Map<Role, String> roleConstants,
+    Map<String, Column> values,
+    Map<String, String> listed,
+    Map<Column, String> constants,
+    Map<String, List<String>> columnMissing,
+    Map<String, BigDecimal> scales,
+    Map<String, List<String>> filters,
+    Set<String> required,
+    FlagCodes flags,
+    Settings settings,
+    SourceRules source,
+    Titles titles,
+    LineRules lines,
+    TimeConvention timing,
+    CellCodes codes,
+    List<String> warnings) {
+  /** Stands for the station's name in the headings of a table with one column per station. */
+  public static final String WILDCARD = "*";
+
+  /** What a column can be besides a variable. */
+  public enum Role {
+    STATION,
+    NETWORK,
+    TIME,
+    VARIABLE,
+    VALUE,
+    UNIT,
+    NAME,
+    STATE,
+    COUNTRY,
+    STATUS,
+    TIMEZONE
+  }
+
+  /**
+   * Null and empty mean unstated.
+   *
+   * @param zone zone of times without an offset
+   * @param timeFormat pattern or keyword of the times
+   * @param missing words and numbers for a missing value
+   * @param separator between cells; a space for any run of blanks
+   * @param decimal the decimal mark
+   * @param encoding an encoding that extends ASCII
+   * @param hasHeading whether a line names the columns
+   */
+  public record Settings(
+      @Nullable ZoneId zone,
+      String timeFormat,
+      List<String> missing,
+      @Nullable Character separator,
+      @Nullable Character decimal,
+      @Nullable Charset encoding,
+      boolean hasHeading) {}
+
+  /** Throws a {@code FormatException} that names the line. */
+  public static ColumnMapping parse(String text) {
+    return new MappingParser().parse(text);
+  }
+
+  /** Whether it replaces the detection of the columns. */
+  public boolean describesColumns() {
+    return !source.detectsColumns() && (!roles.isEmpty() || !values.isEmpty());
+  }
+
+  /** Whether each row holds one variable's name and value. */
+  public boolean isLong() {
+    return roles.containsKey(Role.VALUE);
+  }
+
+  /** Whether each station has its own columns. */
+  public boolean isWide() {
+    return List.of(WILDCARD).equals(roles.get(Role.STATION));
+  }
+
+  public boolean isStationList() {
+    return !roles.containsKey(Role.TIME);
+  }
+}

@@ -1,0 +1,26 @@
+package org.mesohub.format.table.mapping;
+
+import java.time.ZoneOffset;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the times of a mapped table mean.
+ *
+ * @param seconds the table's interval; 0 if unstated
+ * @param hoursColumn the column with each row's interval in hours; empty for none
+ * @param periodic the columns whose values cover that interval
+ * @param isDaily whether each row summarizes its date or month, in all columns
+ * @param marksStart whether a time is the start of the interval
+ * @param isStandardTime whether the clock ignores daylight saving time
+ * @param formerZone the offset of the times before {@code formerUntilYear}; null for none
+ */
+public record TimeConvention(
+    int seconds,
+    String hoursColumn,
+    Set<String> periodic,
+    boolean isDaily,
+    boolean marksStart,
+    boolean isStandardTime,
+    @Nullable ZoneOffset formerZone,
+    int formerUntilYear) {}

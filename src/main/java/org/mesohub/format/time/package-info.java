@@ -1,5 +1,0 @@
-/** Detects and parses the notations of timestamps. See {@link TimeSyntax}. */
-@NullMarked
-package org.mesohub.format.time;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads the sheets of an Excel {@link Workbook} as delimited text. */
-@NullMarked
-package org.mesohub.format.workbook;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,173 @@
+package org.mesohub.format.source.influx;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.format.Collected;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.ReadSettings;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.SourceHints;
+import org.mesohub.format.profile.Profiles;
+
+public class LineProtocolReaderTest {
+  public static final String SAMPLE =
+      """
+      # a comment
+      weather,station=A\\=1,host=my\\ pi temp_C=3.5,n=3i,u=4u,ok=T,s="a \\"b\\", c" 1700000000000000000\r
+
+      soil,station=B temperature_C=-1.25e1,x=0.0012345678901234567 1700000060000000999
+      """;
+
+  private static final String TIME = " 1700000000000000000";
+  private static final String ROW = "default/A 2023-11-14T22:13:20Z ";
+
+  private static Collected read(String text, SourceHints hints) {
+    byte[] bytes = text.getBytes(UTF_8);
+    return Collected.of(
+        ReaderOptions.DEFAULTS.withHints(hints).withProfiles(Profiles.SHIPPED.select("influx")),
+        reader -> reader.feed(bytes, 0, bytes.length));
+  }
+
+  private static Collected read(String text) {
+    return read(text, SourceHints.NONE);
+  }
+
+  @Test
+  void is_detected_and_read_alike_wherever_it_is_cut() {
+    byte[] bytes = SAMPLE.getBytes(UTF_8);
+    for (int at = 0; at < bytes.length; at++) {
+      int cut = at;
+      var sink = new Collected();
+      var reader = new LineProtocolReader(ReaderOptions.DEFAULTS, sink);
+      reader.feed(bytes, 0, cut);
+      reader.feed(bytes, cut, bytes.length - cut);
+      reader.finish();
+      assertThat(sink.rows()).isEqualTo(Collected.of(SAMPLE).rows());
+    }
+    assertThat(Collected.of(SAMPLE).rows())
+        .containsExactly(
+            "default/A=1 2023-11-14T22:13:20Z n[]=3 ok[]=1 s[]!text=a \"b\", c air_temperature[Cel]=3.5 u[]=4",
+            "default/B 2023-11-14T22:14:20Z soil_temperature[Cel]=-12.5 x[]=0.00123456789012346");
+  }
+
+  @Test
+  void a_title_like_a_point_does_not_make_a_table_line_protocol() {
+    assertThat(Collected.of("Station id=7\nstation,time,temp_C\nA,2023-11-14T22:13:20Z,1\n").rows())
+        .containsExactly(ROW + "air_temperature[Cel]=1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          record,station=A outTemp_F=1 | TMPF=1
+          record,station=A inTemp_C=1,dateTime=5 | indoor_temperature[Cel]=1
+          record,station=A inTemp=1 | inTemp[]=1
+          record,station=A rain_mm=1 | lwe_thickness_of_precipitation_amount[mm]=1
+          record,station=A dayRain_cm=1 | precipitation_since_local_midnight[cm]=1
+          record,station=A hourRain_mm=1 | reported_rain_hour[mm]=1
+          record,station=A rainRate_cm_per_hour=1 | lwe_precipitation_rate[cm/h]=1
+          record.outTemp_C,station=A value=1 | air_temperature[Cel]=1
+          Bresser-6in1,station=A rain_mm=1 | precipitation_gauge_total[mm]=1
+          WS2032,station=A,mic=CRC rain_mm=1 | precipitation_gauge_total[mm]=1
+          Maker-X1,station=A,id=3 rain_mm=1 | precipitation_gauge_total[mm]=1
+          m,station=A wind_avg_m_s=1 | wind_speed[m/s]=1
+          m,station=A battery_ok=1,temperature_2_C=2 | battery_ok[]=1 channel2_temperature[Cel]=2
+          m,station=A temp_c="1.5" | air_temperature[Cel]=1.5
+          m,station=A wind="NW" | wind[]!text=NW
+          m,station=A time=1,x[]!float32=2 | time_column[]=1 x[]=2
+          indoor,station=A temp_c=1 | indoor_temperature[Cel]=1
+          m,station=A,place=living_room humidity=40 | room_humidity[%]=40
+          """)
+  void fields_are_read_like_headings_and_by_their_senders_names(String line, String cells) {
+    assertThat(read(line + TIME).rows()).containsExactly(ROW + cells);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          m,station=A x=NaN | is no number
+          m,station=A x=+1 | is no number
+          m,station=A x=1,x=2 | given twice
+          m,station=A,t= x=1 | is empty
+          m,station=A | expected a field
+          m,station=A x="a | closing quote
+          m,station=A x=1 12:00 | not a whole number
+          m,station=A x=1 1700000000 | precision=s
+          m,station=A x=1 17000000000000000000 | outside the years
+          m,station=A\\ B x=1 | station id
+          m x=1 | has no tag 'station'
+          m,station=A temperature=1,humidity=50 | 'temperature' has no unit
+          m,station=A outTemp=1,pressure_hPa=1000 | 'outTemp' has no unit
+          """)
+  void a_bad_line_is_rejected_alone(String line, String reason) {
+    Collected read = read(line + "\nm,station=A y=1" + TIME);
+    assertThat(read.reasons()).singleElement().asString().contains(reason);
+    assertThat(read.rows()).containsExactly(ROW + "y[]=1");
+  }
+
+  @Test
+  void a_variable_without_unit_keeps_its_name_among_more_with_units() {
+    Collected read = read("m,station=A temp=1,dewpoint_C=2,pressure_hPa=1000" + TIME);
+    assertThat(read.rows().get(0)).contains("temp[]=1").doesNotContain(" air_temperature");
+    assertThat(read.warnings).singleElement().asString().contains("'temp' has no unit");
+  }
+
+  @Test
+  void a_series_corrects_its_own_values_but_not_those_of_another() {
+    Collected read =
+        read(
+            String.join(
+                TIME + "\n",
+                "a,station=A temp_c=1",
+                "b,station=A temp_f=2,x=3",
+                "a,station=A,height=10 temp_c=4,y=5",
+                "a,station=A temp_c=6",
+                ""));
+    assertThat(read.rows())
+        .containsExactly(
+            ROW + "air_temperature[Cel]=1",
+            ROW + "x[]=3",
+            ROW + "y[]=5",
+            ROW + "air_temperature[Cel]=6");
+    assertThat(read.cellReasons()).hasSize(2).allMatch(text -> text.contains("that 'a' has"));
+  }
+
+  @Test
+  void the_station_comes_from_the_first_tags_present_or_else_from_the_option() {
+    SourceHints hints =
+        SourceHints.NONE
+            .withMapping("station = site | measurement + id + channel")
+            .withArrival(60_000_000)
+            .withSettings(ReadSettings.NONE.withStation("Z").withTimeFormat("s"));
+    assertThat(
+            read("m,site=S,id=1 x=1 1\nm,id=7,channel=2 x=1 2\nm,id=8 x=1 3\nm x=1", hints).rows())
+        .containsExactly(
+            "default/S 1970-01-01T00:00:01Z x[]=1",
+            "default/m-7-2 1970-01-01T00:00:02Z x[]=1",
+            "default/m-8 1970-01-01T00:00:03Z x[]=1",
+            "default/Z 1970-01-01T00:01:00Z x[]=1");
+    assertThatThrownBy(
+            () -> read("m x=1", hints.withSettings(ReadSettings.NONE.withTimeFormat("d"))))
+        .isInstanceOf(FormatException.class)
+        .hasMessageContaining("precision 'd'");
+  }
+
+  @Test
+  void an_export_names_its_network() {
+    Collected read =
+        Collected.of(
+            "# DDL\nCREATE DATABASE wx WITH NAME autogen\n# DML\n# CONTEXT-DATABASE:wx\nm,station=A x=1"
+                + TIME);
+    assertThat(read.rows()).containsExactly("wx/A 2023-11-14T22:13:20Z x[]=1");
+    assertThat(read.rejects).isEmpty();
+  }
+}
