@@ -179,10 +179,7 @@ class ArchitectureTest {
           "LocalNode.reaching/1",
           "LocalNode.redirecting/0",
           "LocalNode.split/1",
-          // The count of the wrapped stream is not that of the whole result, which is unknown.
-          "FilteredResult.count/0",
-          "RedirectedResult.count/0",
-          "SummedResult.count/0",
+          
           // Not a decorator: it holds the opposite end of its connection.
           "TunnelServer$Line.refuse/1",
           "TunnelServer$Line.reset/0");

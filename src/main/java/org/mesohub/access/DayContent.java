@@ -1,5 +1,6 @@
 package org.mesohub.access;
 
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.ByteBuffer;
@@ -41,14 +42,13 @@ record DayContent(long version, String fingerprint) {
     Query versions =
         Query.builder(day).variables(Query.KEYS_ONLY).history(true).asOfCommit(commit).build();
     var hasher = new Hasher();
-    Function<AnswerBatch, Boolean> add = hasher::add;
+    
     NodeApi local = node.reaching(Reach.LOCAL);
     return local
         .query(versions)
         .compose(
             result ->
-                Future.<Void>future(done -> drain(result, add, done))
-                    .andThen(done -> result.close()))
+                ResultDrain.into(result, hasher::add))
         .compose(done -> rules(local, hasher.network))
         .compose(
             owners ->
@@ -59,20 +59,7 @@ record DayContent(long version, String fingerprint) {
         .map(hasher::finish);
   }
 
-  private static void drain(
-      AnswerStream result, Function<AnswerBatch, Boolean> add, Promise<Void> done) {
-    result
-        .next(add)
-        .onComplete(
-            more -> {
-              if (more == null) {
-                done.complete();
-              } else {
-                drain(result, add, done);
-              }
-            },
-            done::fail);
-  }
+  
 
   /** The name of an empty result covers the cluster and the owners that rank versions. */
   private static Future<String> rules(NodeApi node, Set<String> network) {
@@ -95,7 +82,7 @@ record DayContent(long version, String fingerprint) {
     private final Set<String> networks = new HashSet<>();
     private long version;
 
-    boolean add(AnswerBatch batch) {
+    void add(AnswerBatch batch) {
       ObservationBatch rows = batch.rows();
       for (int row = 0; row < rows.rows(); row++) {
         StationKey key = rows.stationAt(row);
@@ -115,7 +102,6 @@ record DayContent(long version, String fingerprint) {
             .putLong(origin.originTimeMicros());
         digest.update(numbers.array());
       }
-      return true;
     }
 
     DayContent finish(String rules) {

@@ -1,5 +1,6 @@
 package org.mesohub.alerts;
 
+import org.mesohub.api.ResultDrain;
 import static java.util.concurrent.TimeUnit.MINUTES;
 
 import io.vertx.core.Future;
@@ -189,13 +190,11 @@ final class ValueReader {
       AnswerStream rows,
       Map<StationKey, Health> stations,
       Map<StationKey, Reading> latest) {
-    Promise<Void> end = Promise.promise();
+    
     try {
       var reduced =
           new Readings(condition, rule.margin(), rows.header().columns(), stations, latest);
-      drain(
-          rows,
-          batch -> {
+      return ResultDrain.into(rows, batch -> {
             reduced.add(batch.rows());
             Unadjustable.find(
                 batch.rows(),
@@ -206,26 +205,5 @@ final class ValueReader {
                     failures.put(station, Unadjustable.CAUSE);
                   }
                 });
-            return true;
-          },
-          end);
-    } catch (RuntimeException e) {
-      end.fail(e);
-    }
-    return end.future().andThen(done -> rows.close());
-  }
-
-  private static void drain(
-      AnswerStream rows, Function<AnswerBatch, Boolean> step, Promise<Void> end) {
-    rows.next(step)
-        .onComplete(
-            more -> {
-              if (more == null) {
-                end.complete();
-              } else {
-                drain(rows, step, end);
-              }
-            },
-            end::fail);
-  }
+            }).mapEmpty(); } catch (RuntimeException e) { rows.close(); throw e; } }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.analysis;
 
+import org.mesohub.api.ForwardingResult;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -61,8 +62,7 @@ record DependentRead(
               try {
                 return new Result(
                     answer,
-                    derivation == null ? null : derivation.apply(answer.header().columns()),
-                    listPeers);
+                    derivation == null ? null : derivation.apply(answer.header().columns()));
               } catch (RuntimeException e) {
                 answer.close();
                 throw e;
@@ -75,51 +75,41 @@ record DependentRead(
     rows.close();
   }
 
-  private record Result(
-      AnswerStream rows, @Nullable Derivation derivation, List<PeerOutcome> listPeers)
-      implements AnswerStream {
+  private final class Result extends ForwardingResult { private final @Nullable Derivation derivation;
+
+Result(AnswerStream input, @Nullable Derivation derivation) { super(input); this.derivation = derivation; }
+
     @Override
     public AnswerHeader header() {
       return derivation == null
-          ? rows.header()
-          : new AnswerHeader(rows.header().commit(), derivation.columns());
+          ? delegate.header()
+          : new AnswerHeader(delegate.header().commit(), derivation.columns());
     }
 
     @Override
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
       Derivation derive = derivation;
       if (derive == null) {
-        return rows.next(encode);
+        return delegate.next(encode);
       }
-      return rows.next(
+      return delegate.next(
           encode instanceof BatchConsumer<T> consumer
               ? consumer.after(derive::select)
               : batch -> encode.apply(derive.select(batch)));
     }
 
-    @Override
-    public Future<Long> count() {
-      return rows.count();
-    }
+    
 
-    @Override
-    public AnswerSources sources() {
-      return rows.sources();
-    }
+    
 
     @Override
     public List<PeerOutcome> peers() {
       var peers = new LinkedHashMap<String, PeerOutcome>();
-      rows.peers().forEach(peer -> peers.put(peer.cluster(), peer));
+      delegate.peers().forEach(peer -> peers.put(peer.cluster(), peer));
       listPeers.stream()
           .filter(PeerOutcome::isIncomplete)
           .forEach(peer -> peers.put(peer.cluster(), peer));
       return List.copyOf(peers.values());
     }
 
-    @Override
-    public void close() {
-      rows.close();
-    }
-  }
-}
+    }}

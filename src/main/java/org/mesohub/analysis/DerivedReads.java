@@ -1,5 +1,6 @@
 package org.mesohub.analysis;
 
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -71,7 +72,7 @@ public final class DerivedReads {
 
   private static Future<NodeApi.Counted> count(AnswerStream result) {
     var rows = new AtomicLong();
-    return FilteredRead.first(
+    return ResultDrain.first(
             result,
             batch -> {
               rows.addAndGet(batch.rows().rows());

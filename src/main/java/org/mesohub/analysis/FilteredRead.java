@@ -1,5 +1,7 @@
 package org.mesohub.analysis;
 
+import org.mesohub.api.ForwardingResult;
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -48,40 +50,15 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
     rows.close();
   }
 
-  /** Reads until {@code step} returns a value; null at the end of the input. */
-  static <T> Future<@Nullable T> first(
-      AnswerStream input, Function<AnswerBatch, Optional<T>> step) {
-    Promise<@Nullable T> found = Promise.promise();
-    seek(input, step, found);
-    return found.future();
-  }
+  
 
-  private static <T> void seek(
-      AnswerStream input, Function<AnswerBatch, Optional<T>> step, Promise<@Nullable T> found) {
-    input
-        .next(step)
-        .onComplete(
-            value -> {
-              if (value != null && value.isEmpty()) {
-                seek(input, step, found);
-              } else {
-                found.complete(value == null ? null : value.get());
-              }
-            },
-            found::fail);
-  }
-
-  private abstract static class Result implements AnswerStream {
-    final AnswerStream input;
+  private abstract static class Result extends ForwardingResult {
 
     Result(AnswerStream input) {
-      this.input = input;
+      super(input);
     }
 
-    @Override
-    public AnswerHeader header() {
-      return input.header();
-    }
+    
 
     /** Not known in advance: the input's count is that before the conditions. */
     @Override
@@ -89,20 +66,11 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
       return Future.succeededFuture(0L);
     }
 
-    @Override
-    public AnswerSources sources() {
-      return input.sources();
-    }
+    
 
-    @Override
-    public List<PeerOutcome> peers() {
-      return input.peers();
-    }
+    
 
-    @Override
-    public void close() {
-      input.close();
-    }
+    
   }
 
   private static final class Limited extends Result {
@@ -123,7 +91,7 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
       if (ended) {
         return Future.succeededFuture();
       }
-      return first(input, batch -> take(batch, encode))
+      return ResultDrain.first(delegate, batch -> take(batch, encode))
           .map(
               encoded -> {
                 ended = encoded == null || encoded.last();
@@ -163,8 +131,7 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
 
     private Future<Iterator<AnswerBatch>> fold() {
       var fold = new LatestFold(header().columns());
-      return first(
-              input,
+      return ResultDrain.first(delegate,
               batch -> {
                 if (batch.rows().rows() > 0) {
                   fold.add(batch, header().columns());

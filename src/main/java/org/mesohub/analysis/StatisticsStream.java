@@ -1,5 +1,6 @@
 package org.mesohub.analysis;
 
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -83,9 +84,7 @@ public final class StatisticsStream {
             plan.stations().items(),
             workspace,
             workers(vertx));
-    Promise<Void> end = Promise.promise();
-    drain(answer, new Feed(aggregation, null), end);
-    return end.future().andThen(done -> answer.close()).map(aggregation);
+    progressNanos = System.nanoTime(); return ResultDrain.through(answer, new Feed(aggregation, null, this::recordProgress)).map(aggregation);
   }
 
   static Workers workers(Vertx vertx) {
@@ -93,33 +92,16 @@ public final class StatisticsStream {
     return new Workers(task -> context.executeBlocking(Executors.callable(task), false), THREADS);
   }
 
-  private void drain(AnswerStream answer, Feed feed, Promise<Void> end) {
-    progressNanos = System.nanoTime();
-    answer
-        .next(feed)
-        .onComplete(
-            more -> {
-              // A closed read may end early, which must not look like its end.
-              if (closed) {
-                end.fail(
-                    new ApiException(ApiException.Reason.UNAVAILABLE, "the request was cancelled"));
-              } else if (more == null) {
-                end.complete();
-              } else {
-                drain(answer, feed, end);
-              }
-            },
-            end::fail);
-  }
+  private void recordProgress() { if (closed) { throw ResultDrain.cancelled(); } progressNanos = System.nanoTime(); }
 
   /**
    * @param step what the workers do to each batch first; null for nothing
    */
-  private record Feed(Aggregation aggregation, @Nullable UnaryOperator<AnswerBatch> step)
+  private record Feed(Aggregation aggregation, @Nullable UnaryOperator<AnswerBatch> step, Runnable onBatch)
       implements BatchConsumer<Boolean> {
     @Override
     public Boolean apply(AnswerBatch batch) {
-      UnaryOperator<AnswerBatch> first = step;
+      onBatch.run(); UnaryOperator<AnswerBatch> first = step;
       if (first == null) {
         aggregation.add(batch.rows());
       } else {
@@ -130,7 +112,7 @@ public final class StatisticsStream {
 
     @Override
     public Function<AnswerBatch, Boolean> after(UnaryOperator<AnswerBatch> earlier) {
-      return step == null ? new Feed(aggregation, earlier) : compose(earlier);
+      return step == null ? new Feed(aggregation, earlier, onBatch) : compose(earlier);
     }
 
     @Override

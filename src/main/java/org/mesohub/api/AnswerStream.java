@@ -40,6 +40,6 @@ public interface AnswerStream {
     return List.of();
   }
 
-  /** Cancels the read and releases its resources; idempotent. */
+  /** Releases the resources; idempotent. Before the end, it cancels the read: {@link #next} then fails rather than end early. */
   void close();
 }

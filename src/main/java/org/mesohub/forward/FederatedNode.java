@@ -1,5 +1,6 @@
 package org.mesohub.forward;
 
+import org.mesohub.api.ResultDrain;
 import com.google.protobuf.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -38,7 +39,6 @@ import org.mesohub.forward.listing.FederatedListing;
 import org.mesohub.forward.listing.ListFanOut;
 import org.mesohub.forward.listing.StationListing;
 import org.mesohub.forward.query.RedirectedResult;
-import org.mesohub.forward.query.ResultDrain;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -194,7 +194,7 @@ final class FederatedNode implements NodeApi {
               reach.whenGone().accept(answer::close);
               var rows = new AtomicLong();
               return ResultDrain.into(answer, batch -> rows.addAndGet(batch.rows().rows()))
-                  .map(peers -> new Counted(rows.get(), answer.header().commit(), peers));
+                  .map(read -> new Counted(rows.get(), read.header().commit(), read.peers()));
             });
   }
 

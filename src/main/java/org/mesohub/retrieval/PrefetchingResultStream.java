@@ -1,5 +1,6 @@
 package org.mesohub.retrieval;
 
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -100,7 +101,8 @@ final class PrefetchingResultStream implements AnswerStream {
             close();
             return Future.failedFuture(ApiErrors.toApi(failure));
           }
-          if (value == null) {
+          if (value == null && closed.get()) { return Future.failedFuture(ResultDrain.cancelled()); }
+if (value == null) {
             ended = true;
             close();
           } else if (!closed.get()) {

@@ -1,5 +1,7 @@
 package org.mesohub.forward.listing;
 
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.HashMap;
@@ -22,7 +24,6 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.SharedRows;
 import org.mesohub.forward.peer.PeerTracker;
-import org.mesohub.forward.query.ResultDrain;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -117,9 +118,7 @@ public record ListCorrections(
                             .computeIfAbsent(day, added -> new TreeSet<>())
                             .add(batch.rows().stationAt(row).network());
                       }
-                    }))
-        .map(
-            outcomes -> {
+                    })).map(AnswerStream::peers).map(outcomes -> {
               days.subMap(first, true, last, true).clear();
               networks.forEach(
                   (day, names) ->
@@ -187,9 +186,7 @@ public record ListCorrections(
                       for (int row = 0; row < batch.rows().rows(); row++) {
                         last.put(batch.rows().stationAt(row), batch.rows().timeMicros()[row]);
                       }
-                    }))
-        .map(
-            outcomes ->
+                    })).map(AnswerStream::peers).map(outcomes ->
                 new Listed<>(
                     list.items().stream()
                         .filter(

@@ -1,5 +1,6 @@
 package org.mesohub.forward.query;
 
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.WorkerExecutor;
@@ -93,8 +94,7 @@ final class FederatedResult implements AnswerStream {
 
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    if (ended || closed) {
-      return Future.succeededFuture(null);
+    if (ended || closed) { return ended ? Future.succeededFuture(null) : Future.failedFuture(ResultDrain.cancelled());
     }
     Promise<@Nullable T> promise = Promise.promise();
     step(encode, promise);
@@ -109,7 +109,8 @@ final class FederatedResult implements AnswerStream {
         .compose(full -> workers.executeBlocking(() -> merged(encode), false))
         .onComplete(
             value -> {
-              boolean exhausted = value == null && merge.wants().isEmpty();
+              if (closed) { promise.tryFail(ResultDrain.cancelled()); return; }
+boolean exhausted = value == null && merge.wants().isEmpty();
               if (exhausted || remaining == 0) {
                 ended = true;
                 close();

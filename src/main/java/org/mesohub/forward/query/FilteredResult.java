@@ -1,5 +1,8 @@
 package org.mesohub.forward.query;
 
+import org.mesohub.api.ForwardingResult;
+import org.mesohub.api.ResultDrain;
+import java.util.Optional;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -21,15 +24,15 @@ import org.mesohub.routing.DaysPart;
  * Restricts a result whose rows carry their origins to the requested days and permitted networks,
  * and collects the sources of the remaining rows.
  */
-final class FilteredResult implements AnswerStream {
-  private final AnswerStream result;
+final class FilteredResult extends ForwardingResult {
+  
   private final AnswerCheck check;
   private final AnswerHeader header;
   private final AnswerSources sources = new AnswerSources();
 
   /** Empty {@code parts} select everything; {@code denied} networks are removed. */
   FilteredResult(AnswerStream result, Order order, List<DaysPart> parts, Set<String> denied) {
-    this.result = result;
+    super(result);
     AnswerHeader unfiltered = result.header();
     VersionRead.Context context = unfiltered.context();
     this.header =
@@ -64,35 +67,17 @@ final class FilteredResult implements AnswerStream {
     return header;
   }
 
-  private record Encoded<T>(@Nullable T value) {}
+  @Override public Future<Long> count() { return Future.succeededFuture(0L); }
 
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    Promise<@Nullable T> promise = Promise.promise();
-    step(encode, promise);
-    return promise.future();
-  }
-
-  /** Reads batches until one has rows that pass the filter, or the result ends. */
-  private <T> void step(Function<AnswerBatch, T> encode, Promise<@Nullable T> promise) {
-    result
-        .next(
+    return ResultDrain.first(delegate, 
             batch -> {
               AnswerBatch wanted = check.wanted(batch);
               if (wanted != null) {
                 sources.add(wanted.compact());
               }
-              return new Encoded<T>(wanted == null ? null : encode.apply(wanted));
-            })
-        .onComplete(
-            encoded -> {
-              if (encoded != null && encoded.value() == null) {
-                step(encode, promise);
-              } else {
-                promise.tryComplete(encoded == null ? null : encoded.value());
-              }
-            },
-            promise::tryFail);
+              return Optional.ofNullable(wanted).map(encode); });
   }
 
   @Override
@@ -100,13 +85,7 @@ final class FilteredResult implements AnswerStream {
     return sources;
   }
 
-  @Override
-  public List<PeerOutcome> peers() {
-    return result.peers();
-  }
+  
 
-  @Override
-  public void close() {
-    result.close();
-  }
+  
 }

@@ -1,5 +1,6 @@
 package org.mesohub.forward.query;
 
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.ArrayDeque;
@@ -151,8 +152,7 @@ final class LatestSearch {
   private Future<Void> drain(AnswerStream result, Consumer<AnswerBatch> consumer) {
     return ResultDrain.into(result, consumer)
         .map(
-            outcomes -> {
-              outcomes.forEach(this::addOutcome);
+            read -> { read.peers().forEach(this::addOutcome);
               return null;
             });
   }

@@ -1,5 +1,6 @@
 package org.mesohub.forward.query;
 
+import org.mesohub.api.ForwardingResult;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.List;
@@ -12,14 +13,14 @@ import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
 
 /** A result stream whose first batch was read to learn whether it has rows. */
-final class PeekedResult implements AnswerStream {
-  private final AnswerStream result;
+final class PeekedResult extends ForwardingResult {
+  
   private final WorkerExecutor workers;
   private @Nullable AnswerBatch first;
   private boolean empty;
 
   private PeekedResult(AnswerStream result, WorkerExecutor workers) {
-    this.result = result;
+    super(result);
     this.workers = workers;
   }
 
@@ -47,7 +48,7 @@ final class PeekedResult implements AnswerStream {
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
     Future<@Nullable AnswerBatch> next =
-        first != null || empty ? Future.succeededFuture(first) : result.next(Function.identity());
+        first != null || empty ? Future.succeededFuture(first) : delegate.next(Function.identity());
     first = null;
     return next.compose(
         batch ->
@@ -58,28 +59,16 @@ final class PeekedResult implements AnswerStream {
                     .onFailure(e -> close()));
   }
 
-  @Override
-  public AnswerHeader header() {
-    return result.header();
-  }
+  
 
   @Override
   public Future<Long> count() {
-    return empty ? Future.succeededFuture(0L) : result.count(); // an empty one is closed already
+    return empty ? Future.succeededFuture(0L) : delegate.count(); // an empty one is closed already
   }
 
-  @Override
-  public AnswerSources sources() {
-    return result.sources();
-  }
+  
 
-  @Override
-  public List<PeerOutcome> peers() {
-    return result.peers();
-  }
+  
 
-  @Override
-  public void close() {
-    result.close();
-  }
+  
 }

@@ -1,5 +1,6 @@
 package org.mesohub.forward.query;
 
+import org.mesohub.api.ForwardingResult;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
@@ -11,25 +12,18 @@ import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
 
 /** A local result that refers the client to the other clusters in {@code peers}. */
-public record RedirectedResult(AnswerStream result, List<PeerOutcome> peers)
-    implements AnswerStream {
-  @Override
-  public AnswerHeader header() {
-    return result.header();
-  }
+public final class RedirectedResult extends ForwardingResult { private final List<PeerOutcome> peers;
 
-  @Override
-  public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    return result.next(encode);
-  }
+public RedirectedResult(AnswerStream result, List<PeerOutcome> peers) { super(result); this.peers = peers; }
 
-  @Override
-  public AnswerSources sources() {
-    return result.sources();
-  }
+@Override public List<PeerOutcome> peers() { return peers; }
 
-  @Override
-  public void close() {
-    result.close();
-  }
+@Override public Future<Long> count() { return Future.succeededFuture(0L); }
+  
+
+  
+
+  
+
+  
 }

@@ -1,5 +1,6 @@
 package org.mesohub.forward.query;
 
+import org.mesohub.api.ForwardingResult;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +24,10 @@ import org.mesohub.station.Ledger;
 import org.mesohub.station.Renames;
 
 /** The result of a peer's query, with a header that has the edits which matter to it. */
-record ResultWithEdits(AnswerStream result, AnswerHeader header) implements AnswerStream {
+final class ResultWithEdits extends ForwardingResult { private final AnswerHeader header;
+
+private ResultWithEdits(AnswerStream result, AnswerHeader header) { super(result); this.header = header; }
+
   /**
    * Throws INVALID if the caller could not get the right values from the result.
    *
@@ -111,28 +115,15 @@ record ResultWithEdits(AnswerStream result, AnswerHeader header) implements Answ
             .formatted(cluster, cause));
   }
 
-  @Override
-  public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    return result.next(encode);
-  }
+  
 
-  @Override
-  public Future<Long> count() {
-    return result.count();
-  }
+  
 
-  @Override
-  public AnswerSources sources() {
-    return result.sources();
-  }
+  
 
-  @Override
-  public List<PeerOutcome> peers() {
-    return result.peers();
-  }
+  
 
-  @Override
-  public void close() {
-    result.close();
-  }
+  
+
+@Override public AnswerHeader header() { return header; }
 }

@@ -1,5 +1,7 @@
 package org.mesohub.forward.query;
 
+import org.mesohub.api.ForwardingResult;
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -17,14 +19,14 @@ import org.mesohub.query.SumGrid;
 import org.mesohub.query.grid.GridSummer;
 
 /** Reduces the result of a forwarded query to the partial sums that its caller has requested. */
-final class SummedResult implements AnswerStream {
+final class SummedResult extends ForwardingResult {
   /** Least number of grid steps that are worth a message. */
   private static final int STEPS_MIN = 1_024;
 
   /** After this long, fewer steps are sent, so that the caller sees progress. */
   private static final long HOLD_NANOS = 50_000_000;
 
-  private final AnswerStream rows;
+  
   private final AnswerHeader header;
   private final GridSummer summer;
   private long sentNanos = System.nanoTime();
@@ -35,7 +37,7 @@ final class SummedResult implements AnswerStream {
 
   /** Sums over {@code range}, the time range of the query. */
   SummedResult(AnswerStream rows, SumGrid grid, TimeRange range) {
-    this.rows = rows;
+    super(rows);
     this.header = new AnswerHeader(rows.header().commit(), grid.columns(), rows.header().context());
     this.summer = new GridSummer(grid, rows.header().columns(), range);
   }
@@ -50,28 +52,8 @@ final class SummedResult implements AnswerStream {
     if (ended) {
       return Future.succeededFuture(null);
     }
-    Promise<@Nullable T> promise = Promise.promise();
-    step(encode, promise);
-    return promise.future();
-  }
-
-  /** Reads until there are sums to send. The few left at the end are encoded without a worker. */
-  private <T> void step(Function<AnswerBatch, T> encode, Promise<@Nullable T> promise) {
-    rows.next(batch -> encoded(add(batch), encode))
-        .map(
-            sums -> {
-              ended = sums == null;
-              return sums == null ? encoded(summer.finish(), encode) : sums;
-            })
-        .onComplete(
-            sums -> {
-              if (sums.isPresent() || ended) {
-                promise.tryComplete(sums.orElse(null));
-              } else {
-                step(encode, promise);
-              }
-            },
-            promise::tryFail);
+    // The few sums that are left at the end are encoded without a worker.
+ return ResultDrain.first(delegate, batch -> encoded(add(batch), encode)).map(sums -> { ended = sums == null; return sums == null ? encoded(summer.finish(), encode).orElse(null) : sums; });
   }
 
   private @Nullable AnswerBatch add(AnswerBatch batch) {
@@ -90,19 +72,11 @@ final class SummedResult implements AnswerStream {
         .map(encode);
   }
 
-  @Override
-  public AnswerSources sources() {
-    return rows.sources();
-  }
+  
 
-  @Override
-  public List<PeerOutcome> peers() {
-    return rows.peers();
-  }
+  
 
-  @Override
-  public void close() {
-    ended = true;
-    rows.close();
-  }
+  
+
+@Override public Future<Long> count() { return Future.succeededFuture(0L); }
 }

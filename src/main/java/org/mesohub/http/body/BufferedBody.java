@@ -1,5 +1,6 @@
 package org.mesohub.http.body;
 
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class BufferedBody implements BodySource {
             result -> {
               reading = result;
               begin.accept(result.header().columns());
-              return BatchDrain.of(result, consumer);
+              return ResultDrain.into(result, consumer);
             })
         .map(this::requireOpen);
   }

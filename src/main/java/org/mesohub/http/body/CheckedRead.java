@@ -1,5 +1,6 @@
 package org.mesohub.http.body;
 
+import org.mesohub.api.ForwardingResult;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ public record CheckedRead(PreparedRead read, Completeness completeness) implemen
     return read.begin()
         .map(
             answer -> {
-              var checked = new Checked(answer, completeness);
+              var checked = new Checked(answer);
               checked.check();
               return checked;
             });
@@ -43,19 +44,20 @@ public record CheckedRead(PreparedRead read, Completeness completeness) implemen
     read.close();
   }
 
-  private record Checked(AnswerStream answer, Completeness completeness) implements AnswerStream {
+  private final class Checked extends ForwardingResult { Checked(AnswerStream result) { super(result); }
+
     void check() {
       try {
-        completeness.check(answer.peers());
+        completeness.check(delegate.peers());
       } catch (ApiException e) {
-        answer.close();
+        delegate.close();
         throw e;
       }
     }
 
     @Override
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-      Future<@Nullable T> next = answer.next(encode);
+      Future<@Nullable T> next = delegate.next(encode);
       return next.compose(
           batch -> {
             check();
@@ -67,29 +69,17 @@ public record CheckedRead(PreparedRead read, Completeness completeness) implemen
     @Override
     public List<PeerOutcome> peers() {
       var peers = new LinkedHashMap<String, PeerOutcome>();
-      answer.peers().forEach(peer -> peers.put(peer.cluster(), peer));
+      delegate.peers().forEach(peer -> peers.put(peer.cluster(), peer));
       completeness.missing().forEach(peer -> peers.put(peer.cluster(), peer));
       return List.copyOf(peers.values());
     }
 
-    @Override
-    public AnswerHeader header() {
-      return answer.header();
-    }
+    
 
-    @Override
-    public Future<Long> count() {
-      return answer.count();
-    }
+    
 
-    @Override
-    public AnswerSources sources() {
-      return answer.sources();
-    }
+    
 
-    @Override
-    public void close() {
-      answer.close();
-    }
+    
   }
 }

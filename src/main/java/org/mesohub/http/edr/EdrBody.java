@@ -1,5 +1,6 @@
 package org.mesohub.http.edr;
 
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -14,7 +15,6 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.format.ByteBuilder;
-import org.mesohub.http.body.BatchDrain;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
@@ -71,7 +71,7 @@ final class EdrBody implements BodySource {
     }
     reading = stream;
     result.begin(stream.header().columns());
-    return BatchDrain.of(stream, batch -> memory.holdBytes(result.add(batch)))
+    return ResultDrain.into(stream, batch -> memory.holdBytes(result.add(batch)))
         .compose(done -> onWorker(() -> end(done)));
   }
 

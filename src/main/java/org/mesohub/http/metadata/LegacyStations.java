@@ -1,11 +1,11 @@
 package org.mesohub.http.metadata;
 
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import org.mesohub.api.FederationApi;
 import org.mesohub.http.Web;
-import org.mesohub.http.body.BatchDrain;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.query.Query;
@@ -37,7 +37,7 @@ public final class LegacyStations {
             answer -> {
               var seen = new ObservedSites(answer.header().columns());
               RowMemory.Share memory = exchange.memory();
-              return BatchDrain.of(
+              return ResultDrain.into(
                       answer,
                       batch -> {
                         seen.add(batch.rows());

@@ -1,5 +1,6 @@
 package org.mesohub.http.metadata;
 
+import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PreparedRead.AnswerName;
-import org.mesohub.http.body.BatchDrain;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.StationCache.Known;
@@ -82,7 +82,7 @@ final class PlausibleTimes {
         .query(scope, keys, true)
         .compose(
             result ->
-                BatchDrain.of(
+                ResultDrain.into(
                     result,
                     batch -> {
                       for (int row = 0; row < batch.rows().rows(); row++) {

@@ -1,5 +1,6 @@
 package org.mesohub.http.pages;
 
+import org.mesohub.api.ResultDrain;
 import static org.mesohub.http.body.ResponseMetadata.array;
 
 import io.vertx.core.Future;
@@ -21,7 +22,6 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.NodeStatus;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.http.Web;
-import org.mesohub.http.body.BatchDrain;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.observation.Day;
@@ -164,7 +164,7 @@ final class StatusPageData {
     var latest = Query.builder(Selection.ALL).variables(List.of("latitude")).stamped(true).build();
     Future<?> delays =
         node.latest(latest.within(Horizon.limit(TimeRange.ALL, exchange.nowMicros())))
-            .compose(result -> BatchDrain.of(result, reporting::latest))
+            .compose(result -> ResultDrain.into(result, reporting::latest))
             .recover(failure -> Future.succeededFuture());
 
     Future<List<Rejected>> rejects =
