@@ -67,7 +67,7 @@ class ArchitectureTest {
       analysis: hash observation station quality format query statistics api;
       monitor: heap concurrent observation station quality catalog query statistics overview api analysis;
       config: observation station format query placement tls api;
-      retrieval: heap observation station quality segment catalog query store cluster api admission;
+      retrieval: concurrent heap observation station quality segment catalog query store cluster api admission;
       cache: heap concurrent hash observation query routing api;
       ingest: heap proto hash concurrent observation station quality format segment catalog query store cluster api
           admission retrieval;
@@ -96,7 +96,7 @@ class ArchitectureTest {
       node: heap concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
-      cli: proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
+      cli: concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
           node;
       """;
 

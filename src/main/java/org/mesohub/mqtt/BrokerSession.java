@@ -1,5 +1,6 @@
 package org.mesohub.mqtt;
 
+import org.mesohub.concurrent.Backoff;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.handler.codec.TooLongFrameException;
@@ -62,7 +63,7 @@ final class BrokerSession {
   /** Whether a message was left to the broker, and so all later ones must be. */
   private boolean isSkipping;
 
-  private long backoffNanos = BACKOFF_MIN_NANOS;
+  private final Backoff backoffNanos = new Backoff(BACKOFF_MIN_NANOS, BACKOFF_MAX_NANOS);
   private long attemptNanos = System.nanoTime();
 
   BrokerSession(MqttSubscriber.Services services, Broker broker, BrokerMeters meters) {
@@ -273,9 +274,7 @@ final class BrokerSession {
     boolean wasStable = wasConnected && now - attemptNanos > STABLE_NANOS;
     meters.connectionFailure = BrokerLog.printable(cause);
     disconnect();
-    backoffNanos = wasStable ? BACKOFF_MIN_NANOS : backoffNanos;
-    attemptNanos = now + backoffNanos;
-    backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
+    if (wasStable) { backoffNanos.reset(); } attemptNanos = now + backoffNanos.next();
     if (wasConnected) {
       String hint =
           wasStable ? "" : "; if this repeats, check that no other client has the id " + clientId;

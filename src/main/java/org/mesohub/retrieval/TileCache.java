@@ -1,5 +1,6 @@
 package org.mesohub.retrieval;
 
+import org.mesohub.concurrent.Backoff;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,6 +57,8 @@ public final class TileCache implements TileStore, AutoCloseable {
 
   /** The length of the last pause; 0 before the first. */
   private long pauseNanos;
+
+private final Backoff backoffNanos = new Backoff(EVICTION_PAUSE.toNanos(), EVICTION_PAUSE_MAX.toNanos());
 
   private volatile long pauseEndNanos;
 
@@ -129,9 +132,8 @@ public final class TileCache implements TileStore, AutoCloseable {
     long now = nanos.getAsLong();
     long resumedNanos = now - pauseEndNanos;
     if (resumedNanos >= pauseNanos) {
-      pauseNanos = EVICTION_PAUSE.toNanos();
-    } else if (resumedNanos >= 0) {
-      pauseNanos = Math.min(2 * pauseNanos, EVICTION_PAUSE_MAX.toNanos());
+      backoffNanos.reset(); } if (resumedNanos >= 0) {
+      pauseNanos = backoffNanos.next();
     }
     pauseEndNanos = now + pauseNanos;
   }

@@ -1,5 +1,6 @@
 package org.mesohub.cli.client;
 
+import org.mesohub.concurrent.Backoff;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.mesohub.cli.terminal.CliException;
@@ -10,15 +11,14 @@ import org.mesohub.cli.terminal.ExitCode;
  * attempts without progress. Used by one thread.
  */
 public final class Retries {
-  private static final long FIRST_WAIT_MILLIS = 250;
-  private static final long WAIT_MILLIS_MAX = 8_000;
+  
 
   private final int retriesMax;
   private final Consumer<String> tell;
   private final LongConsumer sleep;
   private final Runnable moveOn;
   private int failures;
-  private long wait = FIRST_WAIT_MILLIS;
+  private final Backoff backoffMs = new Backoff(250, 8_000);
 
   /**
    * @param retriesMax attempts after the first, or after the last that came further
@@ -36,7 +36,7 @@ public final class Retries {
   /** Counts anew: the attempt that runs now has come further than those before. */
   public void progressed() {
     failures = 0;
-    wait = FIRST_WAIT_MILLIS;
+    backoffMs.reset();
   }
 
   public static void sleep(long millis) {
@@ -86,12 +86,11 @@ public final class Retries {
                   e.getMessage() + "; an earlier attempt may have been stored")
               : e;
         }
-        tell.accept(e.getMessage() + "; trying again in " + wait + " ms");
+        long wait = backoffMs.next(); tell.accept(e.getMessage() + "; trying again in " + wait + " ms");
         if (e.kind() != CallException.Kind.UNREACHABLE) {
           moveOn.run(); // a node that cannot be reached was left already
         }
         sleep.accept(wait);
-        wait = Math.min(WAIT_MILLIS_MAX, wait * 2);
       }
     }
   }

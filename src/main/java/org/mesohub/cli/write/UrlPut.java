@@ -1,5 +1,6 @@
 package org.mesohub.cli.write;
 
+import org.mesohub.concurrent.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -33,8 +34,7 @@ record UrlPut(
     Consumer<Duration> sleep,
     LongConsumer sent) {
 
-  private static final long FIRST_WAIT_MILLIS = 250;
-  private static final long WAIT_MILLIS_MAX = 8_000;
+  
 
   /** A longer Retry-After ends the attempts. */
   private static final Duration RETRY_AFTER_MAX = Duration.ofMinutes(1);
@@ -51,7 +51,7 @@ record UrlPut(
     var attempts =
         new Retries(
             retries, client::moveOn, messages, millis -> sleep.accept(Duration.ofMillis(millis)));
-    long waitMillis = FIRST_WAIT_MILLIS;
+    var backoffMs = new Backoff(250, 8_000);
     for (int failures = 0; ; failures++) {
       try {
         return attempts.run(() -> attempt(address, next, known));
@@ -61,10 +61,9 @@ record UrlPut(
             || e.retryAfter().compareTo(RETRY_AFTER_MAX) > 0) {
           throw e;
         }
-        long wait = Math.max(waitMillis, e.retryAfter().toMillis());
+        long wait = Math.max(backoffMs.next(), e.retryAfter().toMillis());
         messages.accept(e.getMessage() + "; trying again in " + wait + " ms");
         sleep.accept(Duration.ofMillis(wait));
-        waitMillis = Math.min(WAIT_MILLIS_MAX, 2 * waitMillis);
       }
     }
   }

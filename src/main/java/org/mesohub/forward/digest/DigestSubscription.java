@@ -1,5 +1,6 @@
 package org.mesohub.forward.digest;
 
+import org.mesohub.concurrent.Backoff;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.client.GrpcClientRequest;
@@ -35,10 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class DigestSubscription {
   private static final Logger LOG = LoggerFactory.getLogger(DigestSubscription.class);
 
-  /** Pause before the second try, and the longest; each is twice the one before. */
-  private static final long PAUSE_MS = 200;
-
-  private static final long PAUSE_MS_MAX = 5_000;
+  
 
   /** A peer that says nothing for so long is called anew; it speaks twice a second. */
   private static final long SILENCE_MS = 3_000;
@@ -52,7 +50,7 @@ public final class DigestSubscription {
   private final PeerTracker book;
   private final PeerClient client;
   private final PeerClient queries;
-  private long pauseMs = PAUSE_MS;
+  private final Backoff backoffMs = new Backoff(200, 5_000);
   private long timer = -1;
   private int attempts;
   private boolean pausing;
@@ -199,7 +197,7 @@ public final class DigestSubscription {
       refuse(request, new PeerFailure(State.REFUSED, "its digest is invalid: " + e.getMessage()));
       return;
     }
-    pauseMs = PAUSE_MS;
+    backoffMs.reset();
     if (book.connected(client.endpoint().toString())) {
       LOG.info("receiving digests of peer {} from {}", book.cluster(), client.endpoint());
     }
@@ -288,8 +286,7 @@ public final class DigestSubscription {
     if (book.troubled(text)) {
       LOG.warn("peer {}: {}; trying again", book.cluster(), book.trouble());
     }
-    long pause = pauseMs / 2 + ThreadLocalRandom.current().nextLong(pauseMs / 2 + 1);
-    pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX);
+    long pause = backoffMs.nextWithJitter();
     pausing = true;
     timer = vertx.setTimer(pause, again -> start());
   }

@@ -1,5 +1,6 @@
 package org.mesohub.forward.sync;
 
+import org.mesohub.concurrent.Backoff;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.mesohub.api.ApiException;
@@ -15,10 +16,7 @@ import org.slf4j.LoggerFactory;
 final class ReplicationLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicationLoop.class);
 
-  /** Pause after a failure, and the longest; each is twice the one before. */
-  private static final long PAUSE_MS = 500;
-
-  private static final long PAUSE_MS_MAX = 15_000;
+  private static final long FIRST_DELAY_MS = 500;
 
   /** One turn. */
   interface Turn {
@@ -31,7 +29,7 @@ final class ReplicationLoop implements AutoCloseable {
   private final Turn turn;
   private final ScheduledExecutorService thread;
   private volatile String trouble = "";
-  private long pauseMs = PAUSE_MS;
+  private final Backoff backoffMs = new Backoff(FIRST_DELAY_MS, 15_000);
 
   /**
    * @param peer cluster that it is for
@@ -47,7 +45,7 @@ final class ReplicationLoop implements AutoCloseable {
   }
 
   void start() {
-    thread.schedule(this::run, Math.min(PAUSE_MS, everyMs), TimeUnit.MILLISECONDS);
+    thread.schedule(this::run, Math.min(FIRST_DELAY_MS, everyMs), TimeUnit.MILLISECONDS);
   }
 
   /** Why it does not go on; empty when it does. For any thread. */
@@ -63,7 +61,7 @@ final class ReplicationLoop implements AutoCloseable {
         LOG.info("peer {}: {} resumed", peer, what);
       }
       trouble = "";
-      pauseMs = PAUSE_MS;
+      backoffMs.reset();
     } catch (InterruptedException e) {
       return;
     } catch (Throwable e) { // a task that throws is never run again
@@ -71,8 +69,7 @@ final class ReplicationLoop implements AutoCloseable {
         return;
       }
       troubled(e);
-      pause = pauseMs;
-      pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX);
+      pause = backoffMs.next();
     }
     if (!thread.isShutdown()) {
       thread.schedule(this::run, pause, TimeUnit.MILLISECONDS);

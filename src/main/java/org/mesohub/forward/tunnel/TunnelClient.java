@@ -1,5 +1,6 @@
 package org.mesohub.forward.tunnel;
 
+import org.mesohub.concurrent.Backoff;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
@@ -39,10 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class TunnelClient {
   private static final Logger LOG = LoggerFactory.getLogger(TunnelClient.class);
 
-  /** Pause before the second try, and the longest; each is twice the one before. */
-  private static final long PAUSE_MS = 200;
-
-  private static final long PAUSE_MS_MAX = 5_000;
+  
 
   private static final long PING_MS = 1_000;
 
@@ -77,7 +75,7 @@ public final class TunnelClient {
   private final Set<Line> lines = new HashSet<>();
   private @Nullable HttpConnection connection;
   private long epoch;
-  private long pauseMs = PAUSE_MS;
+  private final Backoff backoffMs = new Backoff(200, 5_000);
   private long again = -1;
   private boolean waits;
   private boolean dialling;
@@ -199,7 +197,7 @@ public final class TunnelClient {
         return here(known.write(bytes));
       }
       used = true;
-      pauseMs = PAUSE_MS;
+      backoffMs.reset();
       spare();
       return sockets
           .connect(own.port(), own.host())
@@ -268,7 +266,7 @@ public final class TunnelClient {
         spare();
       } else {
         if (System.nanoTime() - openedNanos > LASTING_NANOS) {
-          pauseMs = PAUSE_MS;
+          backoffMs.reset();
         }
         lost(
             failure == null ? new PeerFailure(State.UNREACHABLE, "it closed the tunnel") : failure);
@@ -357,8 +355,7 @@ public final class TunnelClient {
       LOG.warn("no tunnel to peer {}: {}; trying again", peer.cluster(), text);
     }
     trouble = text;
-    long pause = pauseMs / 2 + ThreadLocalRandom.current().nextLong(pauseMs / 2 + 1);
-    pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX);
+    long pause = backoffMs.nextWithJitter();
     vertx.cancelTimer(again);
     waits = true;
     again =

@@ -1,5 +1,6 @@
 package org.mesohub.store.connection;
 
+import org.mesohub.concurrent.Backoff;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -12,18 +13,17 @@ import org.slf4j.LoggerFactory;
 public final class StartupRetry {
   private static final Logger LOG = LoggerFactory.getLogger(StartupRetry.class);
 
-  private static final long PAUSE_MIN_MS = 250;
-  private static final long PAUSE_MAX_MS = 5_000;
+  
 
   private StartupRetry() {}
 
   /** Fails as the last attempt did: the first to fail permanently, or after {@code timeout}. */
   public static Future<Void> run(Vertx vertx, Duration timeout, Supplier<Future<Void>> attempt) {
-    return run(vertx, System.nanoTime() + timeout.toNanos(), PAUSE_MIN_MS, attempt);
+    return run(vertx, System.nanoTime() + timeout.toNanos(), new Backoff(250, 5_000), attempt);
   }
 
   private static Future<Void> run(
-      Vertx vertx, long deadlineNanos, long pauseMs, Supplier<Future<Void>> attempt) {
+      Vertx vertx, long deadlineNanos, Backoff backoffMs, Supplier<Future<Void>> attempt) {
     return attempt
         .get()
         .recover(
@@ -31,11 +31,10 @@ public final class StartupRetry {
               if (!isTransient(failure) || System.nanoTime() - deadlineNanos >= 0) {
                 return Future.failedFuture(failure);
               }
-              LOG.warn("waiting for MongoDB, retrying in {} ms: {}", pauseMs, failure.getMessage());
-              long nextMs = Math.min(2 * pauseMs, PAUSE_MAX_MS);
+              long pauseMs = backoffMs.next(); LOG.warn("waiting for MongoDB, retrying in {} ms: {}", pauseMs, failure.getMessage());
               return vertx
                   .timer(pauseMs)
-                  .compose(due -> run(vertx, deadlineNanos, nextMs, attempt));
+                  .compose(due -> run(vertx, deadlineNanos, backoffMs, attempt));
             });
   }
 
