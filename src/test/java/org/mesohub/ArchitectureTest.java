@@ -43,6 +43,7 @@ class ArchitectureTest {
       hash:;
       heap:;
       concurrent:;
+      disk:;
       observation:;
       station: observation;
       quality: observation station;
@@ -58,9 +59,9 @@ class ArchitectureTest {
       routing: hash;
       tls:;
       bus: concurrent placement tls;
-      store: concurrent segment placement;
+      store: disk concurrent segment placement;
       replication: proto concurrent segment placement catalog routing tls store;
-      cluster: concurrent proto placement catalog;
+      cluster: disk concurrent proto placement catalog;
       api: observation station format segment placement catalog query statistics overview routing store;
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
@@ -86,7 +87,7 @@ class ArchitectureTest {
       senders: hash observation format api admission access config grpc;
       forward: heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc;
-      recovery: concurrent proto observation segment placement catalog query tls store cluster config
+      recovery: disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: placement tls store cluster config ingest recovery;
       service: heap proto observation station segment catalog query routing tls store replication cluster
@@ -96,7 +97,7 @@ class ArchitectureTest {
       node: heap concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
-      cli: concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
+      cli: disk concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
           node;
       """;
 

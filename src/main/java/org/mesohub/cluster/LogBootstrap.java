@@ -1,5 +1,6 @@
 package org.mesohub.cluster;
 
+import org.mesohub.disk.DurableFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ public final class LogBootstrap {
           .become(config.raftFolder(), Standing.MEMBER, roster.epoch());
     }
     RaftFolder.writeIdentity(config);
-    AtomicFile.syncFolder(group);
+    DurableFile.syncFolder(group);
   }
 
   /**

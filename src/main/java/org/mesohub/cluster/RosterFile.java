@@ -1,5 +1,6 @@
 package org.mesohub.cluster;
 
+import org.mesohub.disk.DurableFile;
 import com.google.protobuf.TextFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,7 +70,7 @@ public final class RosterFile {
     String text = TextFormat.printer().printToString(Rosters.entry(roster).getChangeMembers());
     try {
       Files.createDirectories(file.getParent());
-      AtomicFile.write(file, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+      DurableFile.write(file, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
     } catch (IOException e) {
       LOG.warn("{} cannot be written", file, e);
     }

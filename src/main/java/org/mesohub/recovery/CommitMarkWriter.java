@@ -1,5 +1,6 @@
 package org.mesohub.recovery;
 
+import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -114,7 +115,7 @@ final class CommitMarkWriter implements AutoCloseable {
     if (out == null) {
       out = new RandomAccessFile(data.resolve(CommitMark.FILE).toFile(), "rw");
       file = out;
-      AtomicFile.syncFolder(data);
+      DurableFile.syncFolder(data);
     }
     out.seek(0);
     out.write(next.encode().array());

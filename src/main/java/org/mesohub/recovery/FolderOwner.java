@@ -1,5 +1,6 @@
 package org.mesohub.recovery;
 
+import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -78,7 +79,7 @@ public record FolderOwner(String cluster, String node) {
     properties.setProperty("node", node);
     var text = new StringWriter();
     properties.store(text, "Mesohub data folder: do not edit");
-    AtomicFile.write(
+    DurableFile.write(
         data.resolve(FILE), ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
   }
 

@@ -1,5 +1,6 @@
 package org.mesohub.recovery;
 
+import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -46,8 +47,8 @@ public record SetAside(Path folder) {
     }
     Files.createDirectory(folder);
     write(folder.resolve(REASON), reason + "\n");
-    AtomicFile.syncFolder(root);
-    AtomicFile.syncFolder(data);
+    DurableFile.syncFolder(root);
+    DurableFile.syncFolder(data);
     return new SetAside(folder);
   }
 
@@ -105,8 +106,8 @@ public record SetAside(Path folder) {
       Path target = folder.resolve(name);
       Path parent = Files.createDirectories(target.getParent());
       move(source, target);
-      AtomicFile.syncFolder(parent);
-      AtomicFile.syncFolder(folder);
+      DurableFile.syncFolder(parent);
+      DurableFile.syncFolder(folder);
     }
   }
 
@@ -163,6 +164,6 @@ public record SetAside(Path folder) {
   }
 
   private static void write(Path file, String text) throws IOException {
-    AtomicFile.write(file, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+    DurableFile.write(file, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.recovery;
 
+import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +100,7 @@ final class StoreWitness implements LogWitness {
   public void reset() throws IOException {
     checkpoints.clear();
     Files.deleteIfExists(log.folder().resolve(CommitMark.FILE));
-    AtomicFile.syncFolder(log.folder());
+    DurableFile.syncFolder(log.folder());
     found = LogEvidence.NONE;
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.cli.export;
 
+import org.mesohub.disk.DurableFile;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
@@ -246,8 +247,8 @@ final class ExportFolder implements AutoCloseable {
       Files.createDirectory(parent);
     }
     Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
-    sync(parent);
-    sync(root);
+    DurableFile.syncFolder(parent);
+    DurableFile.syncFolder(root);
     afterStep.run();
   }
 
@@ -255,12 +256,12 @@ final class ExportFolder implements AutoCloseable {
   private void remove(Path file) throws IOException {
     Path parent = parent(file);
     if (Files.deleteIfExists(file)) {
-      sync(parent);
+      DurableFile.syncFolder(parent);
     }
     try {
       if (Files.isDirectory(parent, NOFOLLOW_LINKS)) {
         Files.delete(parent);
-        sync(root);
+        DurableFile.syncFolder(root);
       }
     } catch (DirectoryNotEmptyException e) {
       // The user's hidden files stay.
@@ -272,11 +273,7 @@ final class ExportFolder implements AutoCloseable {
     return Objects.requireNonNull(file.toAbsolutePath().getParent());
   }
 
-  private static void sync(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, READ)) {
-      channel.force(true);
-    }
-  }
+  
 
   private Path file(YearMonth month) {
     return root.resolve(name(month));

@@ -1,5 +1,6 @@
 package org.mesohub.cli.follow;
 
+import org.mesohub.disk.DurableFile;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import java.io.IOException;
@@ -113,18 +114,7 @@ public final class CheckpointFolder implements AutoCloseable {
     ByteBuffer bytes = StandardCharsets.UTF_8.encode(json + "\n" + checksum(json) + "\n");
     Path next = folder.resolve(LOCK + ".tmp");
     try {
-      try (FileChannel out =
-          FileChannel.open(
-              next,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.TRUNCATE_EXISTING)) {
-        while (bytes.hasRemaining()) {
-          out.write(bytes);
-        }
-        out.force(true);
-      }
-      Files.move(next, folder.resolve(checkpoint.id() + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+      DurableFile.replace(folder.resolve(checkpoint.id() + SUFFIX), next, bytes);
     } catch (IOException e) {
       throw new UncheckedIOException("offsets cannot be written to " + folder + ": " + e, e);
     }
@@ -132,8 +122,7 @@ public final class CheckpointFolder implements AutoCloseable {
   }
 
   private void syncFolder() {
-    try (FileChannel entries = FileChannel.open(folder)) {
-      entries.force(true);
+    try { DurableFile.syncFolder(folder);
     } catch (IOException e) {
       // Windows cannot sync a folder. An older checkpoint only repeats lines.
     }

@@ -1,5 +1,6 @@
 package org.mesohub.cli.write;
 
+import org.mesohub.disk.DurableFile;
 import io.vertx.core.Future;
 import io.vertx.grpc.client.GrpcClientRequest;
 import java.io.IOException;
@@ -256,13 +257,7 @@ final class Receipts {
             .collect(Collectors.joining());
     Path next = file.resolveSibling(FILE + ".tmp");
     try {
-      Files.writeString(
-          next,
-          text,
-          StandardOpenOption.CREATE,
-          StandardOpenOption.TRUNCATE_EXISTING,
-          StandardOpenOption.DSYNC);
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+      DurableFile.replace(file, next, StandardCharsets.UTF_8.encode(text));
     } catch (IOException e) {
       throw new UncheckedIOException(file + " cannot be written: " + e, e);
     }

@@ -1,5 +1,6 @@
 package org.mesohub.cluster.ratis;
 
+import org.mesohub.disk.DurableFile;
 import static org.apache.ratis.util.MD5FileUtil.MD5_SUFFIX;
 
 import java.io.IOException;
@@ -165,7 +166,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   }
 
   private static void deleteUnfinished(Path folder) throws IOException {
-    try (var files = Files.newDirectoryStream(folder, "*" + AtomicFile.UNFINISHED)) {
+    try (var files = Files.newDirectoryStream(folder, "*" + DurableFile.UNFINISHED)) {
       for (Path file : files) {
         Files.delete(file);
       }

@@ -1,5 +1,6 @@
 package org.mesohub.cluster.storage;
 
+import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.ByteBuffer;
@@ -74,7 +75,7 @@ public final class HardStateRecovery {
             .setConfigurationEntry(
                 RaftConfigurationProto.newBuilder().addPeers(self.getRaftPeerProto()))
             .build();
-    AtomicFile.write(votersFile(group), ByteBuffer.wrap(entry.toByteArray()));
+    DurableFile.write(votersFile(group), ByteBuffer.wrap(entry.toByteArray()));
     writeVote(group, nodeId, term);
   }
 
@@ -127,6 +128,6 @@ public final class HardStateRecovery {
 
   private static void writeVote(Path group, String nodeId, long term) throws IOException {
     String text = "term=" + term + "\nvotedFor=" + nodeId + "\n";
-    AtomicFile.write(voteFile(group), ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+    DurableFile.write(voteFile(group), ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.cluster.storage;
 
+import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +92,7 @@ public record Incarnation(UUID id, Standing standing, long life) {
 
   private void write(Path raftFolder) throws IOException {
     String text = id + " " + standing + " " + life + "\n";
-    AtomicFile.write(
+    DurableFile.write(
         raftFolder.resolve(FILE), ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.cluster.storage;
 
+import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -95,6 +96,6 @@ public final class PeerIncarnations {
         all.entrySet().stream()
             .map(e -> e.getKey() + " " + e.getValue().id + " " + e.getValue().life + "\n")
             .collect(Collectors.joining());
-    AtomicFile.write(file, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+    DurableFile.write(file, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }
 }

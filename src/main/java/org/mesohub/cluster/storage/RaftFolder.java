@@ -1,5 +1,6 @@
 package org.mesohub.cluster.storage;
 
+import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -119,7 +120,7 @@ public final class RaftFolder implements AutoCloseable {
 
   /** Records durably that this log must not vote again. */
   public static void retire(RaftConfig config, String reason) throws IOException {
-    AtomicFile.write(
+    DurableFile.write(
         config.raftFolder().resolve(RETIRED),
         ByteBuffer.wrap(reason.getBytes(StandardCharsets.UTF_8)));
   }
@@ -235,7 +236,7 @@ public final class RaftFolder implements AutoCloseable {
 
   public static void writeIdentity(RaftConfig config) throws IOException {
     String text = new Identity(config.clusterId(), config.nodeId()).format();
-    AtomicFile.write(
+    DurableFile.write(
         config.raftFolder().resolve(IDENTITY),
         ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }

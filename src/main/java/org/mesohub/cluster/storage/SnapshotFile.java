@@ -1,5 +1,6 @@
 package org.mesohub.cluster.storage;
 
+import org.mesohub.disk.DurableFile;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -38,7 +39,7 @@ public record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
     List<ByteBuffer> parts = new ArrayList<>(List.of(header.flip()));
     parts.addAll(state);
     parts.add(ByteBuffer.allocate(TRAILER_BYTES).putInt(crc(parts)).flip());
-    AtomicFile.write(file, parts.toArray(ByteBuffer[]::new));
+    DurableFile.write(file, parts.toArray(ByteBuffer[]::new));
   }
 
   /** Fails with IllegalStateException for an unknown format version or a damaged file. */
@@ -68,8 +69,8 @@ public record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
         throw damaged(file, "has the wrong length", null);
       }
       byte[] state = new byte[length];
-      for (int at = 0; at < length; at += AtomicFile.PIECE_BYTES) {
-        rest.readFully(state, at, Math.min(AtomicFile.PIECE_BYTES, length - at));
+      for (int at = 0; at < length; at += DurableFile.PIECE_BYTES) {
+        rest.readFully(state, at, Math.min(DurableFile.PIECE_BYTES, length - at));
       }
       if (rest.readInt() != crc(List.of(ByteBuffer.wrap(header), ByteBuffer.wrap(state)))) {
         throw damaged(file, "does not match its checksum", null);

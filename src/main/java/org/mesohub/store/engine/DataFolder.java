@@ -1,5 +1,6 @@
 package org.mesohub.store.engine;
 
+import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -74,15 +75,7 @@ public final class DataFolder implements AutoCloseable {
   }
 
   public static void writeFormat(Path folder) throws IOException {
-    Path draft = folder.resolve(FORMAT_FILE + ".new");
-    Files.writeString(
-        draft,
-        MAGIC + " " + FORMAT + "\n",
-        StandardOpenOption.CREATE,
-        StandardOpenOption.TRUNCATE_EXISTING,
-        StandardOpenOption.WRITE,
-        StandardOpenOption.SYNC);
-    Files.move(draft, folder.resolve(FORMAT_FILE), StandardCopyOption.ATOMIC_MOVE);
+    DurableFile.replace(folder.resolve(FORMAT_FILE), folder.resolve(FORMAT_FILE + ".new"), StandardCharsets.UTF_8.encode(MAGIC + " " + FORMAT + "\n"));
   }
 
   public static Path dataFile(Path folder) {
@@ -123,8 +116,7 @@ public final class DataFolder implements AutoCloseable {
 
   /** Makes the names in the folder durable, once the data file exists. */
   public void syncNames() {
-    try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
-      directory.force(true);
+    try { DurableFile.syncFolder(folder);
     } catch (IOException e) {
       throw new StoreException(
           StoreException.Reason.UNAVAILABLE,

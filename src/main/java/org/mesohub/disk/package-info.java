@@ -1,0 +1,2 @@
+/** Atomic and durable replacement of files. */
+package org.mesohub.disk;
