@@ -1,5 +1,6 @@
 package org.mesohub.config;
 
+import org.mesohub.observation.TimeExpression;
 import static org.mesohub.config.EffectiveConfig.line;
 import static org.mesohub.config.EffectiveConfig.quoted;
 
@@ -65,7 +66,7 @@ final class MqttReader {
                   .filter(id -> id.matches("[^\\s\\p{Cntrl}]+") && !StationKey.isTooLong(id)));
 
   private static final ValueSyntax<ZoneId> ZONE =
-      new ValueSyntax<>("a time zone such as UTC, \"-07:00\" or America/Denver", MqttReader::zone);
+      new ValueSyntax<>("a time zone such as UTC, \"-07:00\" or America/Denver", TimeExpression::zone);
 
   private MqttReader() {}
 
@@ -276,13 +277,7 @@ final class MqttReader {
     return !text.isEmpty() && text.length() <= TOPIC_CHARS_MAX && !text.startsWith("$share/");
   }
 
-  private static Optional<ZoneId> zone(String text) {
-    try {
-      return Optional.of(ZoneId.of(text));
-    } catch (DateTimeException e) {
-      return Optional.empty();
-    }
-  }
+  
 
   static void render(StringBuilder out, MqttSettings settings) {
     out.append(settings.brokers().isEmpty() ? "mqtt: []\n" : "mqtt:\n");

@@ -1,5 +1,6 @@
 package org.mesohub.config;
 
+import org.mesohub.observation.TimeExpression;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +9,6 @@ import java.util.regex.Pattern;
 /** Parses and formats sizes and durations, such as {@code 10 GiB} and {@code 30s}. */
 public final class Units {
   private static final Pattern SIZE = Pattern.compile("([0-9]{1,15}) *(B|KiB|MiB|GiB|TiB)");
-  private static final Pattern DURATION = Pattern.compile("([0-9]{1,10}) *(ms|s|m|h|d)");
   private static final Map<String, Long> BYTES =
       Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30, "TiB", 1L << 40);
   private static final Map<String, Long> MILLIS =
@@ -18,12 +18,12 @@ public final class Units {
 
   /** Bytes in {@code 512 B}, {@code 64 MiB}; a unit is required. */
   public static Optional<Long> size(String text) {
-    return scaled(SIZE, BYTES, text);
+    var matcher = SIZE.matcher(text); if (!matcher.matches()) { return Optional.empty(); } long number = Long.parseLong(matcher.group(1)); long factor = BYTES.getOrDefault(matcher.group(2), 1L); return number > Long.MAX_VALUE / factor ? Optional.empty() : Optional.of(number * factor);
   }
 
   /** Time in {@code 250ms}, {@code 30s}, {@code 5m}, {@code 2h}, {@code 7d}; a unit is required. */
   public static Optional<Duration> duration(String text) {
-    return scaled(DURATION, MILLIS, text).map(Duration::ofMillis);
+    return TimeExpression.duration(text);
   }
 
   /** The largest unit that divides evenly. */
@@ -49,13 +49,5 @@ public final class Units {
     return millis + "ms";
   }
 
-  private static Optional<Long> scaled(Pattern pattern, Map<String, Long> factors, String text) {
-    var matcher = pattern.matcher(text);
-    if (!matcher.matches()) {
-      return Optional.empty();
-    }
-    long number = Long.parseLong(matcher.group(1));
-    long factor = factors.getOrDefault(matcher.group(2), 1L);
-    return number > Long.MAX_VALUE / factor ? Optional.empty() : Optional.of(number * factor);
-  }
+  
 }

@@ -67,7 +67,7 @@ public record Listing(
   /** The attribute {@code interval}, such as {@code 10min}; 0 unless it is a duration. */
   long recordedIntervalMicros(long timeMicros) {
     String text = history.at(timeMicros).attributes().get("interval");
-    long seconds = text == null ? 0 : TimeExpression.seconds(text.replace("min", "m")).orElse(0);
+    long seconds = text == null ? 0 : TimeExpression.seconds(text).orElse(0);
     return TimeUnit.SECONDS.toMicros(Math.min(seconds, 366 * 86_400));
   }
 

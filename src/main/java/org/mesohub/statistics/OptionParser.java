@@ -112,7 +112,7 @@ final class OptionParser {
 
   /** Microseconds; 0 for an empty text. */
   static long cadence(String text) {
-    long seconds = TimeExpression.seconds(text.replace("min", "m")).orElse(0);
+    long seconds = TimeExpression.seconds(text).orElse(0);
     if (!text.isEmpty() && (seconds == 0 || seconds > 366 * 86_400)) {
       throw new InvalidQueryException(
           "cadence: '" + text + "' is not a duration such as 5min or 1h");

@@ -1,5 +1,6 @@
 package org.mesohub.format.read;
 
+import org.mesohub.observation.TimeExpression;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -125,11 +126,7 @@ public final class LocalTimeResolver {
 
   /** A zone by its name or offset; null when there is none such. */
   public static @Nullable ZoneId zone(String name) {
-    try {
-      return ZoneId.of(name.strip());
-    } catch (java.time.DateTimeException e) {
-      return null;
-    }
+    return TimeExpression.zone(name).orElse(null);
   }
 
   /** The same of text. */

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.wire;
 
+import org.mesohub.observation.TimeExpression;
 import static org.mesohub.grpc.wire.Invalid.invalid;
 
 import java.nio.charset.StandardCharsets;
@@ -252,9 +253,7 @@ public final class RequestCodec {
     bytes("header.mapping", header.getMapping(), MAPPING_BYTES_MAX);
     ZoneId zone = null;
     if (!header.getZone().isEmpty()) {
-      try {
-        zone = ZoneId.of(header.getZone());
-      } catch (DateTimeException e) {
+      zone = TimeExpression.zone(header.getZone()).orElse(null); if (zone == null) {
         throw invalid(
             "header.zone: \""
                 + header.getZone()

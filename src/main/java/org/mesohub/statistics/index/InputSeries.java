@@ -22,7 +22,7 @@ final class InputSeries {
       String interval = name.group(2);
       String metres = name.group(3);
       return new Identity(
-          interval == null ? 0 : TimeExpression.seconds(interval.replace("min", "m")).orElse(0),
+          interval == null ? 0 : TimeExpression.seconds(interval).orElse(0),
           metres == null
               ? Double.NaN
               : Double.parseDouble(metres.replace('m', '-').replace('p', '.')),

@@ -1,5 +1,6 @@
 package org.mesohub.statistics.time;
 
+import org.mesohub.observation.TimeExpression;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -33,10 +34,9 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
   }
 
   private static ZoneId zone(String name) {
-    try {
-      // A plus sign in a URL arrives as a space.
-      return ZoneId.of(name.matches("[0-9]{2}:[0-9]{2}") ? "+" + name : name, Map.of("utc", "UTC"));
-    } catch (DateTimeException e) {
+    return TimeExpression.zone(name).orElseThrow(() -> unknown(name)); }
+
+private static InvalidQueryException unknown(String name) {
       List<String> known = ZoneId.getAvailableZoneIds().stream().sorted().toList();
       String city = "/" + name.toLowerCase(Locale.ROOT).replace(' ', '_');
       String nearest =
@@ -48,10 +48,9 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
                       name.contains("/")
                           ? Suggestions.nearest(name, known).get(0)
                           : "America/Denver");
-      throw new InvalidQueryException(
+      return new InvalidQueryException(
           "zone: '%s' is not a time zone; use a name such as %s, an offset such as -07:00, UTC, station or solar"
               .formatted(name, nearest));
-    }
   }
 
   public boolean dependsOnStation() {
@@ -88,10 +87,6 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
   }
 
   private static @Nullable ZoneId valid(String name) {
-    try {
-      return name.isEmpty() ? null : ZoneId.of(name);
-    } catch (DateTimeException e) {
-      return null;
-    }
+    return name.isEmpty() ? null : TimeExpression.zone(name).orElse(null);
   }
 }

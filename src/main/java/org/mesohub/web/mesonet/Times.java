@@ -1,5 +1,6 @@
 package org.mesohub.web.mesonet;
 
+import org.mesohub.observation.TimeExpression;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -57,11 +58,7 @@ final class Times {
 
   /** UTC unless it has a valid zone. */
   private static ZoneId recorded(Described site) {
-    try {
-      return site.timeZone().isEmpty() ? UTC : ZoneId.of(site.timeZone());
-    } catch (DateTimeException e) {
-      return UTC;
-    }
+    return site.timeZone().isEmpty() ? UTC : TimeExpression.zone(site.timeZone()).orElse(UTC);
   }
 
   static ZonedDateTime at(long micros, ZoneId zone) {

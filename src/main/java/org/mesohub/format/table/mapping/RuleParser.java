@@ -1,5 +1,6 @@
 package org.mesohub.format.table.mapping;
 
+import org.mesohub.observation.TimeExpression;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,7 +53,6 @@ final class RuleParser {
 
   private static final Pattern OF_COLUMN = Pattern.compile("(?i)(trace|zero)\\s++(.+)");
   private static final Pattern FORMER_ZONE = Pattern.compile("(?i)zone before ([0-9]{4})");
-  private static final Pattern DURATION = Pattern.compile("([1-9][0-9]{0,4}) ?(s|min|m|h)");
   private static final Pattern WIDTHS =
       Pattern.compile("([0-9 ]{1,400}?)(?: ([1-9][0-9]?) ?x ?\\(([0-9 ]{1,40})\\))?");
 
@@ -176,17 +176,13 @@ final class RuleParser {
   }
 
   private void interval(String value, boolean isConstant) {
-    Matcher duration = DURATION.matcher(value);
+    long duration = TimeExpression.seconds(value).orElse(0);
     if (!isConstant) {
       hoursColumn = value;
-    } else if (value.matches("(?i)day|month")) {
+    } else if (value.matches("(?i)day|month|1 *d(ays?)?")) {
       isDaily = true;
-      seconds = value.equalsIgnoreCase("day") ? 86_400 : ColumnNames.MONTH_SECONDS;
-    } else if (duration.matches()) {
-      String unit = duration.group(2);
-      seconds =
-          Integer.parseInt(duration.group(1))
-              * (unit.equals("s") ? 1 : unit.equals("h") ? 3_600 : 60);
+      seconds = value.equalsIgnoreCase("month") ? ColumnNames.MONTH_SECONDS : 86_400;
+    } else if (duration > 0 && duration <= Integer.MAX_VALUE) { seconds = (int) duration;
     } else {
       throw badLine.apply("has the interval '" + value + "'; use 30s, 10m, 1h, day or month");
     }
