@@ -1,5 +1,6 @@
 package org.mesohub.api;
 
+import org.mesohub.station.SearchWords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.query.StationTimeline;
@@ -15,7 +16,7 @@ import org.mesohub.station.SearchFold;
  * @param near null for anywhere
  * @param states states or provinces
  * @param countries country codes
- * @param name part of the station's or the network's name, of a former id, or of another identifier
+ * @param name words that each occur in the id, the station's or network's name, a former id or another identifier
  * @param variables dictionary ids or common names; a station must have values of all
  * @param unplaced only stations that have rows but no position
  */
@@ -67,9 +68,7 @@ public record StationSearch(
                             .anyMatch(station.variables()::contains))
         && (!unplaced || (station.rows() > 0 && !station.hasPosition()))
         && (name.isEmpty()
-            || containsName(station.name())
-            || containsName(station.networkName())
-            || StationTimeline.otherIds(station.history()).anyMatch(this::containsName))
+            || new SearchWords(name).matches(station.key().station(), station, station.history()))
         && isNear(station);
   }
 
@@ -78,9 +77,7 @@ public record StationSearch(
         || allowed.stream().map(SearchFold::of).anyMatch(SearchFold.of(text)::equals);
   }
 
-  private boolean containsName(String text) {
-    return SearchFold.of(text).contains(SearchFold.of(name));
-  }
+  
 
   private boolean isNear(NodeApi.StationInfo station) {
     Circle circle = near;

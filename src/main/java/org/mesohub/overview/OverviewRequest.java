@@ -1,5 +1,6 @@
 package org.mesohub.overview;
 
+import org.mesohub.station.SearchWords;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -104,13 +105,13 @@ public record OverviewRequest(
   /** The test of all filters but the state. A station is also found by its former ids. */
   public Predicate<Status> filter() {
     Set<StationSelector> named = Set.copyOf(selection.stations());
-    String[] words = SearchFold.of(search).strip().split("\\s+", -1);
+    var words = new SearchWords(search);
     BoundingBox box = selection.bbox();
     return station ->
         (selection.networks().isEmpty() || selection.networks().contains(station.key().network()))
             && (named.isEmpty() || isNamed(station, named))
             && (box == null || box.contains(station.longitude(), station.latitude()))
-            && (search.isBlank() || isFound(station, words));
+            && (search.isBlank() || words.matches(station.key().toString(), station.listing(), station.listing().history()));
   }
 
   private static boolean isNamed(Status station, Set<StationSelector> named) {
@@ -122,8 +123,5 @@ public record OverviewRequest(
                     || named.contains(new StationSelector(key.network(), id)));
   }
 
-  private static boolean isFound(Status station, String[] words) {
-    String text = SearchFold.of(station.key() + " " + station.listing().name());
-    return Stream.of(words).allMatch(text::contains);
-  }
+  
 }

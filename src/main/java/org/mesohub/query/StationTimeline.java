@@ -132,12 +132,7 @@ public record StationTimeline(RecordHistory history, List<Period> selected, Reco
     return Description.from(field -> field == Field.STATUS ? status : description.get(field));
   }
 
-  /** The former ids of a station, and its identifiers of other schemes at any time. */
-  public static Stream<String> otherIds(RecordHistory history) {
-    return Stream.concat(
-        history.formerIds().stream(),
-        history.periods().stream().flatMap(period -> period.identifiers().values().stream()));
-  }
+  
 
   /** Whether it has several periods. */
   public boolean varies() {

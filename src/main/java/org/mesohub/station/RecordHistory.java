@@ -1,5 +1,6 @@
 package org.mesohub.station;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -103,4 +104,7 @@ public record RecordHistory(List<Period> periods, List<Edit> notes, List<String>
     edits.forEach(builder::add);
     return builder.build();
   }
+
+/** The former ids of the station, and its identifiers of other schemes at any time. */
+public Stream<String> otherIds() { return Stream.concat(formerIds().stream(), periods().stream().flatMap(period -> period.identifiers().values().stream())); }
 }

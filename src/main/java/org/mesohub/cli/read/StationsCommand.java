@@ -93,7 +93,7 @@ public final class StationsCommand implements Callable<Integer> {
   @Option(
       names = "--name",
       paramLabel = "TEXT",
-      description = "Only stations whose name or network name contains this text.")
+      description = "Only stations that have each of these words in their ids, name or network name.")
   String name = "";
 
   @Option(

@@ -1,5 +1,6 @@
 package org.mesohub.http.pages;
 
+import org.mesohub.station.SearchWords;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -27,19 +28,18 @@ final class StationLookup {
     KEY,
     ID,
     PREFIX,
-    NAME,
-    NONE
+    NAME, WORDS, NONE
   }
 
   private record Hit(Match match, Site site) {}
 
   private final String text;
-  private final String folded;
+  private final String folded; private final SearchWords words;
 
   StationLookup(Params params) {
     params.allow(Set.of("q", "scope", "partial", "token"));
     text = params.get("q");
-    folded = SearchFold.of(text.strip());
+    folded = SearchFold.of(text.strip()); words = new SearchWords(text);
   }
 
   /** The best matches; ties go to the station that reported last. */
@@ -69,14 +69,14 @@ final class StationLookup {
     if (id.startsWith(folded) || (isKey && SearchFold.of(key).startsWith(folded))) {
       return Match.PREFIX;
     }
-    return SearchFold.of(site.name()).contains(folded) ? Match.NAME : Match.NONE;
+    if (SearchFold.of(site.name()).contains(folded)) { return Match.NAME; } return words.matches(key, site, site.timeline().history()) ? Match.WORDS : Match.NONE;
   }
 
   private boolean hasOtherId(Site site) {
     return !site.timeline().equals(StationTimeline.NONE)
         && Stream.concat(
                 site.keys().map(StationKey::toString),
-                StationTimeline.otherIds(site.timeline().history()))
+                site.timeline().history().otherIds())
             .map(SearchFold::of)
             .anyMatch(folded::equals);
   }

@@ -32,7 +32,7 @@ record Location(Site site, List<StationPlace> track) {
   boolean isAlsoNamed(String text) {
     return isNamed(site.key(), text)
         || (!site.timeline().equals(StationTimeline.NONE)
-            && (StationTimeline.otherIds(site.timeline().history()).anyMatch(text::equals)
+            && (site.timeline().history().otherIds().anyMatch(text::equals)
                 || site.keys().anyMatch(key -> isNamed(key, text))));
   }
 
