@@ -36,7 +36,7 @@ class VerdictTest {
         "bad",
         "FAIL",
         "Suspect",
-        "not OK",
+        "not OK", "not-ok", "not very good", "not checked - suspect", "not_checked_suspect", "no data; bad", "no spike but stuck",
         "probably_bad_data",
         "out_of_range",
         "outside_valid_range",
@@ -55,7 +55,7 @@ class VerdictTest {
         "probably_good_data",
         "not_evaluated",
         "no_qc_performed",
-        "no_error",
+        "no_error", "no errors - ok", "no_errors_ok", "not checked, good", "no spike or error", "not checked for errors", "QC: good",
         "value_changed",
         "quality_good"
       })
