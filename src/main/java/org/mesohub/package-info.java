@@ -1,4 +1,6 @@
-/** The program's entry point, {@link Mesohub}. docs/development/architecture.md maps the modules. */
+/**
+ * The program's entry point, {@link Mesohub}. docs/development/architecture.md maps the modules.
+ */
 @NullMarked
 package org.mesohub;
 

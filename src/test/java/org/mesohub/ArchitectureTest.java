@@ -180,7 +180,7 @@ class ArchitectureTest {
           "LocalNode.reaching/1",
           "LocalNode.redirecting/0",
           "LocalNode.split/1",
-          
+
           // Not a decorator: it holds the opposite end of its connection.
           "TunnelServer$Line.refuse/1",
           "TunnelServer$Line.reset/0");

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.mesohub.format.source.metar.MetarReaderTest;
 import org.mesohub.format.read.TableReadersTest;
+import org.mesohub.format.source.metar.MetarReaderTest;
 import org.mesohub.format.source.synoptic.SynopticReaderTest;
 
 /** Tables and bulletins of other networks, in whatever encoding. */

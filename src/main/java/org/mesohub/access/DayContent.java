@@ -1,8 +1,6 @@
 package org.mesohub.access;
 
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -10,12 +8,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Reach;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.hash.PartialFingerprint;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.ObservationBatch;
@@ -42,13 +39,11 @@ record DayContent(long version, String fingerprint) {
     Query versions =
         Query.builder(day).variables(Query.KEYS_ONLY).history(true).asOfCommit(commit).build();
     var hasher = new Hasher();
-    
+
     NodeApi local = node.reaching(Reach.LOCAL);
     return local
         .query(versions)
-        .compose(
-            result ->
-                ResultDrain.into(result, hasher::add))
+        .compose(result -> ResultDrain.into(result, hasher::add))
         .compose(done -> rules(local, hasher.network))
         .compose(
             owners ->
@@ -58,8 +53,6 @@ record DayContent(long version, String fingerprint) {
                     .map(owners::concat))
         .map(hasher::finish);
   }
-
-  
 
   /** The name of an empty result covers the cluster and the owners that rank versions. */
   private static Future<String> rules(NodeApi node, Set<String> network) {

@@ -61,7 +61,8 @@ final class LedgerStore {
     long version = head == null ? 0 : head.version();
     Cached cached = cache.get(rule);
     if (cached == null || cached.version() != version) {
-      cached = new Cached(version, head == null ? AlertLedger.EMPTY : decode(now, head(head)), true);
+      cached =
+          new Cached(version, head == null ? AlertLedger.EMPTY : decode(now, head(head)), true);
       cache.put(rule, cached);
     }
     return cached.ledger();

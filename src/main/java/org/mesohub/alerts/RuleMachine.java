@@ -222,7 +222,11 @@ final class RuleMachine {
   }
 
   private AlertLedger announce(
-      Rule rule, AlertLedger ledger, boolean fires, SortedMap<StationKey, Candidate> due, long now) {
+      Rule rule,
+      AlertLedger ledger,
+      boolean fires,
+      SortedMap<StationKey, Candidate> due,
+      long now) {
     var firing = new TreeMap<>(ledger.firing());
     var stations = new ArrayList<AlertStation>();
     due.forEach(

@@ -1,10 +1,8 @@
 package org.mesohub.alerts;
 
-import org.mesohub.api.ResultDrain;
 import static java.util.concurrent.TimeUnit.MINUTES;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,13 +10,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import org.mesohub.alerts.Readings.Reading;
 import org.mesohub.analysis.DerivedReads;
 import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
@@ -26,7 +24,6 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.overview.Health;
-import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
 import org.mesohub.query.Conditions;
@@ -190,20 +187,28 @@ final class ValueReader {
       AnswerStream rows,
       Map<StationKey, Health> stations,
       Map<StationKey, Reading> latest) {
-    
+
     try {
       var reduced =
           new Readings(condition, rule.margin(), rows.header().columns(), stations, latest);
-      return ResultDrain.into(rows, batch -> {
-            reduced.add(batch.rows());
-            Unadjustable.find(
-                batch.rows(),
-                0,
-                batch.rows().rows(),
-                (station, time, label) -> {
-                  if (stations.containsKey(station)) {
-                    failures.put(station, Unadjustable.CAUSE);
-                  }
-                });
-            }).mapEmpty(); } catch (RuntimeException e) { rows.close(); throw e; } }
+      return ResultDrain.into(
+              rows,
+              batch -> {
+                reduced.add(batch.rows());
+                Unadjustable.find(
+                    batch.rows(),
+                    0,
+                    batch.rows().rows(),
+                    (station, time, label) -> {
+                      if (stations.containsKey(station)) {
+                        failures.put(station, Unadjustable.CAUSE);
+                      }
+                    });
+              })
+          .mapEmpty();
+    } catch (RuntimeException e) {
+      rows.close();
+      throw e;
+    }
+  }
 }

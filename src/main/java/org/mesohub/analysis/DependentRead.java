@@ -1,6 +1,5 @@
 package org.mesohub.analysis;
 
-import org.mesohub.api.ForwardingResult;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -11,13 +10,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
 import org.mesohub.query.BatchConsumer;
 import org.mesohub.query.derived.Derivation;
 
@@ -75,9 +74,13 @@ record DependentRead(
     rows.close();
   }
 
-  private final class Result extends ForwardingResult { private final @Nullable Derivation derivation;
+  private final class Result extends ForwardingResult {
+    private final @Nullable Derivation derivation;
 
-Result(AnswerStream input, @Nullable Derivation derivation) { super(input); this.derivation = derivation; }
+    Result(AnswerStream input, @Nullable Derivation derivation) {
+      super(input);
+      this.derivation = derivation;
+    }
 
     @Override
     public AnswerHeader header() {
@@ -98,10 +101,6 @@ Result(AnswerStream input, @Nullable Derivation derivation) { super(input); this
               : batch -> encode.apply(derive.select(batch)));
     }
 
-    
-
-    
-
     @Override
     public List<PeerOutcome> peers() {
       var peers = new LinkedHashMap<String, PeerOutcome>();
@@ -111,5 +110,5 @@ Result(AnswerStream input, @Nullable Derivation derivation) { super(input); this
           .forEach(peer -> peers.put(peer.cluster(), peer));
       return List.copyOf(peers.values());
     }
-
-    }}
+  }
+}

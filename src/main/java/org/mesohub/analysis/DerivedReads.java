@@ -1,6 +1,5 @@
 package org.mesohub.analysis;
 
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,6 +13,7 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;

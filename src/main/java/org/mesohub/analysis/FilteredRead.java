@@ -1,21 +1,16 @@
 package org.mesohub.analysis;
 
-import org.mesohub.api.ForwardingResult;
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
 import org.mesohub.query.LatestFold;
 
 /**
@@ -50,27 +45,17 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
     rows.close();
   }
 
-  
-
   private abstract static class Result extends ForwardingResult {
 
     Result(AnswerStream input) {
       super(input);
     }
 
-    
-
     /** Not known in advance: the input's count is that before the conditions. */
     @Override
     public Future<Long> count() {
       return Future.succeededFuture(0L);
     }
-
-    
-
-    
-
-    
   }
 
   private static final class Limited extends Result {
@@ -131,7 +116,8 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
 
     private Future<Iterator<AnswerBatch>> fold() {
       var fold = new LatestFold(header().columns());
-      return ResultDrain.first(delegate,
+      return ResultDrain.first(
+              delegate,
               batch -> {
                 if (batch.rows().rows() > 0) {
                   fold.add(batch, header().columns());

@@ -1,9 +1,7 @@
 package org.mesohub.analysis;
 
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Objects;
@@ -13,8 +11,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.BatchConsumer;
 import org.mesohub.statistics.Aggregation;
@@ -84,7 +82,9 @@ public final class StatisticsStream {
             plan.stations().items(),
             workspace,
             workers(vertx));
-    progressNanos = System.nanoTime(); return ResultDrain.through(answer, new Feed(aggregation, null, this::recordProgress)).map(aggregation);
+    progressNanos = System.nanoTime();
+    return ResultDrain.through(answer, new Feed(aggregation, null, this::recordProgress))
+        .map(aggregation);
   }
 
   static Workers workers(Vertx vertx) {
@@ -92,16 +92,23 @@ public final class StatisticsStream {
     return new Workers(task -> context.executeBlocking(Executors.callable(task), false), THREADS);
   }
 
-  private void recordProgress() { if (closed) { throw ResultDrain.cancelled(); } progressNanos = System.nanoTime(); }
+  private void recordProgress() {
+    if (closed) {
+      throw ResultDrain.cancelled();
+    }
+    progressNanos = System.nanoTime();
+  }
 
   /**
    * @param step what the workers do to each batch first; null for nothing
    */
-  private record Feed(Aggregation aggregation, @Nullable UnaryOperator<AnswerBatch> step, Runnable onBatch)
+  private record Feed(
+      Aggregation aggregation, @Nullable UnaryOperator<AnswerBatch> step, Runnable onBatch)
       implements BatchConsumer<Boolean> {
     @Override
     public Boolean apply(AnswerBatch batch) {
-      onBatch.run(); UnaryOperator<AnswerBatch> first = step;
+      onBatch.run();
+      UnaryOperator<AnswerBatch> first = step;
       if (first == null) {
         aggregation.add(batch.rows());
       } else {

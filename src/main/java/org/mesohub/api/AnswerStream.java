@@ -40,6 +40,9 @@ public interface AnswerStream {
     return List.of();
   }
 
-  /** Releases the resources; idempotent. Before the end, it cancels the read: {@link #next} then fails rather than end early. */
+  /**
+   * Releases the resources; idempotent. Before the end, it cancels the read: {@link #next} then
+   * fails rather than end early.
+   */
   void close();
 }

@@ -1,30 +1,51 @@
 package org.mesohub.api;
 
 import io.vertx.core.Future;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.Internal;
+import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
-import java.util.List;
+
 /** Base of the decorators of a result: every method delegates to {@link #delegate}. */
 @Internal(shared = true)
 public abstract class ForwardingResult implements AnswerStream {
   protected final AnswerStream delegate;
 
-  protected ForwardingResult(AnswerStream delegate) { this.delegate = delegate; }
+  protected ForwardingResult(AnswerStream delegate) {
+    this.delegate = delegate;
+  }
 
-  @Override public AnswerHeader header() { return delegate.header(); }
+  @Override
+  public AnswerHeader header() {
+    return delegate.header();
+  }
 
-  @Override public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) { return delegate.next(encode); }
+  @Override
+  public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
+    return delegate.next(encode);
+  }
 
   /** A decorator that removes or combines rows must override this, with 0 for unknown. */
-  @Override public Future<Long> count() { return delegate.count(); }
+  @Override
+  public Future<Long> count() {
+    return delegate.count();
+  }
 
-  @Override public AnswerSources sources() { return delegate.sources(); }
+  @Override
+  public AnswerSources sources() {
+    return delegate.sources();
+  }
 
-  @Override public List<PeerOutcome> peers() { return delegate.peers(); }
+  @Override
+  public List<PeerOutcome> peers() {
+    return delegate.peers();
+  }
 
-  @Override public void close() { delegate.close(); }
+  @Override
+  public void close() {
+    delegate.close();
+  }
 }

@@ -20,8 +20,8 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
 import org.mesohub.station.Description;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Located;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.StoredId;
 import org.mesohub.store.RejectStore.Rejected;
 

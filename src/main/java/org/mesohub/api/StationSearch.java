@@ -1,12 +1,11 @@
 package org.mesohub.api;
 
-import org.mesohub.station.SearchWords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.query.StationTimeline;
 import org.mesohub.query.VariableNames;
 import org.mesohub.station.Located;
 import org.mesohub.station.SearchFold;
+import org.mesohub.station.SearchWords;
 
 /**
  * Search criteria for stations, in addition to a selection. A station must meet all of them; an
@@ -16,7 +15,8 @@ import org.mesohub.station.SearchFold;
  * @param near null for anywhere
  * @param states states or provinces
  * @param countries country codes
- * @param name words that each occur in the id, the station's or network's name, a former id or another identifier
+ * @param name words that each occur in the id, the station's or network's name, a former id or
+ *     another identifier
  * @param variables dictionary ids or common names; a station must have values of all
  * @param unplaced only stations that have rows but no position
  */
@@ -76,8 +76,6 @@ public record StationSearch(
     return allowed.isEmpty()
         || allowed.stream().map(SearchFold::of).anyMatch(SearchFold.of(text)::equals);
   }
-
-  
 
   private boolean isNear(NodeApi.StationInfo station) {
     Circle circle = near;

@@ -23,7 +23,10 @@ import org.mesohub.tls.PeerTls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the clustered Vert.x of a node. The figures behind the settings: docs/development/design/006. */
+/**
+ * Makes the clustered Vert.x of a node. The figures behind the settings:
+ * docs/development/design/006.
+ */
 public final class ClusteredBus {
   private static final Logger LOG = LoggerFactory.getLogger(ClusteredBus.class);
 

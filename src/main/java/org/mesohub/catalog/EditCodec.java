@@ -26,9 +26,9 @@ import org.mesohub.station.Change.Operation;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Join;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Stamp;
 
 /**

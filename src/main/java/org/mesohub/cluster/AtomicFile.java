@@ -1,16 +1,21 @@
 package org.mesohub.cluster;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.mesohub.disk.DurableFile;
-import java.nio.ByteBuffer;
-import java.io.IOException;
+
 /** The released interface of {@link DurableFile}. */
 public final class AtomicFile {
   private AtomicFile() {}
 
   /** Replaces a file atomically and durably. */
-  public static void write(Path file, ByteBuffer... content) throws IOException { DurableFile.write(file, content); }
+  public static void write(Path file, ByteBuffer... content) throws IOException {
+    DurableFile.write(file, content);
+  }
 
   /** Makes the names in a folder durable. */
-  public static void syncFolder(Path folder) throws IOException { DurableFile.syncFolder(folder); }
+  public static void syncFolder(Path folder) throws IOException {
+    DurableFile.syncFolder(folder);
+  }
 }

@@ -1,6 +1,5 @@
 package org.mesohub.cluster;
 
-import org.mesohub.disk.DurableFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import org.mesohub.cluster.storage.LogFiles;
 import org.mesohub.cluster.storage.LogScan;
 import org.mesohub.cluster.storage.RaftFolder;
 import org.mesohub.cluster.storage.SnapshotFile;
+import org.mesohub.disk.DurableFile;
 import org.mesohub.placement.Roster;
 import org.mesohub.proto.internal.v1.Greeting.Standing;
 

@@ -1,6 +1,5 @@
 package org.mesohub.cluster;
 
-import org.mesohub.disk.DurableFile;
 import com.google.protobuf.TextFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.mesohub.catalog.Rosters;
+import org.mesohub.disk.DurableFile;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
 import org.mesohub.placement.Roster;

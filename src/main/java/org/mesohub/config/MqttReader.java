@@ -1,13 +1,11 @@
 package org.mesohub.config;
 
-import org.mesohub.observation.TimeExpression;
 import static org.mesohub.config.EffectiveConfig.line;
 import static org.mesohub.config.EffectiveConfig.quoted;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +24,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.JsonMessage;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.tls.ClusterTrust;
 
 /** Reads and renders the list {@code mqtt}. */
@@ -66,7 +65,8 @@ final class MqttReader {
                   .filter(id -> id.matches("[^\\s\\p{Cntrl}]+") && !StationKey.isTooLong(id)));
 
   private static final ValueSyntax<ZoneId> ZONE =
-      new ValueSyntax<>("a time zone such as UTC, \"-07:00\" or America/Denver", TimeExpression::zone);
+      new ValueSyntax<>(
+          "a time zone such as UTC, \"-07:00\" or America/Denver", TimeExpression::zone);
 
   private MqttReader() {}
 
@@ -276,8 +276,6 @@ final class MqttReader {
     }
     return !text.isEmpty() && text.length() <= TOPIC_CHARS_MAX && !text.startsWith("$share/");
   }
-
-  
 
   static void render(StringBuilder out, MqttSettings settings) {
     out.append(settings.brokers().isEmpty() ? "mqtt: []\n" : "mqtt:\n");

@@ -1,10 +1,10 @@
 package org.mesohub.config;
 
-import org.mesohub.observation.TimeExpression;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.mesohub.observation.TimeExpression;
 
 /** Parses and formats sizes and durations, such as {@code 10 GiB} and {@code 30s}. */
 public final class Units {
@@ -18,7 +18,13 @@ public final class Units {
 
   /** Bytes in {@code 512 B}, {@code 64 MiB}; a unit is required. */
   public static Optional<Long> size(String text) {
-    var matcher = SIZE.matcher(text); if (!matcher.matches()) { return Optional.empty(); } long number = Long.parseLong(matcher.group(1)); long factor = BYTES.getOrDefault(matcher.group(2), 1L); return number > Long.MAX_VALUE / factor ? Optional.empty() : Optional.of(number * factor);
+    var matcher = SIZE.matcher(text);
+    if (!matcher.matches()) {
+      return Optional.empty();
+    }
+    long number = Long.parseLong(matcher.group(1));
+    long factor = BYTES.getOrDefault(matcher.group(2), 1L);
+    return number > Long.MAX_VALUE / factor ? Optional.empty() : Optional.of(number * factor);
   }
 
   /** Time in {@code 250ms}, {@code 30s}, {@code 5m}, {@code 2h}, {@code 7d}; a unit is required. */
@@ -48,6 +54,4 @@ public final class Units {
     }
     return millis + "ms";
   }
-
-  
 }

@@ -1,16 +1,17 @@
 package org.mesohub.disk;
 
-import java.util.Objects;
-import java.nio.file.Files;
-import org.mesohub.Internal;
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardCopyOption;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Objects;
+import org.mesohub.Internal;
 
 /** Replaces files so that a power cut leaves the old content or the new, never a part. */
 @Internal(shared = true)
@@ -29,7 +30,9 @@ public final class DurableFile {
     syncFolder(Objects.requireNonNull(file.toAbsolutePath().getParent()));
   }
 
-  /** Writes, syncs and renames {@code temporary}. The rename is durable after {@link #syncFolder}. */
+  /**
+   * Writes, syncs and renames {@code temporary}. The rename is durable after {@link #syncFolder}.
+   */
   public static void replace(Path file, Path temporary, ByteBuffer... content) throws IOException {
     try {
       try (FileChannel out = FileChannel.open(temporary, CREATE, TRUNCATE_EXISTING, WRITE)) {
@@ -43,13 +46,17 @@ public final class DurableFile {
       }
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      if (Files.isRegularFile(temporary)) { Files.delete(temporary); }
+      if (Files.isRegularFile(temporary)) {
+        Files.delete(temporary);
+      }
       throw e;
     }
   }
 
   /** Makes the names in a folder durable. */
   public static void syncFolder(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder)) { channel.force(true); }
+    try (FileChannel channel = FileChannel.open(folder)) {
+      channel.force(true);
+    }
   }
 }

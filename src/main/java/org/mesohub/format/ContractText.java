@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.source.contract.FusedFields;
 import org.mesohub.format.source.mesowest.CsvLayout;
 import org.mesohub.format.source.mesowest.CsvRowParser;
 import org.mesohub.format.source.mesowest.MesoWestRowParser;
-import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.text.LineSplitter;
 
 /**

@@ -2,8 +2,8 @@ package org.mesohub.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.mesohub.format.source.contract.Dialects;
 import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.source.contract.Dialects;
 
 /**
  * Parses the responses of legacy peers, the clusters that speak the 2018 contract, in any of its

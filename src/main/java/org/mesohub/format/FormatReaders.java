@@ -3,11 +3,11 @@ package org.mesohub.format;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
-import org.mesohub.format.source.campbell.LoggerColumns;
 import org.mesohub.format.detect.AdjustedCheck;
 import org.mesohub.format.detect.ContextSkipper;
 import org.mesohub.format.detect.DetectingReader;
 import org.mesohub.format.detect.OptionCheck;
+import org.mesohub.format.source.campbell.LoggerColumns;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 

@@ -30,9 +30,9 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.station.Change.Sensor;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Identifiers;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 
 /**
  * Writes the {@link Wis2boxTemplate}. Identifiers, positions and sensor heights that a row lacks

@@ -1,6 +1,5 @@
 package org.mesohub.forward;
 
-import org.mesohub.api.ResultDrain;
 import com.google.protobuf.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -31,6 +30,7 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.api.SplitRead;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.DayEntry;

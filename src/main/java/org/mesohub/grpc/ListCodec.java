@@ -17,8 +17,8 @@ import org.mesohub.proto.v1.RecordedPosition;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.query.StationPlace;
 import org.mesohub.station.Description;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 import org.pcollections.TreePVector;
 
 /** Decodes the lists of another cluster. A malformed entry fails as INVALID. */

@@ -215,7 +215,10 @@ final class Checker implements AutoCloseable {
    *     that it finds
    */
   private void check(
-      Set<StationKey> keys, Board current, PinnedReads snapshot, Map<StationKey, String> unreadable) {
+      Set<StationKey> keys,
+      Board current,
+      PinnedReads snapshot,
+      Map<StationKey, String> unreadable) {
     while (true) {
       List<Status> all =
           current.stations().stream().filter(one -> !unreadable.containsKey(one.key())).toList();

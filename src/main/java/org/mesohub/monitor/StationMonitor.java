@@ -224,7 +224,8 @@ public final class StationMonitor implements Overviews, AutoCloseable {
         .filter(one -> !one.listing().isRetiredAt(board.timeMicros()));
   }
 
-  private Stream<StationStatus> reports(Board board, Stream<Status> stations, Predicate<String> networks) {
+  private Stream<StationStatus> reports(
+      Board board, Stream<Status> stations, Predicate<String> networks) {
     return stations.map(
         one -> StationStatus.of(one, checker.result(one.key()), networks, board.timeMicros()));
   }

@@ -58,7 +58,11 @@ final class TrackReads {
   /**
    * @param workers compute the statistics of several slices of the stations at a time
    */
-  TrackReads(PinnedReads snapshot, Collection<TrackedStation> all, ExecutorService workers, long nowMicros) {
+  TrackReads(
+      PinnedReads snapshot,
+      Collection<TrackedStation> all,
+      ExecutorService workers,
+      long nowMicros) {
     this.snapshot = snapshot;
     this.all = all;
     this.workers = workers;
@@ -90,7 +94,8 @@ final class TrackReads {
   }
 
   /** Reads for some tracks, and records the failures of stations in their tracks. */
-  private <T> void isolate(List<T> items, Function<T, TrackedStation> track, Consumer<List<T>> read) {
+  private <T> void isolate(
+      List<T> items, Function<T, TrackedStation> track, Consumer<List<T>> read) {
     var byKey = new HashMap<StationKey, T>();
     items.forEach(item -> byKey.put(track.apply(item).key(), item));
     Function<StationKey, T> item = key -> Objects.requireNonNull(byKey.get(key));
@@ -112,7 +117,8 @@ final class TrackReads {
   private void inSlices(List<TrackedStation> tracks, Consumer<List<TrackedStation>> read) {
     var tasks = new ArrayList<Callable<Object>>();
     for (int from = 0; from < tracks.size(); from += STATIONS_MAX) {
-      List<TrackedStation> slice = tracks.subList(from, Math.min(tracks.size(), from + STATIONS_MAX));
+      List<TrackedStation> slice =
+          tracks.subList(from, Math.min(tracks.size(), from + STATIONS_MAX));
       tasks.add(Executors.callable(() -> read.accept(slice)));
     }
     try {

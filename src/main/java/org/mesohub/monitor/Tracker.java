@@ -80,7 +80,9 @@ final class Tracker {
   /** A repair or a restored chunk need not change the state. */
   private void retry(PinnedReads snapshot, long nowMicros) {
     retriedMicros = nowMicros;
-    tracks.values().stream().filter(TrackedStation::hasFailed).forEach(track -> track.touch(version));
+    tracks.values().stream()
+        .filter(TrackedStation::hasFailed)
+        .forEach(track -> track.touch(version));
     if (!lostUntil.isEmpty()) {
       relist(snapshot, nowMicros);
     }
@@ -202,7 +204,9 @@ final class Tracker {
         keys.size() <= NAMED_MAX
             && keys.stream().map(tracks::get).allMatch(one -> one != null && one.listing.hasRows());
     List<Listing> listed =
-        named ? snapshot.stations(PinnedReads.selection(keys, TimeRange.ALL), lostUntil) : List.of();
+        named
+            ? snapshot.stations(PinnedReads.selection(keys, TimeRange.ALL), lostUntil)
+            : List.of();
     if (keys.equals(
         listed.stream().filter(Listing::hasRows).map(Listing::key).collect(Collectors.toSet()))) {
       listed.forEach(listing -> list(listing, nowMicros));
@@ -246,7 +250,8 @@ final class Tracker {
   /** Rows that were implausible may have become a station's latest, or the reverse. */
   private void crossHorizon(long horizon) {
     long earlier = Math.min(horizon, horizonMicros);
-    for (TrackedStation track : horizon == horizonMicros ? List.<TrackedStation>of() : tracks.values()) {
+    for (TrackedStation track :
+        horizon == horizonMicros ? List.<TrackedStation>of() : tracks.values()) {
       if (Math.max(track.listing.lastMicros(), track.recent.lastMicros()) >= earlier) {
         track.touch(version);
       }

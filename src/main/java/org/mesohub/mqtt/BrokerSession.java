@@ -1,6 +1,5 @@
 package org.mesohub.mqtt;
 
-import org.mesohub.concurrent.Backoff;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.handler.codec.TooLongFrameException;
@@ -22,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Backoff;
 import org.mesohub.config.MqttSettings.Broker;
 import org.mesohub.hash.Sha256;
 import org.mesohub.heap.HeapPlan;
@@ -274,7 +274,10 @@ final class BrokerSession {
     boolean wasStable = wasConnected && now - attemptNanos > STABLE_NANOS;
     meters.connectionFailure = BrokerLog.printable(cause);
     disconnect();
-    if (wasStable) { backoffNanos.reset(); } attemptNanos = now + backoffNanos.next();
+    if (wasStable) {
+      backoffNanos.reset();
+    }
+    attemptNanos = now + backoffNanos.next();
     if (wasConnected) {
       String hint =
           wasStable ? "" : "; if this repeats, check that no other client has the id " + clientId;

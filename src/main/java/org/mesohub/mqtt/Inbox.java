@@ -89,7 +89,8 @@ final class Inbox {
     boolean isSimultaneous = Math.abs(now - lastArrivalMicros) < 1_000;
     lastArrivalMicros = isSimultaneous ? lastArrivalMicros + 1 : now - now % 1_000;
     long arrival = isRedelivered ? arrivals.timeOf(key, lastArrivalMicros) : lastArrivalMicros;
-    var message = new ReceivedMessage(topic, payload, isRetained, isRedelivered, key, arrival, acknowledge);
+    var message =
+        new ReceivedMessage(topic, payload, isRetained, isRedelivered, key, arrival, acknowledge);
     queue.add(message);
     queueBytes += message.weight();
     if (batch.isEmpty() && queue.size() == 1) {

@@ -1,14 +1,14 @@
 package org.mesohub.observation;
 
-import java.util.Optional;
-import org.mesohub.Internal;
-import java.time.Duration;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import org.mesohub.Internal;
 
 /**
  * Parses times as people type them: {@code 2018-03-16}, {@code 2018-03-16 22:15}, ISO 8601 (UTC
@@ -48,34 +48,48 @@ public final class TimeExpression {
   }
 
   /** The seconds of a {@link #duration}; empty for other texts, and for fractions of a second. */
- public static OptionalLong seconds(String duration) {
-   return duration(duration).filter(it -> it.getNano() == 0).stream().mapToLong(Duration::toSeconds).findAny();
- }
+  public static OptionalLong seconds(String duration) {
+    return duration(duration).filter(it -> it.getNano() == 0).stream()
+        .mapToLong(Duration::toSeconds)
+        .findAny();
+  }
 
- /** Parses the durations of all options and settings: {@code 250ms}, {@code 10min}, {@code 2 weeks}. */
- @Internal(shared = true)
- public static Optional<Duration> duration(String text) {
-   var parts = DURATION.matcher(text);
-   // pandas means months by M and MS.
-   if (!parts.matches() || parts.group(2).matches("M[Ss]?")) { return Optional.empty(); }
-   long count = Long.parseLong(parts.group(1));
-   return Optional.ofNullable(switch (parts.group(2).toLowerCase(Locale.ROOT)) {
-     case "ms" -> Duration.ofMillis(count);
-     case "s", "sec", "secs", "second", "seconds" -> Duration.ofSeconds(count);
-     case "m", "min", "mins", "minute", "minutes" -> Duration.ofMinutes(count);
-     case "h", "hour", "hours" -> Duration.ofHours(count);
-     case "d", "day", "days" -> Duration.ofDays(count);
-     case "w", "week", "weeks" -> Duration.ofDays(7 * count);
-     default -> null;
-   });
- }
+  /**
+   * Parses the durations of all options and settings: {@code 250ms}, {@code 10min}, {@code 2
+   * weeks}.
+   */
+  @Internal(shared = true)
+  public static Optional<Duration> duration(String text) {
+    var parts = DURATION.matcher(text);
+    // pandas means months by M and MS.
+    if (!parts.matches() || parts.group(2).matches("M[Ss]?")) {
+      return Optional.empty();
+    }
+    long count = Long.parseLong(parts.group(1));
+    return Optional.ofNullable(
+        switch (parts.group(2).toLowerCase(Locale.ROOT)) {
+          case "ms" -> Duration.ofMillis(count);
+          case "s", "sec", "secs", "second", "seconds" -> Duration.ofSeconds(count);
+          case "m", "min", "mins", "minute", "minutes" -> Duration.ofMinutes(count);
+          case "h", "hour", "hours" -> Duration.ofHours(count);
+          case "d", "day", "days" -> Duration.ofDays(count);
+          case "w", "week", "weeks" -> Duration.ofDays(7 * count);
+          default -> null;
+        });
+  }
 
- /** Parses the zones of all options, settings and records: an IANA name, UTC, or an offset. An offset without a sign is positive, because a URL turns a plus sign into a space. */
- @Internal(shared = true)
- public static Optional<ZoneId> zone(String text) {
-   String name = text.strip();
-   try {
-     return Optional.of(ZoneId.of(name.matches("[0-9]{2}:[0-9]{2}") ? "+" + name : name, Map.of("utc", "UTC")));
-   } catch (DateTimeException e) { return Optional.empty(); }
- }
+  /**
+   * Parses the zones of all options, settings and records: an IANA name, UTC, or an offset. An
+   * offset without a sign is positive, because a URL turns a plus sign into a space.
+   */
+  @Internal(shared = true)
+  public static Optional<ZoneId> zone(String text) {
+    String name = text.strip();
+    try {
+      return Optional.of(
+          ZoneId.of(name.matches("[0-9]{2}:[0-9]{2}") ? "+" + name : name, Map.of("utc", "UTC")));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
 }

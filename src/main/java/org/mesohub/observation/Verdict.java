@@ -27,8 +27,9 @@ public enum Verdict {
       Pattern.compile("[1-9][0-9]*+(\\s*+,\\s*+[1-9][0-9]*+)++|1001");
 
   private static final Pattern WORD_GAP = Pattern.compile("[^A-Za-z]++|(?<=[a-z])(?=[A-Z])");
-  private static final Pattern CLAUSE_END = Pattern.compile("[,;:.|()\u2013\u2014]|\\s[-/]|[-/]\\s");
-private static final Set<String> NEGATIONS = words("no not non without");
+  private static final Pattern CLAUSE_END =
+      Pattern.compile("[,;:.|()\u2013\u2014]|\\s[-/]|[-/]\\s");
+  private static final Set<String> NEGATIONS = words("no not non without");
   private static final Set<String> QUALIFIERS = words("all but data probably qc quality value");
   private static final Set<String> GOOD =
       words(
@@ -111,14 +112,18 @@ private static final Set<String> NEGATIONS = words("no not non without");
   /**
    * The verdict of a plain word, or of a phrase of CF's {@code flag_meanings} such as {@code
    * probably_bad_data}. An objection counts anywhere, and approval only at the start: {@code
-   * below_valid_range} is unknown. A negation lasts to the end of its clause, or until a verdict directly follows one of another kind, as in {@code no_errors_ok}. */
-public static Verdict ofWords(String text) {
+   * below_valid_range} is unknown. A negation lasts to the end of its clause, or until a verdict
+   * directly follows one of another kind, as in {@code no_errors_ok}.
+   */
+  public static Verdict ofWords(String text) {
     Verdict verdict = UNKNOWN;
     boolean negated = false;
     boolean atStart = true;
     String previous = "";
- for (String part : WORD_GAP.split(CLAUSE_END.matcher(text).replaceAll(" but "), -1)) { String word = part.toLowerCase(Locale.ROOT);
- negated &= !endsNegation(previous, word); previous = word;
+    for (String part : WORD_GAP.split(CLAUSE_END.matcher(text).replaceAll(" but "), -1)) {
+      String word = part.toLowerCase(Locale.ROOT);
+      negated &= !endsNegation(previous, word);
+      previous = word;
       if (NEGATIONS.contains(word)) {
         negated = true;
       } else if (negated ? GOOD.contains(word) : BAD.contains(word)) {
@@ -132,7 +137,9 @@ public static Verdict ofWords(String text) {
     return verdict;
   }
 
-private static boolean endsNegation(String previous, String word) {
-  return word.equals("but") || (BAD.contains(previous) && GOOD.contains(word)) || (NEUTRAL.contains(previous) && BAD.contains(word));
- }
+  private static boolean endsNegation(String previous, String word) {
+    return word.equals("but")
+        || (BAD.contains(previous) && GOOD.contains(word))
+        || (NEUTRAL.contains(previous) && BAD.contains(word));
+  }
 }

@@ -15,9 +15,9 @@ import org.mesohub.query.StationPlace;
 import org.mesohub.query.StationPositions;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Description;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Located;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.statistics.StationZones;
 
 /**

@@ -1,6 +1,5 @@
 package org.mesohub.overview;
 
-import org.mesohub.station.SearchWords;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +13,7 @@ import org.mesohub.query.BoundingBox;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
 import org.mesohub.query.UnitChoice;
-import org.mesohub.station.SearchFold;
+import org.mesohub.station.SearchWords;
 
 /**
  * A validated request for an overview. Invalid options throw {@link InvalidQueryException}.
@@ -111,7 +110,9 @@ public record OverviewRequest(
         (selection.networks().isEmpty() || selection.networks().contains(station.key().network()))
             && (named.isEmpty() || isNamed(station, named))
             && (box == null || box.contains(station.longitude(), station.latitude()))
-            && (search.isBlank() || words.matches(station.key().toString(), station.listing(), station.listing().history()));
+            && (search.isBlank()
+                || words.matches(
+                    station.key().toString(), station.listing(), station.listing().history()));
   }
 
   private static boolean isNamed(Status station, Set<StationSelector> named) {
@@ -122,6 +123,4 @@ public record OverviewRequest(
                 named.contains(new StationSelector("", id))
                     || named.contains(new StationSelector(key.network(), id)));
   }
-
-  
 }

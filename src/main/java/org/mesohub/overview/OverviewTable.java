@@ -70,12 +70,18 @@ public final class OverviewTable {
    * @param stored the variables that the caller may name beside those of the dictionary
    */
   public static Overview of(
-      OverviewRequest request, List<StationStatus> selected, Predicate<String> stored, long nowMicros) {
+      OverviewRequest request,
+      List<StationStatus> selected,
+      Predicate<String> stored,
+      long nowMicros) {
     return new OverviewTable(request, selected, stored, nowMicros).overview();
   }
 
   private OverviewTable(
-      OverviewRequest request, List<StationStatus> selected, Predicate<String> stored, long nowMicros) {
+      OverviewRequest request,
+      List<StationStatus> selected,
+      Predicate<String> stored,
+      long nowMicros) {
     this.request = request;
     this.selected = selected;
     this.nowMicros = nowMicros;
@@ -120,7 +126,8 @@ public final class OverviewTable {
     return Math.max(0, nowMicros - station.lastMicros()) / 1_000_000;
   }
 
-  private void add(String name, Kind kind, String unit, Function<StationStatus, @Nullable Object> cell) {
+  private void add(
+      String name, Kind kind, String unit, Function<StationStatus, @Nullable Object> cell) {
     fields.add(new Field(new Heading(name, kind, unit), cell));
   }
 
@@ -159,7 +166,8 @@ public final class OverviewTable {
     return (zone instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : zone).getId();
   }
 
-  private static double extreme(StationStatus row, ToDoubleFunction<Today.Figures> which, String unit) {
+  private static double extreme(
+      StationStatus row, ToDoubleFunction<Today.Figures> which, String unit) {
     Today.Figures today = row.status().today();
     return figure(which.applyAsDouble(today), today.temperatureUnit(), unit);
   }

@@ -96,7 +96,8 @@ public final class RuleCoverage {
    *
    * @param cells the stored cells of a column in these rows; null if all are absent
    */
-  public RuleCoverage withSpeeds(List<Column> columns, Function<Column, @Nullable ColumnVector> cells) {
+  public RuleCoverage withSpeeds(
+      List<Column> columns, Function<Column, @Nullable ColumnVector> cells) {
     return columns.isEmpty() || isEmpty()
         ? this
         : new RuleCoverage(rows, spans, provenance, columns, cells);

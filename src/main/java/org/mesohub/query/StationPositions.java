@@ -14,8 +14,8 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change.Describe;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 
 /**
  * Where a station was at each time, from its records and the coordinates in its rows.

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
@@ -19,9 +18,9 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Located;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 
 /**
  * The description of a station at each time. The position is that of {@link StationPositions}, and
@@ -34,7 +33,8 @@ import org.mesohub.station.Period;
  * @param unplaced the positions of rows without coordinates: the recorded ones, else the station's
  */
 @Internal(shared = true)
-public record StationTimeline(RecordHistory history, List<Period> selected, RecordHistory unplaced) {
+public record StationTimeline(
+    RecordHistory history, List<Period> selected, RecordHistory unplaced) {
   /** Of a station of which nothing is known. */
   public static final StationTimeline NONE = of(Description.NONE);
 
@@ -106,7 +106,8 @@ public record StationTimeline(RecordHistory history, List<Period> selected, Reco
   }
 
   /** Whether records and rows say no more than the listed description, apart from rounding. */
-  public static boolean isPlain(RecordHistory recorded, Description listed, List<StationPlace> places) {
+  public static boolean isPlain(
+      RecordHistory recorded, Description listed, List<StationPlace> places) {
     Period record = recorded.periods().get(0);
     return !recorded.isDetailed()
         && places.size() <= 1
@@ -131,8 +132,6 @@ public record StationTimeline(RecordHistory history, List<Period> selected, Reco
   public static Description withStatus(Description description, String status) {
     return Description.from(field -> field == Field.STATUS ? status : description.get(field));
   }
-
-  
 
   /** Whether it has several periods. */
   public boolean varies() {

@@ -1,6 +1,5 @@
 package org.mesohub.recovery;
 
-import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -11,8 +10,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cluster.AtomicFile;
 import org.mesohub.cluster.CatalogueImage;
+import org.mesohub.disk.DurableFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

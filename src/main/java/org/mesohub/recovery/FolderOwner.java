@@ -1,6 +1,5 @@
 package org.mesohub.recovery;
 
-import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -11,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Properties;
-import org.mesohub.cluster.AtomicFile;
+import org.mesohub.disk.DurableFile;
 
 /**
  * The cluster and node that some data belongs to; of a data folder, its {@code node.properties}.

@@ -1,6 +1,5 @@
 package org.mesohub.recovery;
 
-import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.mesohub.cluster.AtomicFile;
+import org.mesohub.disk.DurableFile;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;

@@ -1,6 +1,5 @@
 package org.mesohub.recovery;
 
-import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,12 +7,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.mesohub.cluster.AtomicFile;
 import org.mesohub.cluster.CatalogueImage;
 import org.mesohub.cluster.LogBootstrap;
 import org.mesohub.cluster.LogSalvage;
 import org.mesohub.cluster.LogWitness;
 import org.mesohub.cluster.RaftConfig;
+import org.mesohub.disk.DurableFile;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.store.ChunkStore;
 import org.slf4j.Logger;

@@ -21,10 +21,10 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
 import org.mesohub.station.EditScope;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.HistoryBuilder;
 import org.mesohub.station.JoinedHistory;
 import org.mesohub.station.Ledger;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Stamp;
 
 /**
@@ -127,7 +127,8 @@ public final class DescribedStations {
       return false;
     }
     return removesAll(edits.get(edits.size() - 1), key)
-        || (wasRenamed(key) && history(key, edits).withFormerIds(List.of()).equals(RecordHistory.NONE));
+        || (wasRenamed(key)
+            && history(key, edits).withFormerIds(List.of()).equals(RecordHistory.NONE));
   }
 
   /** The stations with a description, as they are stored: by former ids too. */
@@ -240,7 +241,8 @@ public final class DescribedStations {
         pending.clear();
         if (!history.isDetailed()) {
           history =
-              RecordHistory.of(history.periods().get(0).description().withoutChangesOf(other.values()));
+              RecordHistory.of(
+                  history.periods().get(0).description().withoutChangesOf(other.values()));
         }
       }
     }

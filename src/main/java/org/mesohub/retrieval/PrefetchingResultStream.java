@@ -1,6 +1,5 @@
 package org.mesohub.retrieval;
 
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -9,6 +8,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.CellLimits;
@@ -101,8 +101,10 @@ final class PrefetchingResultStream implements AnswerStream {
             close();
             return Future.failedFuture(ApiErrors.toApi(failure));
           }
-          if (value == null && closed.get()) { return Future.failedFuture(ResultDrain.cancelled()); }
-if (value == null) {
+          if (value == null && closed.get()) {
+            return Future.failedFuture(ResultDrain.cancelled());
+          }
+          if (value == null) {
             ended = true;
             close();
           } else if (!closed.get()) {

@@ -42,8 +42,8 @@ import org.mesohub.query.StationSummary;
 import org.mesohub.query.StoredStations;
 import org.mesohub.query.SummaryStore;
 import org.mesohub.station.Description;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Renames;
 import org.mesohub.store.StoreException;
 

@@ -33,9 +33,9 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.EditInterner;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Located;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.store.ChunkStore;
 
 /** Reads the descriptions and records of stations; the last read is cached. */

@@ -1,6 +1,5 @@
 package org.mesohub.retrieval;
 
-import org.mesohub.concurrent.Backoff;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.concurrent.Backoff;
 import org.mesohub.query.TileStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +58,8 @@ public final class TileCache implements TileStore, AutoCloseable {
   /** The length of the last pause; 0 before the first. */
   private long pauseNanos;
 
-private final Backoff backoffNanos = new Backoff(EVICTION_PAUSE.toNanos(), EVICTION_PAUSE_MAX.toNanos());
+  private final Backoff backoffNanos =
+      new Backoff(EVICTION_PAUSE.toNanos(), EVICTION_PAUSE_MAX.toNanos());
 
   private volatile long pauseEndNanos;
 
@@ -132,7 +133,9 @@ private final Backoff backoffNanos = new Backoff(EVICTION_PAUSE.toNanos(), EVICT
     long now = nanos.getAsLong();
     long resumedNanos = now - pauseEndNanos;
     if (resumedNanos >= pauseNanos) {
-      backoffNanos.reset(); } if (resumedNanos >= 0) {
+      backoffNanos.reset();
+    }
+    if (resumedNanos >= 0) {
       pauseNanos = backoffNanos.next();
     }
     pauseEndNanos = now + pauseNanos;

@@ -22,9 +22,9 @@ import org.mesohub.station.Change.Sensor;
 import org.mesohub.station.Description.Field;
 
 /**
- * Folds edits into a {@link RecordHistory}. Each fact has its own {@link Steps}, so an edit merges the
- * steps that it overwrites, and takes amortized logarithmic time whatever the order of the periods.
- * Not thread-safe.
+ * Folds edits into a {@link RecordHistory}. Each fact has its own {@link Steps}, so an edit merges
+ * the steps that it overwrites, and takes amortized logarithmic time whatever the order of the
+ * periods. Not thread-safe.
  */
 @Internal(shared = true)
 public final class HistoryBuilder {

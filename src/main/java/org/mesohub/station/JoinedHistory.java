@@ -85,7 +85,8 @@ public final class JoinedHistory {
       periods.add(facts.during(new TimeRange(from, to)));
       from = to;
     }
-    return new RecordHistory(List.copyOf(periods), target.notes(), List.of()).withAll(source.notes());
+    return new RecordHistory(List.copyOf(periods), target.notes(), List.of())
+        .withAll(source.notes());
   }
 
   /** Takes unknown facts from the other station, but no retirement or other site's elevation. */

@@ -1,9 +1,9 @@
 package org.mesohub.station;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Description.Field;
@@ -105,6 +105,10 @@ public record RecordHistory(List<Period> periods, List<Edit> notes, List<String>
     return builder.build();
   }
 
-/** The former ids of the station, and its identifiers of other schemes at any time. */
-public Stream<String> otherIds() { return Stream.concat(formerIds().stream(), periods().stream().flatMap(period -> period.identifiers().values().stream())); }
+  /** The former ids of the station, and its identifiers of other schemes at any time. */
+  public Stream<String> otherIds() {
+    return Stream.concat(
+        formerIds().stream(),
+        periods().stream().flatMap(period -> period.identifiers().values().stream()));
+  }
 }

@@ -19,7 +19,8 @@ class StationStatusTest {
 
   private static Status status(long lastMicros, long changed, long revised) {
     return new Status(
-        new Listing(KEY, Description.NONE, 0, lastMicros, 9, List.of(), List.of(), RecordHistory.NONE),
+        new Listing(
+            KEY, Description.NONE, 0, lastMicros, 9, List.of(), List.of(), RecordHistory.NONE),
         lastMicros,
         300_000_000,
         new Current.Factory().of(List.of()),
@@ -62,7 +63,8 @@ class StationStatusTest {
     Status status = status(NOW, 1, 1);
     Checked checked = Checked.of(status, List.of(finding), NOW);
     String phrase = "air_temperature: neighbours at 1971-02-05T00:00:00Z";
-    assertThat(StationStatus.of(status, checked, "open"::equals, NOW).findings()).containsExactly(phrase);
+    assertThat(StationStatus.of(status, checked, "open"::equals, NOW).findings())
+        .containsExactly(phrase);
     assertThat(StationStatus.of(status, checked, any -> true, NOW).findings())
         .containsExactly(phrase + " (expected 5 Cel)");
   }

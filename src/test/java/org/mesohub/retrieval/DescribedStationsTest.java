@@ -13,8 +13,8 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Ledger;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Stamp;
 
 class DescribedStationsTest {

@@ -55,7 +55,10 @@ final class JavaSurface {
     this.frozen = Set.copyOf(frozen);
   }
 
-  /** Matches module roots, and the sub-packages that docs/development/architecture.md marks with a dagger. */
+  /**
+   * Matches module roots, and the sub-packages that docs/development/architecture.md marks with a
+   * dagger.
+   */
   static Predicate<String> frozenPackages() throws IOException {
     var exported = new HashSet<String>();
     for (String row : Files.readAllLines(Path.of("docs/development/architecture.md"))) {

@@ -1,13 +1,10 @@
 package org.mesohub.cli.backup;
 
-import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import org.mesohub.disk.DurableFile;
 
 /**
  * The changes that a backup makes to files. Each is atomic, and durable once its directory is
@@ -18,7 +15,8 @@ class DurableFiles {
   static final String PART = ".part";
 
   void write(Path file, byte[] bytes) throws IOException {
-    DurableFile.replace(file, file.resolveSibling(file.getFileName() + PART), ByteBuffer.wrap(bytes));
+    DurableFile.replace(
+        file, file.resolveSibling(file.getFileName() + PART), ByteBuffer.wrap(bytes));
   }
 
   void sync(Path folder) throws IOException {

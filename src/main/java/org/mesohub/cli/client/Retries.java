@@ -1,17 +1,16 @@
 package org.mesohub.cli.client;
 
-import org.mesohub.concurrent.Backoff;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.concurrent.Backoff;
 
 /**
  * Retries a call that carries an idempotency key until its outcome is known, with a limit on
  * attempts without progress. Used by one thread.
  */
 public final class Retries {
-  
 
   private final int retriesMax;
   private final Consumer<String> tell;
@@ -86,7 +85,8 @@ public final class Retries {
                   e.getMessage() + "; an earlier attempt may have been stored")
               : e;
         }
-        long wait = backoffMs.next(); tell.accept(e.getMessage() + "; trying again in " + wait + " ms");
+        long wait = backoffMs.next();
+        tell.accept(e.getMessage() + "; trying again in " + wait + " ms");
         if (e.kind() != CallException.Kind.UNREACHABLE) {
           moveOn.run(); // a node that cannot be reached was left already
         }

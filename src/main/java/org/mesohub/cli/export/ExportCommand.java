@@ -17,8 +17,8 @@ import org.mesohub.cli.read.ResultFormat;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
-import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.cli.terminal.ProgressMeter;
+import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.export.ExportException;
 import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryEnd;
@@ -135,7 +135,9 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
     try (var target = new ExportFolder(root.toAbsolutePath(), () -> {});
         var meter =
             new ProgressMeter(
-                console, !read.output.quiet, seconds -> ProgressText.download(rows.get(), seconds))) {
+                console,
+                !read.output.quiet,
+                seconds -> ProgressText.download(rows.get(), seconds))) {
       client.fresh(); // whole months would only displace other results from the cache
       var run = new ExportRun(new ExportSource(client, query), target, overwrite, rows::addAndGet);
       return packaged ? run.runPackaged() : run.run();

@@ -1,6 +1,5 @@
 package org.mesohub.cli.export;
 
-import org.mesohub.disk.DurableFile;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
@@ -34,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.FolderListing;
+import org.mesohub.disk.DurableFile;
 import org.mesohub.export.Manifest;
 import org.mesohub.export.Manifest.Partition;
 import org.mesohub.hash.Sha256;
@@ -272,8 +272,6 @@ final class ExportFolder implements AutoCloseable {
   private static Path parent(Path file) {
     return Objects.requireNonNull(file.toAbsolutePath().getParent());
   }
-
-  
 
   private Path file(YearMonth month) {
     return root.resolve(name(month));

@@ -38,9 +38,9 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Identifiers;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 
 /** Reads the records and rules of the exported stations, times and variables at one commit. */
 final class StationTables {
@@ -127,7 +127,11 @@ final class StationTables {
   }
 
   private static void station(
-      Csv table, StationKey key, LongSummaryStatistics times, RecordHistory history, Description ofRows) {
+      Csv table,
+      StationKey key,
+      LongSummaryStatistics times,
+      RecordHistory history,
+      Description ofRows) {
     Period last = history.at(times.getMax());
     Description listed = history.listedAt(times.getMax());
     Description position = ofRows.orElse(last.description());

@@ -1,6 +1,5 @@
 package org.mesohub.cli.follow;
 
-import org.mesohub.disk.DurableFile;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import java.io.IOException;
@@ -12,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.disk.DurableFile;
 
 /**
  * A folder with one checkpoint file per followed file, locked for one follower. A checkpoint is a
@@ -122,7 +121,8 @@ public final class CheckpointFolder implements AutoCloseable {
   }
 
   private void syncFolder() {
-    try { DurableFile.syncFolder(folder);
+    try {
+      DurableFile.syncFolder(folder);
     } catch (IOException e) {
       // Windows cannot sync a folder. An older checkpoint only repeats lines.
     }

@@ -10,8 +10,8 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.OutputFile;
-import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.cli.terminal.ProgressMeter;
+import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.proto.v1.Scope;
 import picocli.CommandLine.Option;
 

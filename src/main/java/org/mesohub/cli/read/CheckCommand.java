@@ -22,8 +22,8 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.quality.check.CheckSuite;
-import org.mesohub.quality.check.FailedRead;
 import org.mesohub.quality.check.CheckedSite;
+import org.mesohub.quality.check.FailedRead;
 import org.mesohub.query.VariableNames;
 import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
@@ -124,7 +124,8 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
     } else if (selection.getStationsCount() + selection.getNetworksCount() > 0) {
       selected = node.stations(selection).keySet();
     }
-    List<CheckedSite> sites = all.values().stream().flatMap(one -> StationSites.of(one).stream()).toList();
+    List<CheckedSite> sites =
+        all.values().stream().flatMap(one -> StationSites.of(one).stream()).toList();
     TimeRange range =
         selection.getFromUs() == 0 && selection.getToUs() == 0
             ? TimeRange.ALL
@@ -132,7 +133,8 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
     List<Edit> flags = flags(node);
     while (true) {
       var outcomes = new CheckOutcomes();
-      List<CheckedSite> readable = sites.stream().filter(site -> !node.hasFailed(site.station())).toList();
+      List<CheckedSite> readable =
+          sites.stream().filter(site -> !node.hasFailed(site.station())).toList();
       try {
         new CheckSuite(node, readable, flags).run(selected::contains, variables, range, outcomes);
         return outcomes;

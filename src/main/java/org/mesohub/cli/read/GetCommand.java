@@ -15,8 +15,8 @@ import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.cli.terminal.ProgressMeter;
+import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.format.RowStyle;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryEnd;
@@ -191,7 +191,9 @@ public final class GetCommand implements Callable<Integer> {
     try (QueryResultReader answer = open(client, query);
         var meter =
             new ProgressMeter(
-                console, showProgress, seconds -> ProgressText.download(contents.rows(), seconds))) {
+                console,
+                showProgress,
+                seconds -> ProgressText.download(contents.rows(), seconds))) {
       if (deletions && !answer.columns().contains(HistoryColumns.DELETED)) {
         throw new CliException(
             ExitCode.REFUSED, "--deletions: the node's release cannot show them; upgrade it");

@@ -8,8 +8,8 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 
 /** Names the stations whose history one line of a listing does not show. */
 final class StationChanges {

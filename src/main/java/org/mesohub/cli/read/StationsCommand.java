@@ -93,7 +93,8 @@ public final class StationsCommand implements Callable<Integer> {
   @Option(
       names = "--name",
       paramLabel = "TEXT",
-      description = "Only stations that have each of these words in their ids, name or network name.")
+      description =
+          "Only stations that have each of these words in their ids, name or network name.")
   String name = "";
 
   @Option(

@@ -16,9 +16,9 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Identifiers;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -204,7 +204,8 @@ final class FieldOptions {
         Stream.of(Field.values()).filter(field -> EditText.name(field).equals(name)).toList());
   }
 
-  private static List<String> names(RecordHistory history, Function<Period, Map<String, String>> part) {
+  private static List<String> names(
+      RecordHistory history, Function<Period, Map<String, String>> part) {
     return history.periods().stream().flatMap(one -> part.apply(one).keySet().stream()).toList();
   }
 

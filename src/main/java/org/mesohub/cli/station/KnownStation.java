@@ -63,7 +63,8 @@ record KnownStation(StationKey key, RecordHistory history, StationInfo listed) {
         for (StationInfo info : page.getStationsList()) {
           var key = new StationKey(info.getStation().getNetwork(), info.getStation().getId());
           KnownStation local = stations.get(key);
-          RecordHistory history = info.hasHistory() || local == null ? history(info) : local.history;
+          RecordHistory history =
+              info.hasHistory() || local == null ? history(info) : local.history;
           stations.put(key, new KnownStation(key, history, info));
         }
         peers = page.getPeersList();

@@ -44,7 +44,8 @@ public final class ProgressMeter implements AutoCloseable {
   /** A meter of one transfer; {@code done} and {@code total} are in bytes. */
   public static ProgressMeter ofBytes(
       Console console, boolean wanted, AtomicLong done, long total) {
-    return new ProgressMeter(console, wanted, s -> ProgressText.upload(done.get(), total, 0, s, 0, 1));
+    return new ProgressMeter(
+        console, wanted, s -> ProgressText.upload(done.get(), total, 0, s, 0, 1));
   }
 
   private void paint() {

@@ -1,6 +1,5 @@
 package org.mesohub.cli.write;
 
-import org.mesohub.disk.DurableFile;
 import io.vertx.core.Future;
 import io.vertx.grpc.client.GrpcClientRequest;
 import java.io.IOException;
@@ -8,8 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -24,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.follow.HistoryThinning;
+import org.mesohub.disk.DurableFile;
 import org.mesohub.proto.v1.ColumnBatch;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PutHeader;

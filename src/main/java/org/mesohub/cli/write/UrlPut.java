@@ -1,6 +1,5 @@
 package org.mesohub.cli.write;
 
-import org.mesohub.concurrent.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,6 +12,7 @@ import org.mesohub.cli.fetch.FetchException;
 import org.mesohub.cli.fetch.Fetcher;
 import org.mesohub.cli.fetch.Validators;
 import org.mesohub.cli.fetch.WebAddress;
+import org.mesohub.concurrent.Backoff;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
@@ -33,8 +33,6 @@ record UrlPut(
     Consumer<String> messages,
     Consumer<Duration> sleep,
     LongConsumer sent) {
-
-  
 
   /** A longer Retry-After ends the attempts. */
   private static final Duration RETRY_AFTER_MAX = Duration.ofMinutes(1);

@@ -49,8 +49,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Before its log opened, an earlier incarnation was met by all others, or by {@code n - quorum +
  * 1} of them, and any two such sets of others share a node, which has met both; one whose roll was
- * lost objects to whomever it has not met. See {@code docs/development/design/003-replicated-log.md}. What is
- * asked of this node is answered by {@link JoinHandler}.
+ * lost objects to whomever it has not met. See {@code
+ * docs/development/design/003-replicated-log.md}. What is asked of this node is answered by {@link
+ * JoinHandler}.
  *
  * <p>Threading: futures complete on the context that called {@link #mayOpen}.
  */

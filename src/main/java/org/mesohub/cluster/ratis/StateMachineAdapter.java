@@ -1,6 +1,5 @@
 package org.mesohub.cluster.ratis;
 
-import org.mesohub.disk.DurableFile;
 import static org.apache.ratis.util.MD5FileUtil.MD5_SUFFIX;
 
 import java.io.IOException;
@@ -30,7 +29,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cluster.AtomicFile;
 import org.mesohub.cluster.LogHistory;
 import org.mesohub.cluster.LogStateMachine;
 import org.mesohub.cluster.LogStop;
@@ -38,6 +36,7 @@ import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.storage.BatchFrame;
 import org.mesohub.cluster.storage.ReplyFrame;
 import org.mesohub.cluster.storage.SnapshotFile;
+import org.mesohub.disk.DurableFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,5 @@
 package org.mesohub.cluster.storage;
 
-import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.ByteBuffer;
@@ -15,9 +14,9 @@ import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
-import org.mesohub.cluster.AtomicFile;
 import org.mesohub.cluster.RaftAdmin;
 import org.mesohub.cluster.RaftConfig;
+import org.mesohub.disk.DurableFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

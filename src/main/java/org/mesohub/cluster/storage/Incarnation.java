@@ -1,13 +1,12 @@
 package org.mesohub.cluster.storage;
 
-import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
-import org.mesohub.cluster.AtomicFile;
+import org.mesohub.disk.DurableFile;
 import org.mesohub.proto.internal.v1.Greeting.Standing;
 
 /**

@@ -1,6 +1,5 @@
 package org.mesohub.cluster.storage;
 
-import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.mesohub.cluster.AtomicFile;
+import org.mesohub.disk.DurableFile;
 
 /**
  * A durable map from each other node's id to the incarnation last seen, in the file {@code roll} of

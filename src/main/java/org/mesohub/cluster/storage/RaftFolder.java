@@ -1,6 +1,5 @@
 package org.mesohub.cluster.storage;
 
-import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,10 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cluster.AtomicFile;
 import org.mesohub.cluster.LogBootstrap;
 import org.mesohub.cluster.LogWitness;
 import org.mesohub.cluster.RaftConfig;
+import org.mesohub.disk.DurableFile;
 
 /**
  * The log's folder, held by this process alone and known to belong to this cluster and node.

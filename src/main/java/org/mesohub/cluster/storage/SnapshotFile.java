@@ -1,6 +1,5 @@
 package org.mesohub.cluster.storage;
 
-import org.mesohub.disk.DurableFile;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cluster.AtomicFile;
+import org.mesohub.disk.DurableFile;
 
 /**
  * A Raft snapshot file: the state of a {@code LogStateMachine}, with the operation index and the

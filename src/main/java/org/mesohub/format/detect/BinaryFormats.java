@@ -5,18 +5,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
-import org.mesohub.format.source.bufr.BufrReader;
 import org.mesohub.format.binary.container.CompressedReader;
 import org.mesohub.format.binary.container.Compression;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.TarReader;
 import org.mesohub.format.binary.container.ZipReader;
-import org.mesohub.format.source.madis.Netcdf4Reader;
-import org.mesohub.format.source.madis.NetcdfReader;
 import org.mesohub.format.binary.netcdf.NetcdfDetector;
 import org.mesohub.format.binary.parquet.ParquetReader;
 import org.mesohub.format.binary.workbook.Workbook;
 import org.mesohub.format.binary.workbook.XlsReader;
+import org.mesohub.format.source.bufr.BufrReader;
+import org.mesohub.format.source.madis.Netcdf4Reader;
+import org.mesohub.format.source.madis.NetcdfReader;
 
 /**
  * Recognizes containers and binary formats by their first bytes. A signature of letters alone does

@@ -6,9 +6,9 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.table.layout.TableLayouts;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.records.IsdRecordReader;
+import org.mesohub.format.table.layout.TableLayouts;
 import org.mesohub.format.text.LineSplitter;
 
 /**

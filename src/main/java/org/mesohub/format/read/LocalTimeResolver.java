@@ -1,6 +1,5 @@
 package org.mesohub.format.read;
 
-import org.mesohub.observation.TimeExpression;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -10,6 +9,7 @@ import java.time.zone.ZoneRules;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 

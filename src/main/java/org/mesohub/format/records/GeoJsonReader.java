@@ -9,12 +9,12 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.table.heading.Heading;
-import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.json.JsonParts;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.text.LineDecoder;
 
 /**

@@ -6,8 +6,8 @@ import java.util.TreeSet;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.source.noaa.IsdRecord;
 import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.source.noaa.IsdRecord;
 import org.mesohub.format.text.LineSplitter;
 
 /** Reads the fixed-width form of NOAA's Integrated Surface Database as its CSV form. */

@@ -13,13 +13,13 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
-import org.mesohub.format.table.heading.Heading;
-import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.json.JsonParts;
-import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.text.LineDecoder;
 
 /** Reads one message: a single object as one record, and any other JSON like a file. */

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.table.heading.Heading;
-import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.json.JsonParts;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.text.LineSplitter;
 
 /** The members of the first object of a JSON input, as far as its first bytes show them. */

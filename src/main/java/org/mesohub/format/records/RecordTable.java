@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.observation.Variable;
 
 /**

@@ -23,6 +23,9 @@ import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
+import org.mesohub.format.profile.Profile;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.OwnNames;
@@ -30,9 +33,6 @@ import org.mesohub.format.table.layout.LoneHeading;
 import org.mesohub.format.table.layout.SensorNumbers;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
-import org.mesohub.format.profile.Profile;
-import org.mesohub.format.read.RejectReporter;
-import org.mesohub.format.table.CellKinds;
 import org.mesohub.observation.Column;
 
 /**

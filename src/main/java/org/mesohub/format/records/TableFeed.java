@@ -10,17 +10,17 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.table.heading.Heading;
-import org.mesohub.format.table.heading.HeadingVocabulary;
-import org.mesohub.format.table.heading.OwnNames;
-import org.mesohub.format.table.layout.TableLayouts;
-import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.OwnNames;
+import org.mesohub.format.table.layout.TableLayouts;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.text.LineSplitter;
 
 /**

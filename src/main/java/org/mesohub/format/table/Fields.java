@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 
@@ -28,7 +28,8 @@ public final class Fields {
   }
 
   /** The same value in every row. It does not count as a value of a row that has no other. */
-  public static FieldReader constant(TableContext context, String name, Column column, String value) {
+  public static FieldReader constant(
+      TableContext context, String name, Column column, String value) {
     FieldReader field;
     if (column.kind() == ValueKind.TEXT) {
       var texts = new TextField(context, name, -1, column);
@@ -58,7 +59,8 @@ public final class Fields {
    *
    * @param ofKind makes the field once the kind is known
    */
-  public static FieldReader inferred(Table table, int index, Function<ValueKind, FieldReader> ofKind) {
+  public static FieldReader inferred(
+      Table table, int index, Function<ValueKind, FieldReader> ofKind) {
     List<String> sample = table.values(index);
     boolean isMeasured =
         UnitNames.code(table.heading(index).unit()).isPresent()

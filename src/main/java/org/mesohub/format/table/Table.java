@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.read.LongValues;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.UnitNames;
-import org.mesohub.format.read.LongValues;
 
 /** A sample seen under one heading: the names and units of its columns, and its first rows. */
 public final class Table {

@@ -8,8 +8,8 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
-import org.mesohub.format.text.LineDecoder;
 import org.mesohub.format.table.time.DateOrder;
+import org.mesohub.format.text.LineDecoder;
 import org.mesohub.observation.Day;
 
 /** The state of one input that all its tables share. */

@@ -48,7 +48,8 @@ public final class TablePlan {
   }
 
   /** Adds a station that has its own columns; a row in which they are all empty is not its own. */
-  public TablePlan stationColumns(KeyField station, List<FieldReader> fields, List<Integer> indexes) {
+  public TablePlan stationColumns(
+      KeyField station, List<FieldReader> fields, List<Integer> indexes) {
     series.add(new Series(station, fields, indexes));
     return this;
   }

@@ -14,13 +14,13 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.read.RejectReporter;
-import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.CommonTimeSyntax;
 import org.mesohub.format.table.time.DateOrder;
 import org.mesohub.format.table.time.PatternTimeSyntax;
 import org.mesohub.format.table.time.TimeSample;
 import org.mesohub.format.table.time.TimeSyntax;
+import org.mesohub.format.text.CsvFields;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 

@@ -1,11 +1,9 @@
 package org.mesohub.forward.digest;
 
-import org.mesohub.concurrent.Backoff;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +11,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Told;
 import org.mesohub.api.PeerOutcome.State;
+import org.mesohub.concurrent.Backoff;
 import org.mesohub.forward.FederationSettings.Dial;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.peer.PeerClient;
@@ -35,8 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class DigestSubscription {
   private static final Logger LOG = LoggerFactory.getLogger(DigestSubscription.class);
-
-  
 
   /** A peer that says nothing for so long is called anew; it speaks twice a second. */
   private static final long SILENCE_MS = 3_000;

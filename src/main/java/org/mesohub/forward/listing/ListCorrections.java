@@ -1,7 +1,5 @@
 package org.mesohub.forward.listing;
 
-import org.mesohub.api.AnswerStream;
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.HashMap;
@@ -16,10 +14,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.SharedRows;
@@ -118,7 +118,10 @@ public record ListCorrections(
                             .computeIfAbsent(day, added -> new TreeSet<>())
                             .add(batch.rows().stationAt(row).network());
                       }
-                    })).map(AnswerStream::peers).map(outcomes -> {
+                    }))
+        .map(AnswerStream::peers)
+        .map(
+            outcomes -> {
               days.subMap(first, true, last, true).clear();
               networks.forEach(
                   (day, names) ->
@@ -186,7 +189,10 @@ public record ListCorrections(
                       for (int row = 0; row < batch.rows().rows(); row++) {
                         last.put(batch.rows().stationAt(row), batch.rows().timeMicros()[row]);
                       }
-                    })).map(AnswerStream::peers).map(outcomes ->
+                    }))
+        .map(AnswerStream::peers)
+        .map(
+            outcomes ->
                 new Listed<>(
                     list.items().stream()
                         .filter(

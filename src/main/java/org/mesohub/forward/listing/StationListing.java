@@ -28,8 +28,8 @@ import org.mesohub.query.StationPositions;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Renames;
 
 /** Lists and merges the stations of several clusters. */
@@ -195,7 +195,9 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
             && !named.latitude().isEmpty();
     List<StationPlace> places = StationPlace.merged(one.places(), other.places());
     RecordHistory history =
-        rest.history().equals(RecordHistory.NONE) && !detailed ? named.history() : overlaid(named, rest);
+        rest.history().equals(RecordHistory.NONE) && !detailed
+            ? named.history()
+            : overlaid(named, rest);
     return new StationInfo(
         one.key(),
         new StationPositions(history, places)

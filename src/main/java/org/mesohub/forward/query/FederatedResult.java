@@ -1,6 +1,5 @@
 package org.mesohub.forward.query;
 
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.WorkerExecutor;
@@ -11,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.forward.peer.PeerOutcomes;
 import org.mesohub.forward.peer.RowSource;
 import org.mesohub.quality.InapplicableRuleException;
@@ -94,7 +94,8 @@ final class FederatedResult implements AnswerStream {
 
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    if (ended || closed) { return ended ? Future.succeededFuture(null) : Future.failedFuture(ResultDrain.cancelled());
+    if (ended || closed) {
+      return ended ? Future.succeededFuture(null) : Future.failedFuture(ResultDrain.cancelled());
     }
     Promise<@Nullable T> promise = Promise.promise();
     step(encode, promise);
@@ -109,8 +110,11 @@ final class FederatedResult implements AnswerStream {
         .compose(full -> workers.executeBlocking(() -> merged(encode), false))
         .onComplete(
             value -> {
-              if (closed) { promise.tryFail(ResultDrain.cancelled()); return; }
-boolean exhausted = value == null && merge.wants().isEmpty();
+              if (closed) {
+                promise.tryFail(ResultDrain.cancelled());
+                return;
+              }
+              boolean exhausted = value == null && merge.wants().isEmpty();
               if (exhausted || remaining == 0) {
                 ended = true;
                 close();

@@ -1,16 +1,14 @@
 package org.mesohub.forward.query;
 
-import org.mesohub.api.ForwardingResult;
-import org.mesohub.api.ResultDrain;
-import java.util.Optional;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.ForwardingResult;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerCheck;
@@ -25,7 +23,7 @@ import org.mesohub.routing.DaysPart;
  * and collects the sources of the remaining rows.
  */
 final class FilteredResult extends ForwardingResult {
-  
+
   private final AnswerCheck check;
   private final AnswerHeader header;
   private final AnswerSources sources = new AnswerSources();
@@ -67,25 +65,26 @@ final class FilteredResult extends ForwardingResult {
     return header;
   }
 
-  @Override public Future<Long> count() { return Future.succeededFuture(0L); }
+  @Override
+  public Future<Long> count() {
+    return Future.succeededFuture(0L);
+  }
 
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    return ResultDrain.first(delegate, 
-            batch -> {
-              AnswerBatch wanted = check.wanted(batch);
-              if (wanted != null) {
-                sources.add(wanted.compact());
-              }
-              return Optional.ofNullable(wanted).map(encode); });
+    return ResultDrain.first(
+        delegate,
+        batch -> {
+          AnswerBatch wanted = check.wanted(batch);
+          if (wanted != null) {
+            sources.add(wanted.compact());
+          }
+          return Optional.ofNullable(wanted).map(encode);
+        });
   }
 
   @Override
   public AnswerSources sources() {
     return sources;
   }
-
-  
-
-  
 }

@@ -1,6 +1,5 @@
 package org.mesohub.forward.query;
 
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.ArrayDeque;
@@ -16,6 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
@@ -152,7 +152,8 @@ final class LatestSearch {
   private Future<Void> drain(AnswerStream result, Consumer<AnswerBatch> consumer) {
     return ResultDrain.into(result, consumer)
         .map(
-            read -> { read.peers().forEach(this::addOutcome);
+            read -> {
+              read.peers().forEach(this::addOutcome);
               return null;
             });
   }

@@ -1,20 +1,16 @@
 package org.mesohub.forward.query;
 
-import org.mesohub.api.ForwardingResult;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
-import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.ForwardingResult;
 import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
 
 /** A result stream whose first batch was read to learn whether it has rows. */
 final class PeekedResult extends ForwardingResult {
-  
+
   private final WorkerExecutor workers;
   private @Nullable AnswerBatch first;
   private boolean empty;
@@ -59,16 +55,8 @@ final class PeekedResult extends ForwardingResult {
                     .onFailure(e -> close()));
   }
 
-  
-
   @Override
   public Future<Long> count() {
     return empty ? Future.succeededFuture(0L) : delegate.count(); // an empty one is closed already
   }
-
-  
-
-  
-
-  
 }

@@ -1,19 +1,14 @@
 package org.mesohub.forward.query;
 
-import org.mesohub.api.ForwardingResult;
-import io.vertx.core.Future;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.ForwardingResult;
 import org.mesohub.catalog.Snapshots;
-import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEdits;
 import org.mesohub.query.Selection;
@@ -24,9 +19,13 @@ import org.mesohub.station.Ledger;
 import org.mesohub.station.Renames;
 
 /** The result of a peer's query, with a header that has the edits which matter to it. */
-final class ResultWithEdits extends ForwardingResult { private final AnswerHeader header;
+final class ResultWithEdits extends ForwardingResult {
+  private final AnswerHeader header;
 
-private ResultWithEdits(AnswerStream result, AnswerHeader header) { super(result); this.header = header; }
+  private ResultWithEdits(AnswerStream result, AnswerHeader header) {
+    super(result);
+    this.header = header;
+  }
 
   /**
    * Throws INVALID if the caller could not get the right values from the result.
@@ -115,15 +114,8 @@ private ResultWithEdits(AnswerStream result, AnswerHeader header) { super(result
             .formatted(cluster, cause));
   }
 
-  
-
-  
-
-  
-
-  
-
-  
-
-@Override public AnswerHeader header() { return header; }
+  @Override
+  public AnswerHeader header() {
+    return header;
+  }
 }

@@ -1,19 +1,16 @@
 package org.mesohub.forward.query;
 
-import org.mesohub.api.ForwardingResult;
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.ForwardingResult;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
 import org.mesohub.query.RowSources;
 import org.mesohub.query.SumGrid;
 import org.mesohub.query.grid.GridSummer;
@@ -26,7 +23,6 @@ final class SummedResult extends ForwardingResult {
   /** After this long, fewer steps are sent, so that the caller sees progress. */
   private static final long HOLD_NANOS = 50_000_000;
 
-  
   private final AnswerHeader header;
   private final GridSummer summer;
   private long sentNanos = System.nanoTime();
@@ -53,7 +49,12 @@ final class SummedResult extends ForwardingResult {
       return Future.succeededFuture(null);
     }
     // The few sums that are left at the end are encoded without a worker.
- return ResultDrain.first(delegate, batch -> encoded(add(batch), encode)).map(sums -> { ended = sums == null; return sums == null ? encoded(summer.finish(), encode).orElse(null) : sums; });
+    return ResultDrain.first(delegate, batch -> encoded(add(batch), encode))
+        .map(
+            sums -> {
+              ended = sums == null;
+              return sums == null ? encoded(summer.finish(), encode).orElse(null) : sums;
+            });
   }
 
   private @Nullable AnswerBatch add(AnswerBatch batch) {
@@ -72,11 +73,8 @@ final class SummedResult extends ForwardingResult {
         .map(encode);
   }
 
-  
-
-  
-
-  
-
-@Override public Future<Long> count() { return Future.succeededFuture(0L); }
+  @Override
+  public Future<Long> count() {
+    return Future.succeededFuture(0L);
+  }
 }

@@ -1,9 +1,9 @@
 package org.mesohub.forward.sync;
 
-import org.mesohub.concurrent.Backoff;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.mesohub.api.ApiException;
+import org.mesohub.concurrent.Backoff;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.forward.peer.PeerFailure;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package org.mesohub.forward.tunnel;
 
-import org.mesohub.concurrent.Backoff;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
@@ -15,11 +14,11 @@ import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.api.PeerOutcome.State;
+import org.mesohub.concurrent.Backoff;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.FederationSettings.Peer;
 import org.mesohub.forward.peer.PeerClient;
@@ -39,8 +38,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class TunnelClient {
   private static final Logger LOG = LoggerFactory.getLogger(TunnelClient.class);
-
-  
 
   private static final long PING_MS = 1_000;
 

@@ -1,10 +1,8 @@
 package org.mesohub.grpc.wire;
 
-import org.mesohub.observation.TimeExpression;
 import static org.mesohub.grpc.wire.Invalid.invalid;
 
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +14,7 @@ import org.mesohub.api.StationSearch;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.Circle;
@@ -253,7 +252,8 @@ public final class RequestCodec {
     bytes("header.mapping", header.getMapping(), MAPPING_BYTES_MAX);
     ZoneId zone = null;
     if (!header.getZone().isEmpty()) {
-      zone = TimeExpression.zone(header.getZone()).orElse(null); if (zone == null) {
+      zone = TimeExpression.zone(header.getZone()).orElse(null);
+      if (zone == null) {
         throw invalid(
             "header.zone: \""
                 + header.getZone()

@@ -1,6 +1,5 @@
 package org.mesohub.http.body;
 
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerBatch;
 

@@ -1,6 +1,5 @@
 package org.mesohub.http.body;
 
-import org.mesohub.api.ForwardingResult;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,13 +7,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.http.Completeness;
 import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
 
 /** A read whose peers' failures are checked when it begins and before every batch is returned. */
 public record CheckedRead(PreparedRead read, Completeness completeness) implements PreparedRead {
@@ -44,7 +42,10 @@ public record CheckedRead(PreparedRead read, Completeness completeness) implemen
     read.close();
   }
 
-  private final class Checked extends ForwardingResult { Checked(AnswerStream result) { super(result); }
+  private final class Checked extends ForwardingResult {
+    Checked(AnswerStream result) {
+      super(result);
+    }
 
     void check() {
       try {
@@ -73,13 +74,5 @@ public record CheckedRead(PreparedRead read, Completeness completeness) implemen
       completeness.missing().forEach(peer -> peers.put(peer.cluster(), peer));
       return List.copyOf(peers.values());
     }
-
-    
-
-    
-
-    
-
-    
   }
 }

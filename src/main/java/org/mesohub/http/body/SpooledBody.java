@@ -67,7 +67,8 @@ final class SpooledBody implements BodySource {
   /** The file is released only when this work on it has ended. */
   private Future<?> io = Future.succeededFuture();
 
-  SpooledBody(Context context, HttpServerRequest request, Spool spool, Keys keys, BodySource source) {
+  SpooledBody(
+      Context context, HttpServerRequest request, Spool spool, Keys keys, BodySource source) {
     this.context = context;
     this.request = request;
     this.spool = spool;

@@ -1,6 +1,5 @@
 package org.mesohub.http.edr;
 
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -14,6 +13,7 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;

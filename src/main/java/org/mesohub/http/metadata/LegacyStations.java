@@ -1,10 +1,10 @@
 package org.mesohub.http.metadata;
 
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import org.mesohub.api.FederationApi;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.RowMemory;

@@ -1,6 +1,5 @@
 package org.mesohub.http.metadata;
 
-import org.mesohub.api.ResultDrain;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.StationCache.Known;

@@ -1,6 +1,5 @@
 package org.mesohub.http.pages;
 
-import org.mesohub.station.SearchWords;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -12,6 +11,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Period;
 import org.mesohub.station.SearchFold;
+import org.mesohub.station.SearchWords;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.erddap.Dataset;
@@ -28,18 +28,22 @@ final class StationLookup {
     KEY,
     ID,
     PREFIX,
-    NAME, WORDS, NONE
+    NAME,
+    WORDS,
+    NONE
   }
 
   private record Hit(Match match, Site site) {}
 
   private final String text;
-  private final String folded; private final SearchWords words;
+  private final String folded;
+  private final SearchWords words;
 
   StationLookup(Params params) {
     params.allow(Set.of("q", "scope", "partial", "token"));
     text = params.get("q");
-    folded = SearchFold.of(text.strip()); words = new SearchWords(text);
+    folded = SearchFold.of(text.strip());
+    words = new SearchWords(text);
   }
 
   /** The best matches; ties go to the station that reported last. */
@@ -69,14 +73,16 @@ final class StationLookup {
     if (id.startsWith(folded) || (isKey && SearchFold.of(key).startsWith(folded))) {
       return Match.PREFIX;
     }
-    if (SearchFold.of(site.name()).contains(folded)) { return Match.NAME; } return words.matches(key, site, site.timeline().history()) ? Match.WORDS : Match.NONE;
+    if (SearchFold.of(site.name()).contains(folded)) {
+      return Match.NAME;
+    }
+    return words.matches(key, site, site.timeline().history()) ? Match.WORDS : Match.NONE;
   }
 
   private boolean hasOtherId(Site site) {
     return !site.timeline().equals(StationTimeline.NONE)
         && Stream.concat(
-                site.keys().map(StationKey::toString),
-                site.timeline().history().otherIds())
+                site.keys().map(StationKey::toString), site.timeline().history().otherIds())
             .map(SearchFold::of)
             .anyMatch(folded::equals);
   }

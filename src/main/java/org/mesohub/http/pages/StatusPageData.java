@@ -1,6 +1,5 @@
 package org.mesohub.http.pages;
 
-import org.mesohub.api.ResultDrain;
 import static org.mesohub.http.body.ResponseMetadata.array;
 
 import io.vertx.core.Future;
@@ -20,6 +19,7 @@ import org.mesohub.api.FederationApi.PeerState;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.NodeStatus;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;

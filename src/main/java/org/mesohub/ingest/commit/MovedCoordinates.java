@@ -23,8 +23,8 @@ import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.station.Description.Field;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Renames;
 import org.mesohub.store.StoreException;
 

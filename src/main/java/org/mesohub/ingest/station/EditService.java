@@ -27,9 +27,9 @@ import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Join;
 import org.mesohub.station.Ledger;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Renames;
 
 /**

@@ -19,9 +19,9 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.HistoryBuilder;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Stamp;
 
 /** Compares a station list with the stored histories. */

@@ -79,7 +79,8 @@ final class Background {
   /** Analyses the series after the last rows, and prepares the checks of some sites in a range. */
   void finish(Set<CheckedSite> checked, TimeRange range) {
     bySite.values().forEach(site -> TemporalChecks.finish(site.values()));
-    List<CheckedSeries> all = bySite.values().stream().flatMap(site -> site.values().stream()).toList();
+    List<CheckedSeries> all =
+        bySite.values().stream().flatMap(site -> site.values().stream()).toList();
     for (List<CheckedSeries> variable :
         all.stream()
             .filter(CheckedSeries::isHourly)

@@ -57,11 +57,13 @@ public final class CheckSuite {
     this(observations, sites, flags, ReadPlan.GROUP_HOURS_MAX);
   }
 
-  CheckSuite(Observations observations, List<CheckedSite> sites, List<Edit> flags, long groupHoursMax) {
+  CheckSuite(
+      Observations observations, List<CheckedSite> sites, List<Edit> flags, long groupHoursMax) {
     this(observations, sites, flags, new Budget(groupHoursMax, Long.MAX_VALUE));
   }
 
-  public CheckSuite(Observations observations, List<CheckedSite> sites, List<Edit> flags, Budget budget) {
+  public CheckSuite(
+      Observations observations, List<CheckedSite> sites, List<Edit> flags, Budget budget) {
     this.observations = observations;
     this.sites = sites;
     this.flags = flags;
@@ -91,7 +93,11 @@ public final class CheckSuite {
       return;
     }
     TimeRange stored =
-        selected.stream().map(CheckedSite::stored).reduce(CheckSuite::hull).orElseThrow().intersect(range);
+        selected.stream()
+            .map(CheckedSite::stored)
+            .reduce(CheckSuite::hull)
+            .orElseThrow()
+            .intersect(range);
     var variables = new TreeSet<>(named);
     // A total may come from any kind of report.
     boolean withGauges = Gauges.VARIABLES.stream().anyMatch(named::contains);

@@ -56,7 +56,8 @@ final class CheckedCells {
   }
 
   static List<CheckedCells> of(ObservationBatch batch, Rules rules) {
-    RuleCoverage flags = rules.cover(batch.rows(), batch::stationAt, row -> batch.timeMicros()[row]);
+    RuleCoverage flags =
+        rules.cover(batch.rows(), batch::stationAt, row -> batch.timeMicros()[row]);
     var all = new ArrayList<CheckedCells>();
     for (ColumnVector vector : batch.columns()) {
       Column column = vector.column();

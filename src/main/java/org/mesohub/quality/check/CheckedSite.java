@@ -46,6 +46,8 @@ public record CheckedSite(
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof CheckedSite site && station.equals(site.station) && period.equals(site.period);
+    return other instanceof CheckedSite site
+        && station.equals(site.station)
+        && period.equals(site.period);
   }
 }

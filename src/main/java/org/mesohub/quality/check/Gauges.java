@@ -125,7 +125,10 @@ final class Gauges {
   }
 
   private void omit(
-      CheckedSite site, Unchecked.Reason reason, List<Integer> omitted, CheckSuite.Outcomes outcomes) {
+      CheckedSite site,
+      Unchecked.Reason reason,
+      List<Integer> omitted,
+      CheckSuite.Outcomes outcomes) {
     long from = start(omitted.get(0));
     long to = start(omitted.get(omitted.size() - 1) + 1);
     for (Check check : List.of(Check.DRY_GAUGE, Check.WET_GAUGE)) {

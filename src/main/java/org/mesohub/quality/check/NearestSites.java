@@ -29,7 +29,9 @@ final class NearestSites<T> {
         all.filter(item -> site.apply(item).hasPosition())
             .sorted(
                 Comparator.comparing(
-                    site, Comparator.comparingDouble(CheckedSite::latitude).thenComparing(CheckedSite::station)))
+                    site,
+                    Comparator.comparingDouble(CheckedSite::latitude)
+                        .thenComparing(CheckedSite::station)))
             .toList();
     sites = items.stream().map(site).toArray(CheckedSite[]::new);
     latitudes = Stream.of(sites).mapToDouble(CheckedSite::latitude).toArray();

@@ -23,7 +23,10 @@ import org.mesohub.observation.TimeRange;
  * @param earlierYears the range's calendar months in earlier years, ascending, before the context
  */
 record ReadPlan(
-    Set<CheckedSite> checked, Set<CheckedSite> needed, TimeRange context, List<TimeRange> earlierYears) {
+    Set<CheckedSite> checked,
+    Set<CheckedSite> needed,
+    TimeRange context,
+    List<TimeRange> earlierYears) {
   private static final int DAYS_BEFORE_MAX = 120;
   private static final int DAYS_AFTER_MAX = 35;
   private static final int DAYS_MIN = 4;
@@ -103,7 +106,8 @@ record ReadPlan(
         .toList();
   }
 
-  private static Set<CheckedSite> needed(CheckedSite site, Map<CheckedSite, Set<CheckedSite>> neighbours) {
+  private static Set<CheckedSite> needed(
+      CheckedSite site, Map<CheckedSite, Set<CheckedSite>> neighbours) {
     var needed = new LinkedHashSet<>(List.of(site));
     for (CheckedSite near : neighbours.getOrDefault(site, Set.of())) {
       needed.add(near);
@@ -140,7 +144,8 @@ record ReadPlan(
         var next = new LinkedHashSet<CheckedSite>();
         for (CheckedSite site : ring) {
           if (pending.remove(site)) {
-            List<CheckedSite> near = index.near(site, Background.NEIGHBOURS_MAX, Background.RADIUS_KM);
+            List<CheckedSite> near =
+                index.near(site, Background.NEIGHBOURS_MAX, Background.RADIUS_KM);
             neighbours.computeIfAbsent(site, absent -> new LinkedHashSet<>()).addAll(near);
             next.addAll(near);
           }

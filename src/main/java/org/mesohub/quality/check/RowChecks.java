@@ -124,7 +124,9 @@ final class RowChecks {
             new SeriesReport(
                 series,
                 cells.column,
-                variables.contains(cells.column.variable()) ? outcomes : CheckSuite.Outcomes.IGNORED));
+                variables.contains(cells.column.variable())
+                    ? outcomes
+                    : CheckSuite.Outcomes.IGNORED));
   }
 
   /** By site and sensor number, the period from the first to the last value of a gauge. */

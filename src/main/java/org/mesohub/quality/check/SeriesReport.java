@@ -160,7 +160,8 @@ final class SeriesReport {
       List<StationKey> neighbours) {
     if (span == null || !span.continues(cells.column, cause, true, time)) {
       close(span);
-      span = new FailureRun(series.site.station(), cells.column, check, cause, neighbours, true, time);
+      span =
+          new FailureRun(series.site.station(), cells.column, check, cause, neighbours, true, time);
     }
     span.add(time, cells.shown(row), cells.toShown(expected));
     return true;

@@ -68,7 +68,8 @@ record Shift(Check check, int from, int to, double amount, List<StationKey> neig
   }
 
   /** Maximizes the evidence from {@code start} towards {@code end}, which is excluded. */
-  private int lastFaulty(CheckedSeries series, HourlyModel model, int start, int end, int direction) {
+  private int lastFaulty(
+      CheckedSeries series, HourlyModel model, int start, int end, int direction) {
     int best = start - direction;
     double sum = 0;
     double highest = 0;

@@ -147,7 +147,8 @@ final class TemporalChecks {
   }
 
   private static boolean coincide(Run a, Run b) {
-    return Math.abs(a.from - b.from) <= CheckedSeries.HOUR && Math.abs(a.to - b.to) <= CheckedSeries.HOUR;
+    return Math.abs(a.from - b.from) <= CheckedSeries.HOUR
+        && Math.abs(a.to - b.to) <= CheckedSeries.HOUR;
   }
 
   /** Whether a run is of a vane that rested in a calm for most of the time. */

@@ -1,5 +1,6 @@
 /**
- * The checks that find faulty sensors; {@link org.mesohub.quality.check.CheckSuite} runs them. Pure.
+ * The checks that find faulty sensors; {@link org.mesohub.quality.check.CheckSuite} runs them.
+ * Pure.
  */
 @NullMarked
 package org.mesohub.quality.check;

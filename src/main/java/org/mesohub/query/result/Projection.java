@@ -191,7 +191,8 @@ public record Projection(
         RowSources.concat(hits, some -> some.sources(this::stored), Hits::count));
   }
 
-  private ColumnVector column(Column target, List<Column> sources, Hits hits, RuleCoverage coverage) {
+  private ColumnVector column(
+      Column target, List<Column> sources, Hits hits, RuleCoverage coverage) {
     ColumnVector given = given(target, sources, hits, coverage);
     return given == null ? EmptyVectors.absent(target, hits.count()) : given;
   }

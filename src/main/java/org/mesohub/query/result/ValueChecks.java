@@ -303,7 +303,11 @@ public final class ValueChecks {
 
   /** The cells of {@link Quality#ADJUSTED}, as {@link #marks}. */
   static @Nullable ColumnVector adjusted(
-      Hits hits, RuleCoverage coverage, List<Column> columns, List<List<Column>> sources, int rows) {
+      Hits hits,
+      RuleCoverage coverage,
+      List<Column> columns,
+      List<List<Column>> sources,
+      int rows) {
     return coverage.isEmpty()
         ? null
         : labelled(

@@ -118,7 +118,11 @@ public final class PeriodFiles {
 
   /** Requests the missing files, unless one of them cannot be built. */
   private boolean hasAll(
-      TilePeriod period, TileSet set, List<Column> columns, List<String> names, List<String> files) {
+      TilePeriod period,
+      TileSet set,
+      List<Column> columns,
+      List<String> names,
+      List<String> files) {
     var missing = new ArrayList<Column>();
     for (int i = 0; i < files.size(); i++) {
       if (!files.get(i).isEmpty() && store.size(files.get(i)) < 0) {

@@ -59,7 +59,8 @@ final class TileKeeper implements TileStore.Maintainer {
     Wanted last = lastWanted;
     int today = Day.epochDayOf(at.timeMicros());
     if (last == null || last.today != today || !last.days.refersTo(at.days())) {
-      last = new Wanted(new WeakReference<>(at.days()), today, TilePeriods.of(at, parts.settings()));
+      last =
+          new Wanted(new WeakReference<>(at.days()), today, TilePeriods.of(at, parts.settings()));
       lastWanted = last;
     }
     return last.periods;
@@ -133,7 +134,9 @@ final class TileKeeper implements TileStore.Maintainer {
   }
 
   private static int validDays(TileSet set, CatalogueState at, TimeRange within) {
-    return set.validRanges(at).stream().mapToInt(days -> TilePeriod.days(days.intersect(within))).sum();
+    return set.validRanges(at).stream()
+        .mapToInt(days -> TilePeriod.days(days.intersect(within)))
+        .sum();
   }
 
   private synchronized void replaceWith(TileSet added) {

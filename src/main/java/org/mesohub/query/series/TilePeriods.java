@@ -39,7 +39,10 @@ final class TilePeriods {
   }
 
   private static void split(
-      List<Map.Entry<Day, DayEntry>> days, int length, TileSettings settings, List<TilePeriod> into) {
+      List<Map.Entry<Day, DayEntry>> days,
+      int length,
+      TileSettings settings,
+      List<TilePeriod> into) {
     int rowsMax = settings.periodRowsMax();
     rowsMax = length > SHORT_DAYS ? Math.min(rowsMax, LONG_ROWS_MAX) : rowsMax;
     for (int from = 0, to = 1; to <= days.size(); to++) {

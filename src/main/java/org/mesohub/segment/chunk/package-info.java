@@ -1,4 +1,6 @@
-/** The chunk and manifest formats: {@link ChunkFormat}, docs/development/design/001-chunk-format.md. */
+/**
+ * The chunk and manifest formats: {@link ChunkFormat}, docs/development/design/001-chunk-format.md.
+ */
 @NullMarked
 package org.mesohub.segment.chunk;
 

@@ -131,7 +131,8 @@ final class StationDays {
    *
    * @param unit of the result; empty for that of the series
    */
-  Daily fill(Daily into, String variable, String unit, Predicate<InputSeries> usable, Reading reading) {
+  Daily fill(
+      Daily into, String variable, String unit, Predicate<InputSeries> usable, Reading reading) {
     InputSeries primary = primary(variable, unit, usable);
     List<InputSeries> used =
         candidates(variable, unit, usable).stream()
@@ -179,7 +180,8 @@ final class StationDays {
     return from < periods.range().toMicros() && to > periods.range().fromMicros();
   }
 
-  private List<InputSeries> candidates(String variable, String unit, Predicate<InputSeries> usable) {
+  private List<InputSeries> candidates(
+      String variable, String unit, Predicate<InputSeries> usable) {
     long longest = request.isHourly ? 3_600 : 25 * 3_600;
     return tracks.stream()
         .filter(one -> one.variable.equals(variable) && one.intervalSeconds <= longest)
@@ -217,6 +219,8 @@ final class StationDays {
     long compared = request.indices.stream().filter(Index::needsBase).count();
     long bases = compared * request.base.years() * BasePercentiles.YEAR_BYTES;
     long series = 4L + 2L * request.indices.size();
-    return tracks.stream().mapToLong(InputSeries::bytes).sum() + 16 * series * span().length() + bases;
+    return tracks.stream().mapToLong(InputSeries::bytes).sum()
+        + 16 * series * span().length()
+        + bases;
   }
 }

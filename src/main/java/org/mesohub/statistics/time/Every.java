@@ -1,10 +1,10 @@
 package org.mesohub.statistics.time;
 
-import org.mesohub.observation.TimeExpression;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.query.InvalidQueryException;
 
 /** The length of periods. */
@@ -52,13 +52,14 @@ public record Every(Unit unit, long count) {
   private static @Nullable Every of(long count, String unit) {
     return switch (unit) {
       case "hourly" -> ofSeconds(3_600 * count);
-      case  "daily" -> new Every(Unit.DAYS, count);
-      case  "weekly" -> new Every(Unit.DAYS, 7 * count);
+      case "daily" -> new Every(Unit.DAYS, count);
+      case "weekly" -> new Every(Unit.DAYS, 7 * count);
       case "mo", "month", "monthly" -> new Every(Unit.MONTHS, count);
       case "y", "year", "yearly" -> new Every(Unit.MONTHS, 12 * count);
       case "season" -> count == 1 ? new Every(Unit.SEASON, 3) : null;
       case "all" -> count == 1 ? new Every(Unit.ALL, 1) : null;
-      default -> TimeExpression.duration(count + unit).map(it -> ofSeconds(it.toSeconds())).orElse(null);
+      default ->
+          TimeExpression.duration(count + unit).map(it -> ofSeconds(it.toSeconds())).orElse(null);
     };
   }
 

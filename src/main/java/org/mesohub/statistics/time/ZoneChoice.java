@@ -1,15 +1,13 @@
 package org.mesohub.statistics.time;
 
-import org.mesohub.observation.TimeExpression;
-import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Suggestions;
 
@@ -34,23 +32,24 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
   }
 
   private static ZoneId zone(String name) {
-    return TimeExpression.zone(name).orElseThrow(() -> unknown(name)); }
+    return TimeExpression.zone(name).orElseThrow(() -> unknown(name));
+  }
 
-private static InvalidQueryException unknown(String name) {
-      List<String> known = ZoneId.getAvailableZoneIds().stream().sorted().toList();
-      String city = "/" + name.toLowerCase(Locale.ROOT).replace(' ', '_');
-      String nearest =
-          known.stream()
-              .filter(id -> id.toLowerCase(Locale.ROOT).endsWith(city))
-              .findFirst()
-              .orElseGet(
-                  () ->
-                      name.contains("/")
-                          ? Suggestions.nearest(name, known).get(0)
-                          : "America/Denver");
-      return new InvalidQueryException(
-          "zone: '%s' is not a time zone; use a name such as %s, an offset such as -07:00, UTC, station or solar"
-              .formatted(name, nearest));
+  private static InvalidQueryException unknown(String name) {
+    List<String> known = ZoneId.getAvailableZoneIds().stream().sorted().toList();
+    String city = "/" + name.toLowerCase(Locale.ROOT).replace(' ', '_');
+    String nearest =
+        known.stream()
+            .filter(id -> id.toLowerCase(Locale.ROOT).endsWith(city))
+            .findFirst()
+            .orElseGet(
+                () ->
+                    name.contains("/")
+                        ? Suggestions.nearest(name, known).get(0)
+                        : "America/Denver");
+    return new InvalidQueryException(
+        "zone: '%s' is not a time zone; use a name such as %s, an offset such as -07:00, UTC, station or solar"
+            .formatted(name, nearest));
   }
 
   public boolean dependsOnStation() {

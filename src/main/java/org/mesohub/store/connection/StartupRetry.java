@@ -1,10 +1,10 @@
 package org.mesohub.store.connection;
 
-import org.mesohub.concurrent.Backoff;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.mesohub.concurrent.Backoff;
 import org.mesohub.store.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,8 +12,6 @@ import org.slf4j.LoggerFactory;
 /** Retries the first contact with a server, with exponential back-off, while it is unavailable. */
 public final class StartupRetry {
   private static final Logger LOG = LoggerFactory.getLogger(StartupRetry.class);
-
-  
 
   private StartupRetry() {}
 
@@ -31,7 +29,8 @@ public final class StartupRetry {
               if (!isTransient(failure) || System.nanoTime() - deadlineNanos >= 0) {
                 return Future.failedFuture(failure);
               }
-              long pauseMs = backoffMs.next(); LOG.warn("waiting for MongoDB, retrying in {} ms: {}", pauseMs, failure.getMessage());
+              long pauseMs = backoffMs.next();
+              LOG.warn("waiting for MongoDB, retrying in {} ms: {}", pauseMs, failure.getMessage());
               return vertx
                   .timer(pauseMs)
                   .compose(due -> run(vertx, deadlineNanos, backoffMs, attempt));

@@ -1,6 +1,5 @@
 package org.mesohub.store.engine;
 
-import org.mesohub.disk.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -9,11 +8,11 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.disk.DurableFile;
 import org.mesohub.store.StoreException;
 
 /**
@@ -75,7 +74,10 @@ public final class DataFolder implements AutoCloseable {
   }
 
   public static void writeFormat(Path folder) throws IOException {
-    DurableFile.replace(folder.resolve(FORMAT_FILE), folder.resolve(FORMAT_FILE + ".new"), StandardCharsets.UTF_8.encode(MAGIC + " " + FORMAT + "\n"));
+    DurableFile.replace(
+        folder.resolve(FORMAT_FILE),
+        folder.resolve(FORMAT_FILE + ".new"),
+        StandardCharsets.UTF_8.encode(MAGIC + " " + FORMAT + "\n"));
   }
 
   public static Path dataFile(Path folder) {
@@ -116,7 +118,8 @@ public final class DataFolder implements AutoCloseable {
 
   /** Makes the names in the folder durable, once the data file exists. */
   public void syncNames() {
-    try { DurableFile.syncFolder(folder);
+    try {
+      DurableFile.syncFolder(folder);
     } catch (IOException e) {
       throw new StoreException(
           StoreException.Reason.UNAVAILABLE,

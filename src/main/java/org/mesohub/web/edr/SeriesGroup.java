@@ -82,14 +82,16 @@ final class SeriesGroup {
     List<ColumnVector> vectors = values.apply(rows).columns();
     var cells = new ArrayList<@Nullable Cells>();
     vectors.forEach(vector -> cells.add(cells(vector, rows.rows())));
-    var batch = new PositionSeries.Batch(new Cells.Times(rows.timeMicros()), cells, result.sources());
+    var batch =
+        new PositionSeries.Batch(new Cells.Times(rows.timeMicros()), cells, result.sources());
     var locator = new Locator(rows);
     List<ColumnVector> reported = vectors.subList(0, parameters);
     long before = bytes;
     PositionSeries open = null;
     int from = 0;
     for (int row = 0; row <= rows.rows(); row++) {
-      PositionSeries series = row < rows.rows() && isReported(reported, row) ? locator.seriesOf(row) : null;
+      PositionSeries series =
+          row < rows.rows() && isReported(reported, row) ? locator.seriesOf(row) : null;
       if (!Objects.equals(series, open)) {
         if (open != null) {
           open.add(new PositionSeries.Run(batch, from, row));
@@ -168,7 +170,8 @@ final class SeriesGroup {
         Point position = own == null ? station.location.at(time) : own;
         series =
             shape == null || (position != null && shape.contains(position))
-                ? station.series.computeIfAbsent(position, at -> new PositionSeries(station.location, at))
+                ? station.series.computeIfAbsent(
+                    position, at -> new PositionSeries(station.location, at))
                 : null;
       }
       return series;

@@ -115,7 +115,10 @@ final class SeriesWriter {
   }
 
   private static void array(
-      String before, PositionSeries series, Function<Batch, @Nullable Cells> column, List<ResponsePart> pieces) {
+      String before,
+      PositionSeries series,
+      Function<Batch, @Nullable Cells> column,
+      List<ResponsePart> pieces) {
     pieces.add(ResponsePart.of(before + "["));
     for (int i = 0; i < series.runs.size(); i++) {
       Run run = series.runs.get(i);

@@ -70,7 +70,8 @@ final class DerivedSensors {
     return Stream.concat(site.variables().stream(), derivable).toList();
   }
 
-  static StationColumns add(MesonetRequest request, Site site, StationColumns observed, StationColumns inputs) {
+  static StationColumns add(
+      MesonetRequest request, Site site, StationColumns observed, StationColumns inputs) {
     StationColumns series = observed;
     for (Derived derived : request.wanted().derived()) {
       String id = derived.variable();

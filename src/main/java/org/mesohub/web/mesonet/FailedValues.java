@@ -84,7 +84,12 @@ final class FailedValues {
   }
 
   private void mark(
-      StationColumns series, int shift, ObservationBatch batch, int row, int position, String cell) {
+      StationColumns series,
+      int shift,
+      ObservationBatch batch,
+      int row,
+      int position,
+      String cell) {
     if (known.size() > KNOWN_MAX) {
       known.clear();
     }

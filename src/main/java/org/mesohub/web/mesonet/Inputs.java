@@ -29,7 +29,8 @@ import org.mesohub.web.Site;
 
 /**
  * The columns of one result that are buffered only to compute others. They follow the requested
- * sensors in a {@link StationColumns}, so that quality control and {@code hfmetars} apply to them too.
+ * sensors in a {@link StationColumns}, so that quality control and {@code hfmetars} apply to them
+ * too.
  */
 final class Inputs {
   /** What a product needs. */
@@ -198,7 +199,8 @@ final class Inputs {
             Arrays.stream(reports.millimetres(i), 0, read.rows())
                 .map(depth -> depth == Amounts.TRACE ? Trace.CODE.toDouble() : depth)
                 .toArray();
-        columns.set(first + i, StationColumns.decimals(sensors.get(i).column(), depths, read.rows()));
+        columns.set(
+            first + i, StationColumns.decimals(sensors.get(i).column(), depths, read.rows()));
       }
     } else if (kind == Kind.ARRIVAL) {
       columns.set(first, read.columns().get(read.columns().size() - 1));

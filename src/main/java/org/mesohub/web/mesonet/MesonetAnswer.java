@@ -307,7 +307,8 @@ public final class MesonetAnswer {
         HighFrequencyReports.remove(read, request);
       }
     }
-    StationColumns series = Objects.requireNonNull(inputs).resolve(request, found(key).site(), read);
+    StationColumns series =
+        Objects.requireNonNull(inputs).resolve(request, found(key).site(), read);
     for (Sensor sensor : series.sensors) {
       if (sensor.derived()) {
         units.put(sensor.name(), sensor.unitLabel());
@@ -462,7 +463,8 @@ public final class MesonetAnswer {
     return MinMax.member(own.json, json.shown(series).stream().map(series.sensors::get).toList());
   }
 
-  private void summarize(Product.Summary summary, Found found, StationColumns rows, ByteBuilder out) {
+  private void summarize(
+      Product.Summary summary, Found found, StationColumns rows, ByteBuilder out) {
     Site site = found.site();
     String members = summary.members(request, site, rows);
     List<Source> used = sourcesOf(rows);

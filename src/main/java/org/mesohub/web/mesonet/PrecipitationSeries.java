@@ -71,7 +71,8 @@ record PrecipitationSeries(TimeRange range) implements Product {
         .retainTimes(range::contains);
   }
 
-  private static StationColumns with(StationColumns series, String name, String unit, double[] values) {
+  private static StationColumns with(
+      StationColumns series, String name, String unit, double[] values) {
     Column column = Column.decimal(name, 0, unit);
     return series.with(
         new Sensor(name, 1, true, column), StationColumns.decimals(column, values, series.rows));

@@ -23,7 +23,9 @@ interface Product {
     return true;
   }
 
-  /** What it reads beside the requested variables; it finds them in {@link StationColumns#inputs()}. */
+  /**
+   * What it reads beside the requested variables; it finds them in {@link StationColumns#inputs()}.
+   */
   default Inputs.Kind inputs() {
     return Inputs.Kind.NONE;
   }

@@ -93,7 +93,8 @@ final class StationJson {
   }
 
   /** The same with further members, which in a summary replace the observations. */
-  void station(Found found, @Nullable StationColumns series, @Nullable String members, ByteBuilder out) {
+  void station(
+      Found found, @Nullable StationColumns series, @Nullable String members, ByteBuilder out) {
     Site site = found.site();
     if (isFeature()) {
       feature(found, series, out);
@@ -150,7 +151,8 @@ final class StationJson {
     out.append("}}");
   }
 
-  private void properties(StationColumns series, List<Integer> sensors, Site site, ByteBuilder out) {
+  private void properties(
+      StationColumns series, List<Integer> sensors, Site site, ByteBuilder out) {
     boolean list = request.kind() == Kind.TIMESERIES;
     if (list) {
       out.append(",\"date_times\":");

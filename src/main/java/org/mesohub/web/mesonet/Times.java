@@ -1,13 +1,12 @@
 package org.mesohub.web.mesonet;
 
-import org.mesohub.observation.TimeExpression;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.function.Function;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.station.Described;

@@ -298,14 +298,16 @@ final class ReportTables {
 
   /** The day that holds the record of an extreme on the dates of a period. */
   private static Optional<Period> ofDays(Period period, Figure figure) {
-    return ClimateFigures.extreme(period.daysInAllYears(figure), figure, figure.kind() == Kind.HIGHEST);
+    return ClimateFigures.extreme(
+        period.daysInAllYears(figure), figure, figure.kind() == Kind.HIGHEST);
   }
 
   /** The record of the report's period. A record day counts even if its month has no value. */
   private Optional<Period> ofYears(Figure figure, boolean highest) {
     return figure.kind() == (highest ? Kind.HIGHEST : Kind.LOWEST)
         ? ofDays(whole, figure)
-        : ClimateFigures.extreme(ClimateFigures.known(climate.years.stream(), figure), figure, highest);
+        : ClimateFigures.extreme(
+            ClimateFigures.known(climate.years.stream(), figure), figure, highest);
   }
 
   private Cell record(Optional<Period> holder, Figure figure) {

@@ -174,7 +174,10 @@ public final class Aggregate implements Spillable {
       held.set(group, column, Double.NaN);
     } else if (sums.carried(group) == null) {
       long divisor = kind == Kind.SUM || sums.isTrace(group) ? 1 : count;
-      held.set(group, column, ComputedDecimals.quotient(sums.unscaled(group), sums.scale(group), divisor));
+      held.set(
+          group,
+          column,
+          ComputedDecimals.quotient(sums.unscaled(group), sums.scale(group), divisor));
     } else {
       boolean isSum = kind == Kind.SUM;
       held.set(group, column, isSum ? sums.sum(group) : sums.mean(group, ComputedDecimals.DIGITS));

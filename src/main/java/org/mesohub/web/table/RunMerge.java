@@ -114,7 +114,8 @@ final class RunMerge {
   }
 
   /** A key's state precedes its input rows, so all states can go first. */
-  private Rows combine(@Nullable BufferedRows states, @Nullable BufferedRows input, boolean complete) {
+  private Rows combine(
+      @Nullable BufferedRows states, @Nullable BufferedRows input, boolean complete) {
     if (states != null) {
       function.merge(states.rowsHeld());
     }

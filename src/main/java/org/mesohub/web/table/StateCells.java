@@ -64,8 +64,12 @@ final class StateCells {
     }
   }
 
-  /** Clears the texts of groups that differ within a state ({@link BufferedRows#uncleared}) or from it. */
-  static void mergeTexts(Cells texts, Cells uncleared, int[] groups, BufferedRows into, int column) {
+  /**
+   * Clears the texts of groups that differ within a state ({@link BufferedRows#uncleared}) or from
+   * it.
+   */
+  static void mergeTexts(
+      Cells texts, Cells uncleared, int[] groups, BufferedRows into, int column) {
     for (int row = 0; row < groups.length; row++) {
       if (!uncleared.has(row) || !into.text(groups[row], column).equals(texts.text(row))) {
         into.clear(groups[row], column);

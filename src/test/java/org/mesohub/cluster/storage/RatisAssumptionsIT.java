@@ -52,7 +52,9 @@ import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.cluster.Trio;
 import org.mesohub.cluster.ratis.RatisSettings;
 
-/** Ratis behaviour that the log relies on: docs/development/design/016-dependency-assumptions.md. */
+/**
+ * Ratis behaviour that the log relies on: docs/development/design/016-dependency-assumptions.md.
+ */
 class RatisAssumptionsIT {
   private static final List<String> VOTERS = List.of("n1", "n2", "n3");
 

@@ -14,8 +14,8 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.station.Description;
-import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Located;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.web.Site;
 
 /** The records that embed a {@link Description}, and their codecs. */

@@ -119,7 +119,8 @@ class ListDiffTest {
           (key, own) -> {
             var twin = new StationKey(key.network().equals("net") ? "NET" : "net", key.station());
             assertThat(described().history(key))
-                .isEqualTo(RecordHistory.of(own.orElse(oracle.getOrDefault(twin, Description.NONE))));
+                .isEqualTo(
+                    RecordHistory.of(own.orElse(oracle.getOrDefault(twin, Description.NONE))));
           });
       assertThat(Snapshots.levelOf(world.state()) <= level.get()).isTrue();
     }

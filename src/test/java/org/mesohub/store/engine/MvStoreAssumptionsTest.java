@@ -28,7 +28,10 @@ import org.mesohub.store.ChunkCarver;
 import org.mesohub.store.EmbeddedMongo;
 import org.mesohub.store.EngineFixture;
 
-/** MVStore behaviour that the engine relies on: docs/development/design/016-dependency-assumptions.md. */
+/**
+ * MVStore behaviour that the engine relies on:
+ * docs/development/design/016-dependency-assumptions.md.
+ */
 class MvStoreAssumptionsTest {
   @TempDir Path folder;
 

@@ -14,9 +14,9 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
+import org.mesohub.format.read.ForwardingSink;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.SourceRules;
-import org.mesohub.format.read.ForwardingSink;
 import org.mesohub.observation.ObservationBatch;
 
 /**

@@ -33,7 +33,8 @@ public record Decoding(String subject) {
   public FormatException damaged(Throwable cause) {
     String message = cause.getMessage();
     String fallback = cause instanceof EOFException ? "it ends unexpectedly" : "invalid data";
-    String detail = message == null ? fallback : ArchiveMembers.printable(message, DETAIL_CHARS_MAX);
+    String detail =
+        message == null ? fallback : ArchiveMembers.printable(message, DETAIL_CHARS_MAX);
     return new FormatException(message(detail), 0, cause);
   }
 

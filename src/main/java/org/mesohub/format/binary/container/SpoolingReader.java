@@ -3,7 +3,8 @@ package org.mesohub.format.binary.container;
 import org.mesohub.format.FormatReader;
 
 /**
- * The base of readers that write their input to a {@link InputSpool} and read it when it is complete.
+ * The base of readers that write their input to a {@link InputSpool} and read it when it is
+ * complete.
  */
 public abstract class SpoolingReader implements FormatReader {
   private final InputSpool spool;

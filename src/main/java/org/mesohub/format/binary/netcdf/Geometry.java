@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.cf.CfVariable;
-import org.mesohub.format.table.heading.Heading;
-import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.binary.netcdf.Header.Dimension;
 import org.mesohub.format.binary.netcdf.Header.Variable;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.KeyHeadings;
 
 /**
  * How the observations of a file are arranged (CF appendix H.2): a flat table or single series, an

@@ -19,12 +19,10 @@ import org.mesohub.format.binary.cf.CfColumn;
 import org.mesohub.format.binary.cf.CfColumns;
 import org.mesohub.format.binary.cf.CfVariable;
 import org.mesohub.format.binary.cf.ValidRange;
+import org.mesohub.format.binary.container.ArchiveMembers;
 import org.mesohub.format.binary.container.CsvFeed;
 import org.mesohub.format.binary.container.Layer;
-import org.mesohub.format.binary.container.ArchiveMembers;
 import org.mesohub.format.binary.container.TextReaders;
-import org.mesohub.format.table.heading.CfFlags;
-import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.binary.netcdf.Header.Dimension;
 import org.mesohub.format.binary.netcdf.Header.Variable;
 import org.mesohub.format.binary.netcdf.Outputs.Levels;
@@ -34,6 +32,8 @@ import org.mesohub.format.binary.netcdf.TableVariables.Entry;
 import org.mesohub.format.read.AdjustedMark;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LongValues;
+import org.mesohub.format.table.heading.CfFlags;
+import org.mesohub.format.table.mapping.ColumnMapping;
 
 /** Passes the observations of a netCDF file, classic or netCDF-4, to the table reader as CSV. */
 final class NetcdfTable {
@@ -200,7 +200,8 @@ final class NetcdfTable {
           .sink()
           .warn(
               "the netCDF variable %s only numbers the stations, so their ids are %d to %d, which other files may use for other stations; mark a variable of ids with cf_role = timeseries_id, name it in a --mapping, or give the file its own --network"
-                  .formatted(ArchiveMembers.label(id.name()), (long) first, (long) first + count - 1));
+                  .formatted(
+                      ArchiveMembers.label(id.name()), (long) first, (long) first + count - 1));
     }
   }
 

@@ -1,8 +1,8 @@
 package org.mesohub.format.binary.netcdf;
 
 import org.mesohub.format.binary.container.Decoding;
-import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.InputSpool;
+import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
 import org.mesohub.format.binary.container.TextReaders;
 

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.binary.cf.CfColumn;
 import org.mesohub.format.binary.cf.CfVariable;
 import org.mesohub.format.binary.container.CsvFeed;
-import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.binary.netcdf.Header.Variable;
 import org.mesohub.format.binary.netcdf.TableRows.Output;
 import org.mesohub.format.binary.netcdf.TableRows.Stamp;
 import org.mesohub.format.binary.netcdf.TableVariables.Entry;
 import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.table.heading.CfFlags;
 
 /** Makes the columns of the CSV: one for each level of a variable and length of its time bounds. */
 final class Outputs {

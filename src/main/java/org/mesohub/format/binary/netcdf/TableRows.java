@@ -59,7 +59,8 @@ final class TableRows {
     if (heldStation != station || heldEnd != time) {
       flush();
     }
-    boolean hasInstant = (!isPadded && time != TimeCoordinate.NONE) || hasValue(instants, station, row);
+    boolean hasInstant =
+        (!isPadded && time != TimeCoordinate.NONE) || hasValue(instants, station, row);
     boolean hasPeriod = hasValue(periods, station, row);
     long end = hasPeriod && time != TimeCoordinate.NONE ? times.end(station, row) : time;
     if (hasPeriod && end == time) {

@@ -11,12 +11,12 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.cf.CfVariable;
 import org.mesohub.format.binary.container.ArchiveMembers;
-import org.mesohub.format.table.heading.Heading;
-import org.mesohub.format.table.heading.KeyHeadings;
-import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.binary.netcdf.Header.Dimension;
 import org.mesohub.format.binary.netcdf.Header.Variable;
 import org.mesohub.format.read.LongValues;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.mapping.ColumnMapping;
 
 /** Selects and names the variables of a file that become columns. */
 final class TableVariables {

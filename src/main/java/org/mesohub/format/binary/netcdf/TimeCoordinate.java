@@ -6,8 +6,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.binary.cf.CfColumns;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.binary.netcdf.Header.Variable;
+import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.Day;
 
 /** The times of the observations and their bounds (CF 7.1), in microseconds since 1970. */

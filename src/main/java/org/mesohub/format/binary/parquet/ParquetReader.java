@@ -14,8 +14,8 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.binary.container.CsvFeed;
 import org.mesohub.format.binary.container.Decoding;
-import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.InputSpool;
+import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
 import org.mesohub.format.binary.container.TextReaders;
 
@@ -118,7 +118,8 @@ public final class ParquetReader extends SpoolingReader {
     return new FormatException("input is encrypted Parquet; save it without encryption", 0);
   }
 
-  private void read(RowGroup group, Schema schema, PageMemory memory, InputSpool input, CsvFeed csv) {
+  private void read(
+      RowGroup group, Schema schema, PageMemory memory, InputSpool input, CsvFeed csv) {
     List<ParquetField> fields = schema.fields();
     List<ColumnReader> columns = new ArrayList<>();
     for (ParquetField field : fields) {

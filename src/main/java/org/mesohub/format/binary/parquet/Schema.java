@@ -50,7 +50,8 @@ final class Schema {
         String units = metadata.get(UNITS + name);
         boolean isTime = name.equals(INDEX) && kind.isTime() && !hasTime;
         fields.add(
-            new ParquetField(isTime ? "time" : name, units == null ? "" : units, leaf, element, kind));
+            new ParquetField(
+                isTime ? "time" : name, units == null ? "" : units, leaf, element, kind));
       }
       leaf += leaves(element, elements);
     }

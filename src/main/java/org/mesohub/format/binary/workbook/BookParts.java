@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
-import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.ArchiveMembers;
+import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.ZipArchive;
 import org.mesohub.format.binary.workbook.MergedRanges.Range;
 

@@ -11,10 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.read.LongValues;
 import org.mesohub.format.binary.workbook.Book.Cell;
 import org.mesohub.format.binary.workbook.Book.Style;
 import org.mesohub.format.binary.workbook.Book.Type;
+import org.mesohub.format.read.LongValues;
 
 /** Converts cells to text: numbers with Excel's 15 digits, dates as ISO 8601 local times. */
 final class CellTexts {

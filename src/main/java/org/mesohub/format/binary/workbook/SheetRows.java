@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.mesohub.format.read.LongValues;
 import org.mesohub.format.binary.workbook.Book.Cell;
 import org.mesohub.format.binary.workbook.Book.Style;
 import org.mesohub.format.binary.workbook.Book.Type;
+import org.mesohub.format.read.LongValues;
 
 /** The rows of a sheet of an .xlsx file (ECMA-376, 18.3.1). The text of formulas is skipped. */
 final class SheetRows implements Book.Rows {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.mesohub.format.binary.container.CsvFeed;
 import org.mesohub.format.binary.container.ArchiveMembers;
+import org.mesohub.format.binary.container.CsvFeed;
 import org.mesohub.format.binary.workbook.MergedRanges.Range;
 
 /**

@@ -4,8 +4,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.InputSpool;
+import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
 import org.mesohub.format.binary.container.TextReaders;
 

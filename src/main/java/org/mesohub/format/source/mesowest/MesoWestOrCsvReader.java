@@ -4,9 +4,9 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.source.contract.FusedFields;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.source.contract.FusedFields;
 import org.mesohub.format.text.LineSplitter;
 
 /**

@@ -17,7 +17,9 @@ public final class PeriodGroups {
   public static Map<Column, String> of(String text) {
     int remarks = text.indexOf(" RMK ");
     CodedReport report =
-        remarks >= 0 && CANDIDATE.matcher(text).find(remarks) ? CodedReport.parse(text, 0, 0, 0) : null;
+        remarks >= 0 && CANDIDATE.matcher(text).find(remarks)
+            ? CodedReport.parse(text, 0, 0, 0)
+            : null;
     if (report == null) {
       return Map.of();
     }

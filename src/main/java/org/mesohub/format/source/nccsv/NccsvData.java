@@ -18,12 +18,12 @@ import org.mesohub.format.binary.cf.CfColumn;
 import org.mesohub.format.binary.cf.CfColumns;
 import org.mesohub.format.binary.cf.CfVariable;
 import org.mesohub.format.binary.cf.ValidRange;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.records.TableFeed;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.mapping.ColumnMapping;
-import org.mesohub.format.read.RejectReporter;
-import org.mesohub.format.records.TableFeed;
 import org.mesohub.observation.Day;
 
 /** The data section of an NCCSV file, as a table whose first columns are the scalar variables. */

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.Table;
+import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Units;
@@ -57,7 +57,8 @@ public final class NdbcColumns {
               Collectors.toMap(
                   line -> line[0],
                   line ->
-                      new Measure(NoaaColumns.column(line[1]), line[2], Integer.parseInt(line[3]))));
+                      new Measure(
+                          NoaaColumns.column(line[1]), line[2], Integer.parseInt(line[3]))));
 
   private NdbcColumns() {}
 

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.layout.ColumnGuess.Basis;
-import org.mesohub.format.table.Table;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.Table;
+import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.InputTable;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.mapping.ColumnMapping;
-import org.mesohub.format.table.CellKinds;
-import org.mesohub.format.table.Table;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 

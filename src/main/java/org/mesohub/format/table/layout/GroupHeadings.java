@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.mesohub.format.table.heading.Heading;
-import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.KeyHeadings;
 
 /** Headings of two lines, such as "Indoor" and "Outdoor" above two columns "Temperature". */
 final class GroupHeadings {

@@ -11,7 +11,8 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 
 /** The amounts and extremes of an IEM download that only its {@code metar} column has. */
-record IemRemarks(int index, boolean hasHourlyAmounts, boolean inFahrenheit) implements FieldReader {
+record IemRemarks(int index, boolean hasHourlyAmounts, boolean inFahrenheit)
+    implements FieldReader {
   private static final String FAHRENHEIT = "[degF]";
 
   IemRemarks(Table table) {

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.mesohub.format.table.heading.ColumnNames;
-import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.CellWriter;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.Heading;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 

@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
-import org.mesohub.format.source.campbell.TableInterval;
-import org.mesohub.format.table.mapping.TimeConvention;
 import org.mesohub.format.read.LocalTimeResolver;
+import org.mesohub.format.source.campbell.TableInterval;
 import org.mesohub.format.table.CellWriter;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TimeField;
+import org.mesohub.format.table.mapping.TimeConvention;
 import org.mesohub.observation.Day;
 
 /** Plans the times and intervals of a mapped table. */

@@ -12,9 +12,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.table.Table;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
-import org.mesohub.format.table.Table;
 import org.mesohub.observation.Column;
 
 /**

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.table.heading.Heading;
-import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.source.noaa.Positions;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.observation.Column;
 import org.mesohub.station.Description.Field;
 

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.read.TableCellParser;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.Synonyms;
 import org.mesohub.format.table.layout.ColumnGuess.Basis;
-import org.mesohub.format.read.TableCellParser;
-import org.mesohub.format.table.Table;
-import org.mesohub.format.table.TableRow;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
 

@@ -14,12 +14,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
-import org.mesohub.format.table.heading.Heading;
-import org.mesohub.format.table.heading.HeadingVocabulary;
-import org.mesohub.format.table.heading.KeyHeadings;
-import org.mesohub.format.table.layout.ColumnGuess.Basis;
-import org.mesohub.format.table.mapping.ColumnMapping;
-import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.FieldReader;
@@ -34,6 +28,12 @@ import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TextField;
 import org.mesohub.format.table.TimeField;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.layout.ColumnGuess.Basis;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnMapping.Role;
 
 /**
  * Plans a table by its headings alone: Mesohub's own CSV, its HTTP tables, and anybody's CSV with

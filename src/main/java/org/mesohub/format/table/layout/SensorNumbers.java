@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.read.TableCellParser;
+import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.Column;
 
 /** Keeps the columns of a table apart: a second one of the same quantity is a further sensor. */

@@ -9,15 +9,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.table.heading.Heading;
-import org.mesohub.format.table.heading.HeadingVocabulary;
-import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.observation.Column;
 import org.mesohub.station.Description.Field;
 

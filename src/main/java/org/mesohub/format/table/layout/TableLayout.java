@@ -2,11 +2,11 @@ package org.mesohub.format.table.layout;
 
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.Column;
 
 /** A format of delimited tables. Stateless; {@link TableLayouts} lists them. */

@@ -13,8 +13,6 @@ import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
-import org.mesohub.format.table.mapping.ColumnMapping;
-import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.table.Table;
@@ -22,6 +20,8 @@ import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TableSettings;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.text.LineCutter;
 
 /** Makes the reader of a delimited table: by its mapping, a known layout, or its headings. */

@@ -7,8 +7,6 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.table.heading.KeyHeadings;
-import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.KeyField;
@@ -18,6 +16,8 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
+import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.mapping.ColumnMapping;
 
 /**
  * TOA5 tables of Campbell Scientific loggers. Four header lines give the logger, and the names,

@@ -11,9 +11,9 @@ import org.mesohub.format.text.LineRules;
 import org.mesohub.observation.Column;
 
 /**
- * A description of a table; docs/formats/mappings.md has the syntax. Columns are named by their heading, or
- * as {@code $1}, {@code $2} and so on. A mapping with settings alone leaves the columns to be
- * detected.
+ * A description of a table; docs/formats/mappings.md has the syntax. Columns are named by their
+ * heading, or as {@code $1}, {@code $2} and so on. A mapping with settings alone leaves the columns
+ * to be detected.
  *
  * @param roles by {@link Role}, the columns that hold it; several are joined
  * @param roleConstants by {@link Role}, its text for all rows

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.mapping;
 
-import org.mesohub.observation.TimeExpression;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,9 +16,10 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.read.LocalTimeResolver;
+import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.text.LineRules;
+import org.mesohub.observation.TimeExpression;
 
 /** Parses the lines of a mapping that describe a producer's conventions rather than columns. */
 final class RuleParser {
@@ -182,7 +182,8 @@ final class RuleParser {
     } else if (value.matches("(?i)day|month|1 *d(ays?)?")) {
       isDaily = true;
       seconds = value.equalsIgnoreCase("month") ? ColumnNames.MONTH_SECONDS : 86_400;
-    } else if (duration > 0 && duration <= Integer.MAX_VALUE) { seconds = (int) duration;
+    } else if (duration > 0 && duration <= Integer.MAX_VALUE) {
+      seconds = (int) duration;
     } else {
       throw badLine.apply("has the interval '" + value + "'; use 30s, 10m, 1h, day or month");
     }
