@@ -37,7 +37,7 @@ public final class CheckSkill implements Observations {
   private static final Column TEMPERATURE = Column.decimal("air_temperature", 0, "Cel");
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy/MM/ddHHmm' UTC'");
 
-  private final List<Site> sites = new ArrayList<>();
+  private final List<CheckedSite> sites = new ArrayList<>();
   private final List<float[]> original = new ArrayList<>();
   private final long start;
   private final int hours;
@@ -60,7 +60,7 @@ public final class CheckSkill implements Observations {
       for (Path file : files) {
         if (file.getFileName().toString().contains("_" + cells[0] + "_")) {
           sites.add(
-              new Site(
+              new CheckedSite(
                   new StationKey("inmet", cells[0]),
                   TimeRange.ALL,
                   year,
@@ -124,8 +124,8 @@ public final class CheckSkill implements Observations {
   /** By station and hour, the check that reported a value. A step counts for its flagged side. */
   private Check[][] run(int from, int to) {
     var reported = new Check[values.length][hours];
-    List<StationKey> keys = sites.stream().map(Site::station).toList();
-    new Checks(this, sites, List.of())
+    List<StationKey> keys = sites.stream().map(CheckedSite::station).toList();
+    new CheckSuite(this, sites, List.of())
         .run(
             station -> true,
             Set.of(TEMPERATURE.variable()),

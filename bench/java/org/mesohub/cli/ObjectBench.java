@@ -164,7 +164,7 @@ final class ObjectBench {
     }
     long start = System.nanoTime();
     var header = PutObjectHeader.newBuilder().setId(id).setToken("t").build();
-    new ObjectUpload(node, sent -> {})
+    new UploadAttempt(node, sent -> {})
         .send(header, new java.io.SequenceInputStream(Collections.enumeration(streams)));
     double put = mib * 1e9 / (System.nanoTime() - start);
     start = System.nanoTime();

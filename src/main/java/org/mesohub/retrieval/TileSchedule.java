@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.concurrent.Backoff;
 import org.mesohub.heap.Deferral;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
@@ -53,7 +54,7 @@ final class TileSchedule implements Preparer.Step {
 
   static final Duration PATCH_WINDOW = Duration.ofSeconds(30);
 
-  private record Failure(long nanos, long delayNanos) {}
+  private record Failure(long nanos, long delayNanos, Backoff backoff) {}
 
   private final Supplier<Room> room;
   private final Executor helper;
@@ -167,11 +168,12 @@ final class TileSchedule implements Preparer.Step {
     } catch (IOException | RuntimeException e) {
       checkpoint.run(); // a shutdown or a load may have caused the failure
       Failure last = failures.get(period);
-      long delay =
+      Backoff backoff =
           last == null
-              ? RETRY_DELAY.toNanos()
-              : Math.min(RETRY_DELAY_MAX.toNanos(), 2 * last.delayNanos);
-      failures.put(period, new Failure(nanos.getAsLong(), delay));
+              ? new Backoff(RETRY_DELAY.toNanos(), RETRY_DELAY_MAX.toNanos())
+              : last.backoff;
+      long delay = backoff.next();
+      failures.put(period, new Failure(nanos.getAsLong(), delay, backoff));
       LOG.warn(
           "cannot build tiles of {} to {} ({}); queries read chunks, and it is retried in {} s",
           period.firstDay(),

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.TimeExpression;
 
 /**
  * The metadata of a station: one text for each {@link Field}, empty where it is unknown. Immutable.
@@ -96,10 +97,18 @@ public record Description(List<String> texts) {
             : !old.equals(text));
   }
 
-  /** Trims the name and collapses its runs of blanks, which fixed-width lists leave behind. */
+  /**
+   * Trims the name and collapses its runs of blanks, which fixed-width lists leave behind. Spells a
+   * zone such as {@code utc} as older releases read it.
+   */
   public Description normalized() {
     String name = BLANKS.matcher(get(Field.NAME).strip()).replaceAll(" ");
-    return from(field -> field == Field.NAME ? name : get(field));
+    String given = get(Field.TIME_ZONE);
+    String zone =
+        given.matches("utc|[0-9:]+")
+            ? TimeExpression.zone(given).map(ZoneId::getId).orElse(given)
+            : given;
+    return from(field -> field == Field.NAME ? name : field == Field.TIME_ZONE ? zone : get(field));
   }
 
   /** Why a text or the time zone is invalid; null if all are valid. */

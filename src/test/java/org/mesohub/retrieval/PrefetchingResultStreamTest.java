@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.ObservationBatch;
@@ -92,6 +93,13 @@ class PrefetchingResultStreamTest {
       HeapPool.PROCESS.makeRoom(0);
     }
     assertThat(HeapPool.PROCESS.freeBytes()).isGreaterThanOrEqualTo(free);
+  }
+
+  @Test
+  void aResultThatIsClosedEarlyDoesNotLookComplete() {
+    var stream = answer(new Numbered());
+    assertThatThrownBy(() -> ResultDrain.into(stream, batch -> stream.close()).await())
+        .hasMessageContaining("cancelled");
   }
 
   private static int rows(PrefetchingResultStream stream) {
