@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.mesohub.format.table.layout.GhcnhTest;
-import org.mesohub.format.table.layout.IsdTest;
-import org.mesohub.format.table.layout.LcdTest;
-import org.mesohub.format.table.layout.NdbcTest;
-import org.mesohub.format.table.layout.UscrnTest;
+import org.mesohub.format.table.layout.providers.GhcnhTest;
+import org.mesohub.format.table.layout.providers.IsdTest;
+import org.mesohub.format.table.layout.providers.LcdTest;
+import org.mesohub.format.table.layout.providers.NdbcTest;
+import org.mesohub.format.table.layout.providers.UscrnTest;
 
 /** The tables of NOAA's archives, with and without the zone that some of them need. */
 class ArchivesFuzz {

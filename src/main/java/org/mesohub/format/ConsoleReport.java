@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.heading.SenderNames;
-import org.mesohub.format.table.layout.LoneHeading;
+import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.text.DecimalParser;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.Column;

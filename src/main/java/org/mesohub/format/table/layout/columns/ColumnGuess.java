@@ -1,0 +1,117 @@
+package org.mesohub.format.table.layout.columns;
+
+import java.util.Optional;
+import java.util.Set;
+import org.mesohub.format.MappedVariables;
+import org.mesohub.format.read.TableCellParser;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.UnitNames;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
+
+/**
+ * What a heading alone says about its column.
+ *
+ * @param column the column; of a {@link Basis#NONE} heading, one of its own name
+ */
+public record ColumnGuess(Column column, Basis basis) {
+  /** Names that query results use for their own columns. */
+  static final Set<String> RESERVED =
+      Set.of("commit", "commit_time", "cluster", "source", "licence", "failed_checks");
+
+  public enum Basis {
+    /** A label or MesoWest code, as Mesohub's CSV has. */
+    EXACT,
+    /** A name in the dictionary or the vocabulary. */
+    NAME,
+    NONE
+  }
+
+  /**
+   * @param own whether any label is to be taken as it stands
+   * @param hasCodes whether the table uses the codes of MesoWest or IEM, so that "gust" is one too
+   */
+  public static ColumnGuess of(Heading heading, boolean own, boolean hasCodes) {
+    Optional<Column> exact =
+        ColumnNames.label(heading.text())
+            .filter(label -> own || isCertain(label, heading))
+            .or(() -> labelWithUnit(heading))
+            .or(
+                () ->
+                    heading.unit().isEmpty() && (hasCodes || (own && heading.text().equals("GUST")))
+                        ? ColumnNames.code(heading.text())
+                        : Optional.empty());
+    if (exact.isPresent()) {
+      return new ColumnGuess(exact.get(), Basis.EXACT);
+    }
+    return ColumnNames.dictionary(heading)
+        .or(() -> HeadingVocabulary.column(heading))
+        .or(() -> codeWithUnit(heading))
+        .map(column -> new ColumnGuess(column, Basis.NAME))
+        .orElseGet(() -> unknown(heading));
+  }
+
+  /** Whether a label is more than a name with a unit in square brackets. */
+  private static boolean isCertain(Column label, Heading heading) {
+    return !heading.text().endsWith("]") || label.unit().isEmpty();
+  }
+
+  /** A label that is followed by its own unit once more. */
+  private static Optional<Column> labelWithUnit(Heading heading) {
+    return ColumnNames.label(heading.name())
+        .filter(label -> !label.unit().isEmpty())
+        .filter(
+            label ->
+                UnitNames.code(heading.unit(), label.unit()).equals(Optional.of(label.unit())));
+  }
+
+  private static Optional<Column> codeWithUnit(Heading heading) {
+    return ColumnNames.code(heading.name())
+        .filter(column -> ColumnNames.isDistinctCode(heading.name()))
+        .flatMap(
+            column ->
+                UnitNames.code(heading.unit(), column.unit())
+                    .map(unit -> TableCellParser.withUnit(column, unit)));
+  }
+
+  /** Keeps the heading's own name, unless that is a variable in a unit that it cannot have. */
+  public static ColumnGuess unknown(Heading heading) {
+    Column custom = ColumnNames.custom(heading.name(), heading.unit(), ValueKind.DECIMAL);
+    if (RESERVED.contains(custom.variable())
+        || VariableDictionary.variable(custom.variable()).isPresent()) {
+      custom = ColumnNames.custom(custom.variable() + "_column", heading.unit(), ValueKind.DECIMAL);
+    }
+    return new ColumnGuess(custom, Basis.NONE);
+  }
+
+  /** Whether a mapping would take the label of a column for another one, as Visibility[]. */
+  public static boolean isAlias(Column column) {
+    try {
+      return !MappedVariables.column(ColumnNames.describe(column)).equals(Optional.of(column));
+    } catch (IllegalArgumentException e) {
+      return true;
+    }
+  }
+
+  public boolean lacksUnit() {
+    return column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT) && basis == Basis.NAME;
+  }
+
+  public ColumnGuess with(Column other) {
+    return new ColumnGuess(other, basis);
+  }
+
+  /** The same column for values of a kind; text has no unit. */
+  public static Column ofKind(Column column, ValueKind kind) {
+    return new Column(
+        column.variable(),
+        column.level(),
+        column.sensor(),
+        column.intervalSeconds(),
+        kind == ValueKind.TEXT ? "" : column.unit(),
+        kind);
+  }
+}

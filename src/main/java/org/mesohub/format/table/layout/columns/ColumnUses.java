@@ -1,0 +1,122 @@
+package org.mesohub.format.table.layout.columns;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.InputTable;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ValueKind;
+
+/** Records what a planner does with each column, and builds the {@link InputTable} on demand. */
+public final class ColumnUses {
+  public static final String DETECTED = "columns : detected";
+
+  /** Names that a mapping would read as its own syntax. */
+  private static final Pattern RESERVED = Pattern.compile("[\\p{Cntrl}*]| [+|] |^\\?$");
+
+  private static final int EXAMPLES = 3;
+
+  private final Table table;
+  private final Map<Integer, Use> byIndex = new HashMap<>();
+
+  /** The variables of a long or wide table, by reference. */
+  private final Map<String, Use> byName = new LinkedHashMap<>();
+
+  private final List<String> settings = new ArrayList<>();
+
+  /** What is done with one column; initially nothing. */
+  public static final class Use {
+    private String role = "";
+    private int part;
+    public @Nullable Column target;
+    public String doubt = "";
+  }
+
+  public ColumnUses(Table table) {
+    this.table = table;
+  }
+
+  /** How a mapping names a column. */
+  public String reference(int index) {
+    String name = table.name(index);
+    boolean usable =
+        !name.isEmpty()
+            && table.hasWrittenNames()
+            && Collections.frequency(table.names(), name) == 1
+            && !RESERVED.matcher(name).find();
+    return usable ? name : "$" + (index + 1);
+  }
+
+  public Use of(int index) {
+    return byIndex.computeIfAbsent(index, any -> new Use());
+  }
+
+  /** A variable that a cell or a pattern of headings names. */
+  public Use ofName(String reference) {
+    return byName.computeIfAbsent(reference, any -> new Use());
+  }
+
+  public void role(String role, int... indexes) {
+    for (int part = 0; part < indexes.length; part++) {
+      Use use = of(indexes[part]);
+      use.role = role;
+      use.part = part;
+    }
+  }
+
+  /** Adds a line of the mapping that corrects this table; without any, it cannot be corrected. */
+  public void setting(String line) {
+    settings.add(line);
+  }
+
+  public InputTable build() {
+    return build("");
+  }
+
+  /**
+   * @param draft the mapping that a refusal offers
+   */
+  public InputTable build(String draft) {
+    boolean isWide =
+        byName.keySet().stream().anyMatch(name -> name.startsWith(ColumnMapping.WILDCARD));
+    List<InputTable.Source> columns = new ArrayList<>();
+    for (int i = 0; i < table.width(); i++) {
+      if (byIndex.containsKey(i) || (!settings.isEmpty() && !isWide)) {
+        List<String> cells = table.values(i);
+        Use use = byIndex.getOrDefault(i, new Use());
+        columns.add(source(table.name(i), reference(i), table.heading(i), cells, use));
+      }
+    }
+    byName.forEach(
+        (name, use) -> columns.add(source(name, name, Heading.of(name), List.of(), use)));
+    return new InputTable(List.copyOf(settings), columns, draft);
+  }
+
+  private static InputTable.Source source(
+      String name, String reference, Heading heading, List<String> cells, Use use) {
+    boolean isText = CellKinds.content(cells) == CellKinds.Content.TEXT;
+    Column own = ColumnGuess.unknown(heading).column();
+    if (ColumnGuess.isAlias(own)) {
+      own = ColumnNames.custom(own.variable() + "_column", heading.unit(), ValueKind.DECIMAL);
+    }
+    return new InputTable.Source(
+        name,
+        reference,
+        cells.stream().filter(cell -> !cell.isEmpty()).limit(EXAMPLES).toList(),
+        use.role,
+        use.part,
+        use.target,
+        ColumnGuess.ofKind(own, isText ? ValueKind.TEXT : ValueKind.DECIMAL),
+        use.doubt);
+  }
+}

@@ -1,0 +1,46 @@
+package org.mesohub.format.table.layout.plain;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.KeyHeadings;
+
+/** Headings of two lines, such as "Indoor" and "Outdoor" above two columns "Temperature". */
+final class GroupHeadings {
+  private static final Pattern INDOOR = Pattern.compile("(?i)in(door|side)");
+
+  private GroupHeadings() {}
+
+  /** The table with both lines as its names, if the lower one alone would mislead. */
+  static Table joined(Table table) {
+    List<TableRow> above = table.preamble();
+    if (above.isEmpty()) {
+      return table;
+    }
+    TableRow groups = above.get(above.size() - 1);
+    List<String> words = groups.cells().stream().filter(cell -> !cell.isEmpty()).toList();
+    boolean misleads =
+        new HashSet<>(table.names()).size() < table.width()
+            || words.stream().anyMatch(INDOOR.asMatchPredicate());
+    if (!misleads
+        || words.size() < 2
+        || groups.isComment()
+        || words.stream().anyMatch(CellKinds::isValue)) {
+      return table;
+    }
+    List<String> names = new ArrayList<>();
+    String group = "";
+    for (int i = 0; i < table.width(); i++) {
+      // A merged cell is written once, in its first column.
+      group = groups.cell(i).isEmpty() ? group : groups.cell(i);
+      boolean isTime = KeyHeadings.isOnlyTime(Heading.of(table.name(i)));
+      names.add(isTime ? table.name(i) : (group + " " + table.name(i)).strip());
+    }
+    return table.withNames(names);
+  }
+}

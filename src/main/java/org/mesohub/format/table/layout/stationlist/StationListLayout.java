@@ -1,0 +1,195 @@
+package org.mesohub.format.table.layout.stationlist;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.read.TableCellParser;
+import org.mesohub.format.table.KeyField;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableLayout;
+import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.TableSample;
+import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.layout.columns.ColumnGuess;
+import org.mesohub.format.table.layout.columns.ColumnReport;
+import org.mesohub.observation.Column;
+import org.mesohub.station.Description.Field;
+
+/**
+ * Station lists, read by their headings: a table that names stations and has neither a time nor an
+ * observed variable. That covers {@code mesohub stations}, MesoWest's {@code mesowest_csv.tbl},
+ * {@code catalog.csv} and wis2box.
+ */
+public final class StationListLayout implements TableLayout {
+  private static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
+
+  private static final List<String> IDS =
+      Stream.concat(
+              KeyHeadings.STATION.stream(),
+              Stream.of("id", "code", "site", "stationname", "sitename", "name"))
+          .toList();
+
+  private static final Map<Field, List<String>> TEXTS =
+      Map.of(
+          Field.NAME, List.of("name", "stationname", "sitename", "description", "location"),
+          Field.STATE, List.of("state", "province", "region"),
+          Field.COUNTRY, List.of("country", "countrycode", "ctry", "territoryname"),
+          Field.NETWORK_NAME, List.of("networkname", "mesonet"),
+          Field.STATUS, List.of("status", "active"),
+          Field.TIME_ZONE, List.of("timezone", "tz", "tzname"));
+
+  /** Headings of the lists that do not quote their names. */
+  private static final List<String> UNQUOTED_LISTS = List.of("mesowestnetworkid", "agl");
+
+  /** Headings of the lists whose format defines elevations as metres. */
+  private static final List<String> METRIC_LISTS =
+      List.of("mesowestnetworkid", "agl", "wigosstationidentifier", "iemnetwork");
+
+  /** Dates that belong to a station rather than to an observation. */
+  private static final Pattern LIFETIME =
+      Pattern.compile(
+          ".*(zone|start|begin|end|first|last|from|since|until|install|open|close|creat|updat).*");
+
+  /** Equipment and its dates: {@code wind_sensor_height}, {@code calibration_date}. */
+  private static final Pattern EQUIPMENT =
+      Pattern.compile(
+          ".*(sensor(height(m|cm|ft)?|model|type|serial(number)?)|model|serial(no|number)?)"
+              + "|.*(calibrat|inspect|commission|establish|maintenance).*");
+
+  @Override
+  public @Nullable Table find(TableSample sample) {
+    Table table = sample.likeliest();
+    if (table == null || table.indexOfKey(IDS) < 0) {
+      return null;
+    }
+    int positions = 0;
+    // A long table of observations may have the columns of a period too.
+    boolean hasValues = table.indexOfKey(List.of("value")) >= 0;
+    for (Heading heading : table.headings()) {
+      ColumnGuess guess = ColumnGuess.of(heading, false, false);
+      if (POSITION.contains(guess.column().variable())) {
+        positions++;
+      } else if (!hasValues && isOfStation(heading)) {
+        continue;
+      } else if (guess.basis() != ColumnGuess.Basis.NONE
+          || Set.of("year", "yyyy", "yr").contains(heading.key())
+          || (KeyHeadings.isTime(heading) && !LIFETIME.matcher(heading.key()).matches())) {
+        return null;
+      }
+    }
+    boolean namesStations =
+        table.indexOfKey(List.of("network")) >= 0
+            && table.indexOfKey(List.of("name", "timezone")) >= 0;
+    return positions >= 2 || namesStations || hasOnlyRecords(table) ? withUnits(table) : null;
+  }
+
+  /** Whether a heading is about a station, although it may name a time or a variable. */
+  private static boolean isOfStation(Heading heading) {
+    return ListColumns.Role.of(heading) != null || EQUIPMENT.matcher(heading.key()).matches();
+  }
+
+  /**
+   * Whether a table without positions has a dated or further record, and no unknown column. A mere
+   * "id", "code" or "name" may be that of anything, as in a legend of flags.
+   */
+  private static boolean hasOnlyRecords(Table table) {
+    int id = table.indexOfKey(IDS);
+    if (Set.of("id", "code", "name").contains(table.heading(id).key())) {
+      return false;
+    }
+    List<Heading> rest =
+        table.headings().stream().filter(heading -> !heading.equals(table.heading(id))).toList();
+    return rest.stream().anyMatch(heading -> ListColumns.Role.of(heading) != null)
+        && rest.stream()
+            .allMatch(
+                heading ->
+                    ListColumns.Role.of(heading) != null
+                        || position(heading).isPresent()
+                        || KeyHeadings.NETWORK.contains(heading.key())
+                        || TEXTS.values().stream().anyMatch(keys -> keys.contains(heading.key())));
+  }
+
+  private static Optional<Column> position(Heading heading) {
+    return HeadingVocabulary.column(heading).filter(column -> POSITION.contains(column.variable()));
+  }
+
+  /** A station without a position has no values either, but it has an id. */
+  private static Table withUnits(Table table) {
+    TableRow next = table.next();
+    boolean hasId = next != null && next.cell(table.indexOfKey(IDS)).matches(".*[\\p{L}0-9].*");
+    return hasId ? table : table.withUnitRowIfAny();
+  }
+
+  @Override
+  public TableSection open(Table table) {
+    // Here "name" is that of a property, and would replace the station's.
+    if (Stream.of("kind", "name", "value").allMatch(key -> table.indexOfKey(List.of(key)) >= 0)) {
+      throw new FormatException(
+          "this table has a line for each property of a station, as 'mesohub station show' writes;"
+              + " a station list needs a column for each, as 'mesohub stations -f csv' writes",
+          0);
+    }
+    int id = table.indexOfKey(IDS);
+    int network = table.indexOfKey(KeyHeadings.NETWORK);
+    var list =
+        new StationListSection(
+            table,
+            KeyField.station(table.context(), id),
+            network < 0
+                ? KeyField.network(table.context())
+                : KeyField.network(table.context(), network));
+    var report = new ColumnReport(table);
+    report.role("the station", id);
+    TEXTS.forEach((field, keys) -> list.text(field, table.indexOfKey(keys), ""));
+    for (int i = 0; i < table.width(); i++) {
+      Optional<Column> column = position(table.heading(i));
+      if (column.isPresent()) {
+        position(table, i, column.get(), list, report);
+      }
+    }
+    if (table.indexOfKey(UNQUOTED_LISTS) >= 0) {
+      list.allowUnquotedNames();
+    } else if (!table.hasAll("network", "station")) {
+      report.send();
+    }
+    list.others(List.of(id, network), Map.of(), computed(table));
+    return list;
+  }
+
+  /** The columns of {@code mesohub stations} that summarize a station's rows. */
+  private static Set<Integer> computed(Table table) {
+    return table.hasAll("network", "station", "first", "last", "rows")
+        ? Stream.of("first", "last", "rows", "source", "variables")
+            .map(table::indexOf)
+            .collect(Collectors.toSet())
+        : Set.of();
+  }
+
+  private static void position(
+      Table table, int index, Column given, StationListSection list, ColumnReport report) {
+    Column column = given;
+    if (column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)) {
+      if (table.indexOfKey(METRIC_LISTS) < 0) {
+        table
+            .context()
+            .sink()
+            .warn(
+                "column '%s' has no unit and is stored only as an attribute: rename it to elevation_m or elevation_ft"
+                    .formatted(table.name(index)));
+        return;
+      }
+      column = TableCellParser.withUnit(column, "m");
+    }
+    list.position(index, column);
+    report.column(index, column);
+  }
+}
