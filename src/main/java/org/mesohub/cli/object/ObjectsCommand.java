@@ -11,10 +11,9 @@ import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.cli.option.RangeOptions;
 import org.mesohub.cli.option.ScopeOption;
-import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.StaleOption;
-import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.ProtoJson;
@@ -42,24 +41,13 @@ public final class ObjectsCommand implements Callable<Integer> {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
+  @Mixin RangeOptions range = new RangeOptions();
 
   @Parameters(
       arity = "0..1",
       paramLabel = "PREFIX",
       description = "Id prefix (default: all objects).")
   String prefix = "";
-
-  @Option(
-      names = "--from",
-      paramLabel = "TIME",
-      description = "Start time, inclusive (default: unbounded).")
-  @Nullable String from;
-
-  @Option(
-      names = "--to",
-      paramLabel = "TIME",
-      description = "End time, exclusive (default: unbounded).")
-  @Nullable String to;
 
   @Option(
       names = "--media-type",
@@ -79,19 +67,14 @@ public final class ObjectsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    long now = SelectionOptions.nowMicros();
+    TimeRange bounds = range.bounds();
     var request =
         ListObjectsRequest.newBuilder()
             .setPrefix(prefix)
             .setMediaType(mediaType)
             .setMaxStalenessMs(stale.millis())
             .setScope(scope.value());
-    if (from != null || to != null) {
-      request
-          .setFromUs(
-              from == null ? TimeRange.TIME_MIN_MICROS : TimeArgument.bound("--from", from, now))
-          .setToUs(to == null ? TimeRange.TIME_END_MICROS : TimeArgument.bound("--to", to, now));
-    }
+    request.setFromUs(bounds.fromMicros()).setToUs(bounds.toMicros());
     boolean json = "ndjson".equals(format);
     var listing =
         new ListOutput(

@@ -10,10 +10,9 @@ import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.cli.option.RangeOptions;
 import org.mesohub.cli.option.ScopeOption;
-import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.StaleOption;
-import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.DayInfo;
@@ -35,18 +34,7 @@ public final class DaysCommand implements Callable<Integer> {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
-
-  @Option(
-      names = "--from",
-      paramLabel = "TIME",
-      description = "Start time, inclusive (default: unbounded).")
-  @Nullable String from;
-
-  @Option(
-      names = "--to",
-      paramLabel = "TIME",
-      description = "End time, exclusive (default: unbounded).")
-  @Nullable String to;
+  @Mixin RangeOptions range = new RangeOptions();
 
   @Option(
       names = {"--format", "-f"},
@@ -60,13 +48,9 @@ public final class DaysCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    long now = SelectionOptions.nowMicros();
+    TimeRange bounds = range.bounds();
     var request = DaysRequest.newBuilder();
-    if (from != null || to != null) {
-      request.setFromUs(
-          from == null ? TimeRange.TIME_MIN_MICROS : TimeArgument.bound("--from", from, now));
-      request.setToUs(to == null ? TimeRange.TIME_END_MICROS : TimeArgument.bound("--to", to, now));
-    }
+    request.setFromUs(bounds.fromMicros()).setToUs(bounds.toMicros());
     var listing = new ListOutput(console, format, "day", "rows", "version", "networks");
     try (NodeClient client = connection.connect(console);
         var answer =

@@ -4,6 +4,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.terminal.Csv;
 import org.mesohub.format.FormulaGuard;
+import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Reject;
 import org.mesohub.proto.v1.RejectsRequest;
@@ -33,7 +34,7 @@ final class RejectsListing {
     for (Reject r : rejects.getRejectsList()) {
       out.row(
           r.getPutId(),
-          Csv.time(r.getTimeUs()),
+          Timestamps.format(r.getTimeUs()),
           r.getSource(),
           Long.toString(r.getLine()),
           r.getReason(),

@@ -16,11 +16,11 @@ import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StaleOption;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.Csv;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.Circle;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
@@ -233,8 +233,8 @@ public final class StationsCommand implements Callable<Integer> {
       s.getLatitude(),
       s.getLongitude(),
       s.getElevationM(),
-      s.getRows() == 0 ? "" : Csv.time(s.getFirstUs()),
-      s.getRows() == 0 ? "" : Csv.time(s.getLastUs()),
+      s.getRows() == 0 ? "" : Timestamps.format(s.getFirstUs()),
+      s.getRows() == 0 ? "" : Timestamps.format(s.getLastUs()),
       Long.toString(s.getRows()),
       s.getName(),
       s.getState(),
@@ -259,7 +259,7 @@ public final class StationsCommand implements Callable<Integer> {
       listing.row(
           station.getStation().getNetwork(),
           station.getStation().getId(),
-          Csv.time(place.getSinceUs()),
+          Timestamps.format(place.getSinceUs()),
           Double.toString(place.getLatitude()),
           Double.toString(place.getLongitude()));
     }
@@ -276,7 +276,7 @@ public final class StationsCommand implements Callable<Integer> {
         listing.row(
             station.getStation().getNetwork(),
             station.getStation().getId(),
-            since == TimeRange.TIME_MIN_MICROS ? "" : Csv.time(since),
+            since == TimeRange.TIME_MIN_MICROS ? "" : Timestamps.format(since),
             site.get(0),
             site.get(1));
       }

@@ -3,7 +3,6 @@ package org.mesohub.cli.terminal;
 import java.nio.charset.StandardCharsets;
 import org.mesohub.format.CsvText;
 import org.mesohub.format.FormulaGuard;
-import org.mesohub.observation.Timestamps;
 
 /** Small listings as CSV (RFC 4180 with line feeds). */
 public final class Csv {
@@ -22,11 +21,6 @@ public final class Csv {
           .append(new String(CsvText.field(cells[i], guard), StandardCharsets.UTF_8));
     }
     text.append('\n');
-  }
-
-  /** ISO 8601, empty for 0. */
-  public static String time(long micros) {
-    return micros == 0 ? "" : Timestamps.format(micros);
   }
 
   @Override

@@ -191,7 +191,7 @@ final class TableCall {
     return caches
         .stations(exchange)
         .plausible(exchange, schema.known)
-        .map(known -> find(known).filter(one -> one.lastMicros() != 0).orElse(schema.dataset))
+        .map(known -> find(known).filter(Dataset::hasTimes).orElse(schema.dataset))
         .map(dataset -> new Schema(dataset, schema.stored, schema.known));
   }
 

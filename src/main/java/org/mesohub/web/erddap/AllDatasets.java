@@ -116,7 +116,7 @@ public final class AllDatasets {
   }
 
   private static long micros(String name, Dataset dataset) {
-    if (dataset.lastMicros() == 0) {
+    if (!dataset.hasTimes()) {
       return Cells.Times.MISSING;
     }
     return name.equals("minTime") ? dataset.firstMicros() : dataset.lastMicros();

@@ -74,7 +74,7 @@ final class Attributes {
     all.put("standard_name_vocabulary", "CF Standard Name Table v79");
     all.put("subsetVariables", String.join(", ", TableRequest.STATION));
     all.put("summary", summary(dataset));
-    if (dataset.lastMicros() != 0) {
+    if (dataset.hasTimes()) {
       all.put("time_coverage_end", Timestamps.format(dataset.lastMicros()));
       all.put("time_coverage_start", Timestamps.format(dataset.firstMicros()));
     }
@@ -135,7 +135,7 @@ final class Attributes {
     switch (column.source()) {
       case TIME -> {
         all.put("_CoordinateAxisType", "Time");
-        if (dataset.lastMicros() != 0) {
+        if (dataset.hasTimes()) {
           all.put(
               "actual_range",
               new double[] {dataset.firstMicros() / 1e6, dataset.lastMicros() / 1e6});

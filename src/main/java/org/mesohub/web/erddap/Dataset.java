@@ -39,6 +39,7 @@ import org.mesohub.web.table.UnknownColumn;
  * @param variables dictionary ids of what its stations have values of
  * @param warning why this description may be incomplete; empty when it is complete
  * @param about what the configuration says of it
+ * @param hasTimes whether the two times are those of rows, which may be at 0
  */
 public record Dataset(
     String id,
@@ -50,7 +51,8 @@ public record Dataset(
     List<Double> extent,
     Set<String> variables,
     String warning,
-    @Internal(shared = true) NetworkDescription about) {
+    @Internal(shared = true) NetworkDescription about,
+    @Internal(shared = true) boolean hasTimes) {
   /** Id of the dataset with everything. */
   public static final String ALL = "observations";
 
@@ -85,7 +87,8 @@ public record Dataset(
         extent,
         variables,
         warning,
-        NetworkDescription.NONE);
+        NetworkDescription.NONE,
+        firstMicros != 0 || lastMicros != 0);
   }
 
   /** A dataset whose description is complete. */
@@ -104,7 +107,17 @@ public record Dataset(
   /** This dataset with a warning at the start of its summary. */
   public Dataset withWarning(String text) {
     return new Dataset(
-        id, network, title, stations, firstMicros, lastMicros, extent, variables, text, about);
+        id,
+        network,
+        title,
+        stations,
+        firstMicros,
+        lastMicros,
+        extent,
+        variables,
+        text,
+        about,
+        hasTimes);
   }
 
   /**
@@ -148,7 +161,17 @@ public record Dataset(
   private Dataset with(NetworkDescription other) {
     String called = other.title().isEmpty() ? title : other.title();
     return new Dataset(
-        id, network, called, stations, firstMicros, lastMicros, extent, variables, warning, other);
+        id,
+        network,
+        called,
+        stations,
+        firstMicros,
+        lastMicros,
+        extent,
+        variables,
+        warning,
+        other,
+        hasTimes);
   }
 
   /** All datasets for what stations there are, the one with everything first. */
@@ -204,7 +227,10 @@ public record Dataset(
         rows ? first : 0,
         rows ? last : 0,
         west <= east ? List.of(west, south, east, north) : List.of(),
-        Collections.unmodifiableSet(variables));
+        Collections.unmodifiableSet(variables),
+        "",
+        NetworkDescription.NONE,
+        rows);
   }
 
   /** The dataset of the network that an id encodes, with nothing known of its stations. */
@@ -226,7 +252,7 @@ public record Dataset(
 
   /** This dataset without the figures that do not hold for a subset of its rows. */
   public Dataset withoutCoverage() {
-    return new Dataset(id, network, title, 0, 0, 0, List.of(), Set.of(), warning, about);
+    return new Dataset(id, network, title, 0, 0, 0, List.of(), Set.of(), warning, about, false);
   }
 
   /** A name that can stand in a URL; different for different networks. */

@@ -66,6 +66,7 @@ final class FileExtent {
             : List.of(),
         Set.of(),
         dataset.warning(),
-        dataset.about());
+        dataset.about(),
+        timed);
   }
 }

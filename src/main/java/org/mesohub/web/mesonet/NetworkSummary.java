@@ -22,7 +22,7 @@ final class NetworkSummary {
   private int active;
   private int reporting;
   private long firstMicros = Long.MAX_VALUE;
-  private long lastMicros;
+  private long lastMicros = Long.MIN_VALUE;
 
   NetworkSummary(String id) {
     this.id = id;
@@ -73,7 +73,7 @@ final class NetworkSummary {
   }
 
   private String time(long micros, TimeText times) {
-    return lastMicros == 0 ? "null" : JsonText.quote(times.text(micros, ""));
+    return firstMicros > lastMicros ? "null" : JsonText.quote(times.text(micros, ""));
   }
 
   private static double percent(int part, int all) {

@@ -133,8 +133,9 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
   private static long newest(List<Site> sites, long nowMicros) {
     long last =
         sites.stream()
+            .filter(site -> site.rows() > 0)
             .mapToLong(Site::lastMicros)
-            .filter(micros -> micros != 0 && micros <= nowMicros)
+            .filter(micros -> micros <= nowMicros)
             .max()
             .orElse(nowMicros);
     if (nowMicros - last <= WITHIN_MAX * MINUTE) {
@@ -164,8 +165,9 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
   public static long latest(List<Site> sites, long nowMicros) {
     long[] last =
         sites.stream()
+            .filter(site -> site.rows() > 0)
             .mapToLong(Site::lastMicros)
-            .filter(micros -> micros != 0 && micros <= nowMicros)
+            .filter(micros -> micros <= nowMicros)
             .sorted()
             .toArray();
     long newest =

@@ -99,6 +99,11 @@ class ReadOptionsIT {
   }
 
   @Test
+  void a_range_that_ends_at_time_0_is_bounded() {
+    assertThat(ok("days --from 1970 --to 1970").out).hasLineCount(1);
+  }
+
+  @Test
   void an_earlier_commit_is_read() {
     assertThat(ok("get --as-of FIRST" + MARCH).out).endsWith(",95,52\n");
     for (String options : new String[] {"", " -s UM01", " -w TMPF>0", " -v TMPF,RELH"}) {
