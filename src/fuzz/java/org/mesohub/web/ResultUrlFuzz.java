@@ -10,7 +10,7 @@ import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.index.IndexRequest;
 import org.mesohub.web.edr.EdrRequest;
-import org.mesohub.web.report.ReportRequest;
+import org.mesohub.web.report.ReportParams;
 import org.mesohub.web.statistics.StatisticsParams;
 
 /** Queries of statistics, indices, reports and EDR. */
@@ -44,7 +44,7 @@ class ResultUrlFuzz {
           indices.columns();
           indices.check(List.of());
         });
-    succeedsOrIsInvalid(() -> ReportRequest.of(ReportRequest.params(text), NOW).validate());
+    succeedsOrIsInvalid(() -> ReportParams.request(ReportParams.parse(text), NOW).validate());
     for (EdrRequest.Kind kind : EdrRequest.Kind.values()) {
       succeedsOrIsInvalid(() -> new EdrRequest(kind, Params.parse(text)));
     }

@@ -95,6 +95,7 @@ public final class GrpcServerVerticle extends VerticleBase {
           "/mesohub.v1.ObservationService/Query",
           "/mesohub.v1.ObservationService/Latest",
           "/mesohub.v1.ObservationService/Stats",
+          "/mesohub.v1.ReportService/Report",
           "/grpcComm.CommunicationService/getHandler");
 
   private static final String TOO_LATE =

@@ -32,6 +32,7 @@ import org.mesohub.grpc.service.ObjectCalls;
 import org.mesohub.grpc.service.ObservationApi;
 import org.mesohub.grpc.service.OverviewApi;
 import org.mesohub.grpc.service.Reflection;
+import org.mesohub.grpc.service.ReportApi;
 import org.mesohub.grpc.service.StationApi;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.Readiness;
@@ -141,6 +142,7 @@ public record GrpcServices(
     services.add(ObservationApi.of(context, node, results, guard, alertApi, mqtt));
     services.add(StationApi.of(context, node, networks, policies));
     services.add(OverviewApi.of(context, node));
+    services.add(new ReportApi(results, guard, networks, policies).service(context, node));
     services.add(alertApi.service(context));
     services.add(ObjectCalls.of(context, node, turns));
     services.add(BackupApi.of(context, node));

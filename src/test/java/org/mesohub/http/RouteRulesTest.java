@@ -55,7 +55,7 @@ class RouteRulesTest {
           new Rule(
               "use completeStations, or check for lost chunks and add the class here",
               "MetadataCaches\\.stations",
-              "MetadataCaches EdrRoutes ErddapRoutes MesonetRoutes EventRoutes PageRoutes PlotRoute ReportRoutes TableCall"),
+              "MetadataCaches EdrRoutes ErddapRoutes MesonetRoutes EventRoutes PageRoutes PlotRoute TableCall"),
           new Rule(
               "use Exchange.serve or reply, which set an ETag",
               "Exchange\\.(sendAsset|replyConstant)",
@@ -63,7 +63,7 @@ class RouteRulesTest {
           new Rule(
               "respond through the exchange",
               "(RoutingContext|HttpServerRequest)\\.(response|end|json)|Responses\\.end|BodyPump\\.<init>",
-              "Exchange BodyPump Download Responses HttpInterface HttpRoutes HttpVerticle StaticAssets MesonetErrors"));
+              "Exchange BodyPump SpooledBody Responses HttpInterface HttpRoutes HttpVerticle StaticAssets MesonetErrors"));
 
   @ParameterizedTest
   @FieldSource("RULES")

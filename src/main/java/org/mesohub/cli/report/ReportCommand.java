@@ -10,7 +10,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.ScopeOption;
@@ -19,10 +21,14 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.cli.terminal.TextTable;
+import org.mesohub.grpc.ReportCodec;
+import org.mesohub.proto.v1.ReportResponse;
+import org.mesohub.proto.v1.ReportServiceGrpcClient;
 import org.mesohub.query.InvalidQueryException;
-import org.mesohub.web.report.Report;
+import org.mesohub.report.Report;
+import org.mesohub.report.ReportJson;
+import org.mesohub.report.ReportRequest;
 import org.mesohub.web.report.ReportHtml;
-import org.mesohub.web.report.ReportRequest;
 import org.mesohub.web.report.ReportXlsx;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +44,8 @@ public final class ReportCommand implements Callable<Integer> {
   enum Format {
     table,
     html,
-    xlsx
+    xlsx,
+    json
   }
 
   private final Console console;
@@ -92,7 +99,7 @@ public final class ReportCommand implements Callable<Integer> {
       names = {"--format", "-f"},
       paramLabel = "FORMAT",
       description =
-          "html, xlsx or table (default: by the extension of -o, else table on a terminal and html elsewhere).")
+          "html, xlsx, json or table (default: by the extension of -o, else table on a terminal and html elsewhere).")
   @Nullable Format format;
 
   @Option(
@@ -120,28 +127,57 @@ public final class ReportCommand implements Callable<Integer> {
     } catch (InvalidQueryException e) {
       throw CliException.usage("--" + e.getMessage());
     }
-    Report report;
+    var response = ReportResponse.newBuilder();
     int exitCode;
-    try (NodeClient client = connection.connect(console)) {
-      var read = new ReportRead(client, scope.value());
-      try {
-        report = read.report(request);
-      } catch (InvalidQueryException | ReportRequest.NoDataException e) {
-        throw new CliException(ExitCode.REFUSED, "--" + e.getMessage());
-      } finally {
-        exitCode = PeerOutcomeText.tell(console, read.peers(), true);
+    try (NodeClient client = connection.connect(console);
+        var messages = ResponseReader.open(client, ReportServiceGrpcClient.Report, message())) {
+      for (ReportResponse next = messages.next(); next != null; next = messages.next()) {
+        response.mergeFrom(next);
       }
+    } catch (CallException e) {
+      throw explained(e);
+    } finally {
+      exitCode = PeerOutcomeText.tell(console, response.getPeersList(), true);
     }
+    if (!response.hasReport()) {
+      throw CallException.lost("the response ended before its last message; try again");
+    }
+    Report report = ReportCodec.read(response.getReport());
     write(
         switch (chosen) {
           case html -> ReportHtml.of(report);
           case xlsx -> ReportXlsx.of(report);
+          case json -> ReportJson.of(report);
           case table -> text(report).getBytes(StandardCharsets.UTF_8);
         });
     if (path != null || !console.outTerminal()) {
       report.warnings().forEach(console::message);
     }
     return exitCode;
+  }
+
+  private org.mesohub.proto.v1.ReportRequest message() {
+    return org.mesohub.proto.v1.ReportRequest.newBuilder()
+        .setStation(station)
+        .setMonth(month)
+        .setYear(year)
+        .setUnits(units)
+        .setZone(zone)
+        .setDayStarts(dayStarts)
+        .setBasePeriod(basePeriod)
+        .setMaxMissing(maxMissing)
+        .setScope(scope.value())
+        .build();
+  }
+
+  private static RuntimeException explained(CallException e) {
+    if (e.status().equals("UNIMPLEMENTED")) {
+      return new CliException(
+          ExitCode.REFUSED,
+          "the node or its leader runs 0.3.0 or older, which lacks the call Report; upgrade it, use the mesohub command of its release, or open /report.html?station=ID&month=MONTH (or /report.xlsx) at its address");
+    }
+    boolean namesOption = String.valueOf(e.getMessage()).matches("(station|month|year|zone): .*");
+    return namesOption ? new CliException(e.exitCodeOfRead(), "--" + e.getMessage()) : e;
   }
 
   private Format format() {
@@ -158,10 +194,11 @@ public final class ReportCommand implements Callable<Integer> {
     return switch (path.toString().toLowerCase(Locale.ROOT).replaceFirst(".*\\.", "")) {
       case "html", "htm" -> Format.html;
       case "xlsx" -> Format.xlsx;
+      case "json" -> Format.json;
       case "txt" -> Format.table;
       default ->
           throw CliException.usage(
-              "-o %s: expected a name that ends in .html, .xlsx or .txt, or --format; for a PDF, print the HTML in a browser"
+              "-o %s: expected a name that ends in .html, .xlsx, .json or .txt, or --format; for a PDF, print the HTML in a browser"
                   .formatted(path));
     };
   }

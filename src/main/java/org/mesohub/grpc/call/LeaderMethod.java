@@ -10,6 +10,7 @@ import org.mesohub.proto.v1.GetObjectRequest;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ListObjectsRequest;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.ReportRequest;
 import org.mesohub.proto.v1.StatObjectRequest;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StatsRequest;
@@ -46,6 +47,9 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
           station("ListEdits", Right.READ),
           station("Show", Right.READ),
           station("Networks", Right.READ),
+          Map.entry(
+              "/mesohub.v1.ReportService/Report",
+              new LeaderMethod(Right.READ, false, ReportRequest.MAX_STALENESS_MS_FIELD_NUMBER)),
           Map.entry("/mesohub.v1.OverviewService/List", new LeaderMethod(Right.READ, false, 0)),
           Map.entry("/mesohub.v1.AlertService/List", new LeaderMethod(Right.READ, false, 0)),
           Map.entry("/mesohub.v1.AlertService/Test", new LeaderMethod(Right.ADMIN, false, 0)),

@@ -9,6 +9,7 @@ import org.mesohub.grpc.FederationCodec;
 import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.ListObjectsResponse;
 import org.mesohub.proto.v1.QueryResponse;
+import org.mesohub.proto.v1.ReportResponse;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.proto.v1.StatsResponse;
 
@@ -53,6 +54,7 @@ public final class PeerFailures {
               field == StatsResponse.HEADER_FIELD_NUMBER
                   ? StatsResponse.parseFrom(message).getHeader().getPeersList()
                   : List.of();
+          case "mesohub.v1.ReportResponse" -> ReportResponse.parseFrom(message).getPeersList();
           case "mesohub.v1.StationsResponse" ->
               field == StationsResponse.PEERS_FIELD_NUMBER
                   ? StationsResponse.parseFrom(message).getPeersList()

@@ -22,20 +22,11 @@ import org.mesohub.proto.v1.StatsRequest;
 record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
   void serve(Call call, NodeApi node, StatsRequest message) {
     StatisticsQuery.of(node, StatisticsCodec.options(message), System.currentTimeMillis() * 1_000)
-        .compose(query -> query.prepare().compose(read -> pagesOrClose(call, query, read)))
+        .compose(query -> query.prepare().compose(read -> pages(call, query, read)))
         .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
   }
 
-  private Future<Pages> pagesOrClose(Call call, StatisticsQuery query, PreparedRead read) {
-    return Future.succeededFuture()
-        .map(start -> pages(call, query, read))
-        .onFailure(e -> read.close());
-  }
-
-  private Pages pages(Call call, StatisticsQuery query, PreparedRead read) {
-    if (!call.isDone() && read.commit() != 0) {
-      call.trailers().set(ObservationReads.COMMIT_TRAILER, Long.toString(read.commit()));
-    }
+  private Future<Pages> pages(Call call, StatisticsQuery query, PreparedRead read) {
     String caller = call.caller().name();
     Supplier<Pages> make =
         () ->
@@ -43,10 +34,31 @@ record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
                 query.open(vertx, read, () -> guard.workspace(caller)),
                 query.columns(),
                 query.request().query().asOfCommit());
+    return cached(call, results, read, "mesohub.v1.Stats", make);
+  }
+
+  /**
+   * Serves a response through the result cache, and takes over the closing of its read.
+   *
+   * @param make its first page is empty, which marks a restart
+   */
+  static Future<Pages> cached(
+      Call call, ResultCache results, PreparedRead read, String form, Supplier<Pages> make) {
+    return Future.succeededFuture()
+        .map(start -> open(call, results, read, form, make))
+        .onFailure(e -> read.close());
+  }
+
+  private static Pages open(
+      Call call, ResultCache results, PreparedRead read, String form, Supplier<Pages> make) {
+    if (!call.isDone() && read.commit() != 0) {
+      call.trailers().set(ObservationReads.COMMIT_TRAILER, Long.toString(read.commit()));
+    }
+
     PreparedRead.AnswerName name = read.name();
     return name == null || !name.lasting() || ReadCalls.bypassesCache(call)
         ? new Resuming(make.get(), read::close)
-        : new Resuming(results.open(name, "mesohub.v1.Stats", make, read::close), () -> {});
+        : new Resuming(results.open(name, form, make, read::close), () -> {});
   }
 
   /** Skips the pages that were sent before a restart. */

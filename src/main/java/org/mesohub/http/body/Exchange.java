@@ -31,6 +31,7 @@ import org.mesohub.analysis.LatestRange;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
+import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
@@ -332,12 +333,17 @@ public final class Exchange {
 
   /** Lists all stations, checked and uncached. */
   public Future<List<NodeApi.StationInfo>> listStations() {
+    return listStations(Selection.ALL).map(Listed::items);
+  }
+
+  /** Lists the selected stations in scope, and applies the completeness check. */
+  public Future<Listed<NodeApi.StationInfo>> listStations(Selection selection) {
     return node(scope())
-        .listStations(Selection.ALL)
+        .listStations(selection)
         .map(
             listed -> {
               require(listed.peers());
-              return listed.items();
+              return listed;
             });
   }
 

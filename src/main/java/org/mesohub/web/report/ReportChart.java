@@ -1,17 +1,19 @@
 package org.mesohub.web.report;
 
-import static org.mesohub.web.report.Figure.MAXIMUM;
-import static org.mesohub.web.report.Figure.MINIMUM;
-import static org.mesohub.web.report.Figure.PRECIPITATION;
-
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.YearMonth;
+import java.time.format.DateTimeFormatter;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.DoubleStream;
+import org.mesohub.observation.UnitSymbols;
+import org.mesohub.report.Report;
+import org.mesohub.report.Report.Period;
+import org.mesohub.report.Report.Value;
 import org.mesohub.web.pages.Axis;
-import org.mesohub.web.report.ClimateFigures.Period;
 
 /**
  * Draws the temperature range and the precipitation of each day or month as SVG. Its classes are
@@ -22,8 +24,12 @@ final class ReportChart {
   private static final int LEFT = 30;
   private static final int TITLE_HEIGHT = 14;
   private static final int TICK_PIXELS = 13;
+  private static final DateTimeFormatter MONTH = DateTimeFormatter.ofPattern("MMM", Locale.US);
+  private static final String MAXIMUM = "TX";
+  private static final String MINIMUM = "TN";
+  private static final String PRECIPITATION = "RR";
+  private static final Value UNKNOWN = new Value("", null, null, null, 0, false);
 
-  private final ClimateFigures climate;
   private final List<Period> parts;
   private final boolean isYear;
   private final double step;
@@ -32,23 +38,22 @@ final class ReportChart {
   /** The lower edge of what has been drawn. */
   private int bottom;
 
-  private ReportChart(ClimateFigures climate) {
-    this.climate = climate;
-    this.parts = climate.parts;
-    this.isYear = climate.request.isYear();
+  private ReportChart(Report report) {
+    this.parts = report.parts();
+    this.isYear = !report.period().label().contains("-");
     this.step = (double) (WIDTH - LEFT) / Math.max(parts.size(), isYear ? 12 : 28);
   }
 
   /** Empty if there is nothing to draw. */
-  static String svg(ClimateFigures climate) {
-    var chart = new ReportChart(climate);
+  static String svg(Report report) {
+    var chart = new ReportChart(report);
     chart.temperature();
     chart.precipitation();
     return chart.bottom == 0 ? "" : chart.finish();
   }
 
   private void temperature() {
-    if (parts.stream().allMatch(one -> Double.isNaN(one.value(MINIMUM) + one.value(MAXIMUM)))) {
+    if (parts.stream().allMatch(one -> Double.isNaN(value(one, MINIMUM) + value(one, MAXIMUM)))) {
       return;
     }
     DoubleSummaryStatistics range = range(List.of(MINIMUM, MAXIMUM), true);
@@ -57,14 +62,14 @@ final class ReportChart {
         panel(title, MAXIMUM, range.getMin() - 1, range.getMax() + 1, isYear ? 120 : 100, true);
     for (int i = 0; i < parts.size(); i++) {
       Period part = parts.get(i);
-      bar("normal", axis, i, 1, part.normal(MINIMUM), part.normal(MAXIMUM));
-      bar("temperature", axis, i, 0.4, part.value(MINIMUM), part.value(MAXIMUM));
+      bar("normal", axis, i, 1, normal(part, MINIMUM), normal(part, MAXIMUM));
+      bar("temperature", axis, i, 0.4, value(part, MINIMUM), value(part, MAXIMUM));
       symbol(i, part, List.of(MINIMUM, MAXIMUM));
     }
   }
 
   private void precipitation() {
-    if (ClimateFigures.known(parts.stream(), PRECIPITATION).isEmpty()) {
+    if (parts.stream().allMatch(one -> Double.isNaN(value(one, PRECIPITATION)))) {
       return;
     }
     // The normal of a single day's precipitation is no guide to what to expect.
@@ -79,13 +84,13 @@ final class ReportChart {
             isYear);
     for (int i = 0; i < parts.size(); i++) {
       Period part = parts.get(i);
-      bar("normal", axis, i, 0.8, 0, isYear ? part.normal(PRECIPITATION) : Double.NaN);
-      bar("precipitation", axis, i, 0.4, 0, part.value(PRECIPITATION));
+      bar("normal", axis, i, 0.8, 0, isYear ? normal(part, PRECIPITATION) : Double.NaN);
+      bar("precipitation", axis, i, 0.4, 0, value(part, PRECIPITATION));
       symbol(i, part, List.of(PRECIPITATION));
     }
   }
 
-  private DoubleSummaryStatistics range(List<Figure> figures, boolean withNormals) {
+  private DoubleSummaryStatistics range(List<String> figures, boolean withNormals) {
     return parts.stream()
         .flatMapToDouble(
             part ->
@@ -93,18 +98,22 @@ final class ReportChart {
                     .flatMapToDouble(
                         one ->
                             DoubleStream.of(
-                                part.value(one), withNormals ? part.normal(one) : Double.NaN)))
+                                value(part, one), withNormals ? normal(part, one) : Double.NaN)))
         .filter(Double::isFinite)
         .summaryStatistics();
   }
 
   /** Draws the title and the grid of the next panel, and returns its scale. */
   private Axis panel(
-      String title, Figure figure, double low, double high, int height, boolean withNormals) {
+      String title, String figure, double low, double high, int height, boolean withNormals) {
     int top = bottom + TITLE_HEIGHT;
     bottom = top + height;
-    text("title", LEFT, top - 4, title + " (" + climate.unit(figure) + ")");
-    if (withNormals && parts.stream().anyMatch(part -> !Double.isNaN(part.normal(figure)))) {
+    text(
+        "title",
+        LEFT,
+        top - 4,
+        title + " (" + UnitSymbols.of(figure(parts.get(0), figure).unit()) + ")");
+    if (withNormals && parts.stream().anyMatch(part -> !Double.isNaN(normal(part, figure)))) {
       rectangle("normal", WIDTH - 52, top - 11, 14, 8);
       text("end", WIDTH, top - 4, "normal");
     }
@@ -131,12 +140,24 @@ final class ReportChart {
   }
 
   /** Marks a missing or incomplete value as the tables do. */
-  private void symbol(int position, Period part, List<Figure> figures) {
-    if (figures.stream().anyMatch(one -> Double.isNaN(part.value(one)))) {
+  private void symbol(int position, Period part, List<String> figures) {
+    if (figures.stream().anyMatch(one -> Double.isNaN(value(part, one)))) {
       text("middle", middle(position), bottom - 3, "M");
-    } else if (figures.stream().anyMatch(part::lacksDays)) {
+    } else if (figures.stream().anyMatch(one -> figure(part, one).daysWithData() < part.days())) {
       text("middle", middle(position) + 0.3 * step, bottom - 3, "*");
     }
+  }
+
+  private static Value figure(Period part, String index) {
+    return part.figures().getOrDefault(index, UNKNOWN);
+  }
+
+  private static double value(Period part, String index) {
+    return Objects.requireNonNullElse(figure(part, index).value(), Double.NaN);
+  }
+
+  private static double normal(Period part, String index) {
+    return Objects.requireNonNullElse(figure(part, index).normal(), Double.NaN);
   }
 
   private double middle(int part) {
@@ -146,7 +167,7 @@ final class ReportChart {
   private String finish() {
     for (int i = 0; i < parts.size(); i++) {
       String label =
-          isYear ? ReportText.month(parts.get(i).label).substring(0, 3) : Integer.toString(i + 1);
+          isYear ? MONTH.format(YearMonth.parse(parts.get(i).label())) : Integer.toString(i + 1);
       text("middle", middle(i), bottom + 10, label);
     }
     return String.format(

@@ -5,8 +5,9 @@ import static org.mesohub.web.table.HtmlWriter.escaped;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.mesohub.Internal;
-import org.mesohub.web.report.Report.Cell;
-import org.mesohub.web.report.Report.Table;
+import org.mesohub.report.Report;
+import org.mesohub.report.Report.Cell;
+import org.mesohub.report.Report.Table;
 
 /** Renders a report as one self-contained page without scripts, for A4 and Letter paper. */
 @Internal(shared = true)
@@ -80,7 +81,7 @@ public final class ReportHtml {
     report.warnings().forEach(text -> element("p", " class=\"warning\"", text));
     html.append("<div class=\"summaries\">\n");
     report.summaries().forEach(this::table);
-    html.append("</div>\n").append(report.chart()).append('\n');
+    html.append("</div>\n").append(ReportChart.svg(report)).append('\n');
     report.details().forEach(this::table);
     html.append("<dl>\n");
     for (Report.Note note : report.notes()) {
@@ -117,12 +118,13 @@ public final class ReportHtml {
     element(text.isEmpty() ? "td" : "th", attributes, text);
   }
 
-  private void rows(String section, List<List<Cell>> rows) {
+  private void rows(String section, List<Report.Row> rows) {
     if (rows.isEmpty()) {
       return;
     }
     html.append("<" + section + ">\n");
-    for (List<Cell> row : rows) {
+    for (Report.Row one : rows) {
+      List<Cell> row = one.cells();
       html.append("<tr>");
       element("th", " scope=\"row\"", row.get(0).text());
       for (Cell cell : row.subList(1, row.size())) {

@@ -11,8 +11,9 @@ import org.dhatim.fastexcel.StyleSetter;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.mesohub.Internal;
-import org.mesohub.web.report.Report.Cell;
-import org.mesohub.web.report.Report.Table;
+import org.mesohub.report.Report;
+import org.mesohub.report.Report.Cell;
+import org.mesohub.report.Report.Table;
 
 /**
  * Renders a report as a workbook with one sheet. Numbers are stored unrounded, and their formats
@@ -66,8 +67,8 @@ public final class ReportXlsx {
       row++;
     }
     cells(table.headings().stream().map(one -> Cell.of(one.name())).toList(), true);
-    table.body().forEach(cells -> cells(cells, false));
-    table.footer().forEach(cells -> cells(cells, true));
+    table.body().forEach(one -> cells(one.cells(), false));
+    table.footer().forEach(one -> cells(one.cells(), true));
   }
 
   private void cells(List<Cell> cells, boolean isBold) {
@@ -75,7 +76,7 @@ public final class ReportXlsx {
       Cell cell = cells.get(column);
       StyleSetter style =
           sheet.style(row, column).horizontalAlignment(column == 0 ? "left" : "right");
-      if (!Double.isNaN(cell.number())) {
+      if (cell.number() != null) {
         sheet.value(row, column, cell.number());
         style.format(format(cell.text()));
       } else if (!cell.text().isEmpty()) {

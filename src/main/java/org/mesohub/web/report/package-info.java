@@ -1,7 +1,4 @@
-/**
- * The climate report of a station. {@link ReportRequest} names the one read that it needs, {@link
- * Report#of} computes it from the result, and {@link ReportHtml} or {@link ReportXlsx} renders it.
- */
+/** Parses the URL of a climate report, and renders the report as a page or a workbook. */
 @NullMarked
 package org.mesohub.web.report;
 

@@ -15,6 +15,7 @@ import org.mesohub.proto.v1.FederationServiceGrpcService;
 import org.mesohub.proto.v1.ObjectServiceGrpcService;
 import org.mesohub.proto.v1.ObservationServiceGrpcService;
 import org.mesohub.proto.v1.OverviewServiceGrpcService;
+import org.mesohub.proto.v1.ReportServiceGrpcService;
 import org.mesohub.proto.v1.StationServiceGrpcService;
 
 class LeaderMethodTest {
@@ -27,6 +28,7 @@ class LeaderMethodTest {
             ObservationServiceGrpcService.SERVICE_DESCRIPTOR,
             StationServiceGrpcService.SERVICE_DESCRIPTOR,
             OverviewServiceGrpcService.SERVICE_DESCRIPTOR,
+            ReportServiceGrpcService.SERVICE_DESCRIPTOR,
             AlertServiceGrpcService.SERVICE_DESCRIPTOR,
             ClusterServiceGrpcService.SERVICE_DESCRIPTOR,
             BackupServiceGrpcService.SERVICE_DESCRIPTOR,

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -108,6 +109,19 @@ class HttpCompletenessIT {
     http.get("/plot.png?station=1/THERE").expect(503);
     assertThat(http.get(with(REPORT, "partial=allow")).text())
         .contains("no complete response from b");
+    assertPartial(report(http, "?partial=allow", "HERE", "2018-03"));
+    assertThat(report(http, "?partial=allow", "HERE", "2018-03").text())
+        .contains("no complete response from b");
+    report(http, "", "HERE", "2018-03").expect(503);
+    report(http, "", "HERE", "2017-03").expect(503);
+    report(http, "", "THERE", "2018-03").expect(503);
+  }
+
+  private static Reply report(HttpProbe http, String query, String station, String month) {
+    String body = "{\"station\": \"%s\", \"month\": \"%s\"}".formatted(station, month);
+    return http.send(
+        http.request("/mesohub.v1.ReportService/Report" + query, "content-type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(body)));
   }
 
   @Test

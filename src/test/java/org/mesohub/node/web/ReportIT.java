@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -264,6 +266,37 @@ class ReportIT {
             .isCloseTo(sumOfMay(2024, Weather::high) / 310.0, within(1e-6));
       }
     }
+  }
+
+  @Test
+  void jsonHasNumbersWithUnitsAndNullForAGap() {
+    var served = new JsonObject(http.get("/report.json?" + MAY, OPS).expect(200).text());
+    var printed =
+        new JsonObject(cli.ok("report -s A --month 2024-05 --base-period 2021-2023 -f json"));
+    for (String field : List.of("station", "period", "parts", "summaries", "details")) {
+      assertThat(printed.getValue(field)).isNotNull().isEqualTo(served.getValue(field));
+    }
+    JsonObject total = rain(served.getJsonObject("period"));
+    assertThat(total.getDouble("value"))
+        .isCloseTo(sumOfMay(2024, Weather::rain) / 1e1, within(1e-6));
+    assertThat(total.getString("unit")).isEqualTo("mm");
+
+    var gauge = new JsonObject(cli.ok("report -s uni/G --month 2024-05 --units english -f json"));
+    assertThat(rain(gauge.getJsonObject("period")).getMap())
+        .containsEntry("unit", "[in_i]")
+        .containsEntry("days_with_data", 30);
+    JsonArray days = gauge.getJsonArray("parts");
+    assertThat(rain(days.getJsonObject(0)).getMap())
+        .containsEntry("value", 0.0)
+        .containsEntry("has_trace", true);
+    assertThat(rain(days.getJsonObject(1)).getMap()).containsEntry("value", null);
+    assertThat(rain(days.getJsonObject(3)).getMap())
+        .containsEntry("value", 0.0)
+        .containsEntry("has_trace", false);
+  }
+
+  private static JsonObject rain(JsonObject period) {
+    return period.getJsonObject("figures").getJsonObject("RR");
   }
 
   @ParameterizedTest

@@ -1,16 +1,13 @@
-package org.mesohub.web.report;
+package org.mesohub.report;
 
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
@@ -20,8 +17,6 @@ import org.mesohub.station.Period;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.index.IndexRequest;
-import org.mesohub.web.Params;
-import org.mesohub.web.Site;
 
 /** The options of a report as users write them. Empty texts choose the defaults. */
 @Internal(shared = true)
@@ -35,12 +30,17 @@ public record ReportRequest(
     String basePeriod,
     String maxMissing,
     long nowMicros) {
-  private static final Set<String> NAMES =
-      Set.of(
-          "station month year units zone day-starts base-period max-missing scope partial token"
-              .split(" ", -1));
+
   private static final String YEAR = "(1[89]|2[01])[0-9]{2}";
   private static final String LAST = "last";
+
+  /** Days end on a quarter of an hour in every zone. */
+  private static final long CLOCK_STEP_MICROS = 900_000_000;
+
+  /** Rounds the clock down, so that repeated requests have the same cache key. */
+  public ReportRequest {
+    nowMicros -= Math.floorMod(nowMicros, CLOCK_STEP_MICROS);
+  }
 
   /** The station is unknown, or has no values in the period. */
   @Internal(shared = true)
@@ -50,26 +50,6 @@ public record ReportRequest(
     NoDataException(String message) {
       super(message);
     }
-  }
-
-  /** Throws {@link InvalidQueryException} for an unknown name. */
-  public static Params params(@Nullable String query) {
-    Params params = Params.parse(query);
-    params.allow(NAMES);
-    return params;
-  }
-
-  public static ReportRequest of(Params params, long nowMicros) {
-    return new ReportRequest(
-        params.get("station"),
-        params.get("month"),
-        params.get("year"),
-        params.get("units"),
-        params.get("zone"),
-        params.get("day-starts"),
-        params.get("base-period"),
-        params.get("max-missing"),
-        nowMicros);
   }
 
   /** Throws {@link InvalidQueryException} that says what would work. */
@@ -102,14 +82,14 @@ public record ReportRequest(
   /**
    * Throws {@link NoDataException}, or {@link InvalidQueryException} if the id is ambiguous.
    *
-   * @param matches the stations of the {@link #selection}
+   * @param sites the stations of the {@link #selection} that have rows
+   * @param isListed whether the selection has any station, with or without rows
    */
-  public Site only(List<Site> matches) {
-    List<Site> sites = matches.stream().filter(site -> site.rows() > 0).toList();
+  public ReportStation only(List<ReportStation> sites, boolean isListed) {
     if (sites.isEmpty()) {
       throw new NoDataException(
           "station: '%s' %s; 'mesohub stations' lists the stations and their periods of record"
-              .formatted(station, matches.isEmpty() ? "is unknown" : "has no rows"));
+              .formatted(station, isListed ? "has no rows" : "is unknown"));
     }
     require(
         sites.size() == 1,
@@ -126,26 +106,20 @@ public record ReportRequest(
    * The daily statistics of a station's whole record. All figures are computed from this one read,
    * and so from one snapshot.
    */
-  public StatisticsOptions statistics(Site site) {
-    StationKey key = site.key();
+  public StatisticsOptions statistics(ReportStation site) {
+
     StatisticsOptions daily = ofRecord("day").statistics();
     if (changesZone(site)) {
       daily.zone =
           zone(site, located(site).inMainZone(period -> zone(site, period), this::range)).getId();
     }
-    daily.selection =
-        new Selection(
-            TimeRange.ALL,
-            List.of(new StationSelector(key.network(), key.station())),
-            Set.of(),
-            null,
-            List.of());
+    daily.selection = site.selection();
     daily.statistics = Stream.concat(daily.statistics.stream(), Stream.of("trace")).toList();
     return daily;
   }
 
   /** Whether the requested zone of a station varies over its record. */
-  boolean changesZone(Site site) {
+  boolean changesZone(ReportStation site) {
     return located(site).selected().stream()
             .map(period -> zone(site, period).normalized())
             .distinct()
@@ -153,13 +127,13 @@ public record ReportRequest(
         > 1;
   }
 
-  private static StationTimeline located(Site site) {
+  private static StationTimeline located(ReportStation site) {
     return site.timeline()
-        .during(new TimeRange(site.firstMicros(), site.lastMicros() + 1))
+        .during(site.rows())
         .where(period -> period.hasPosition() || !period.timeZone().isEmpty());
   }
 
-  private ZoneId zone(Site site, Period period) {
+  private ZoneId zone(ReportStation site, Period period) {
     return StationZones.of(zone.isEmpty() ? IndexRequest.DEFAULT_ZONE : zone, site.key(), period);
   }
 

@@ -1,4 +1,4 @@
-package org.mesohub.web.report;
+package org.mesohub.report;
 
 import java.util.List;
 import java.util.Map;

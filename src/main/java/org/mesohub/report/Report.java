@@ -1,6 +1,7 @@
-package org.mesohub.web.report;
+package org.mesohub.report;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -9,23 +10,26 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.station.Edit;
 import org.mesohub.station.NetworkDescription;
 import org.mesohub.statistics.StatisticsRow;
-import org.mesohub.web.Site;
 
 /**
- * The content of a report, which is the same in every format. Only the chart is markup.
+ * The content of a report, which is the same in every format. The names of its components are those
+ * of the JSON form and of the message {@code ClimateReport}.
  *
  * @param heading the station, then the period, then lines that describe the station
  * @param warnings what a reader must know before the figures
+ * @param period the month or year, up to its last finished day
+ * @param parts the days of the month, or the months of the year
  * @param summaries small tables of the whole period
- * @param chart SVG; empty if there is nothing to draw
  * @param details tables with a row for each day or month
  */
 @Internal(shared = true)
 public record Report(
+    String station,
     List<String> heading,
     List<String> warnings,
+    Period period,
+    List<Period> parts,
     List<Table> summaries,
-    String chart,
     List<Table> details,
     List<Note> notes) {
 
@@ -38,7 +42,7 @@ public record Report(
    */
   @Internal(shared = true)
   public record Provenance(
-      Site site,
+      ReportStation site,
       NetworkDescription network,
       @Nullable List<Edit> rules,
       List<AnswerSources.Source> sources,
@@ -46,13 +50,33 @@ public record Report(
       List<String> missingClusters) {}
 
   /**
+   * A day, month or year.
+   *
+   * @param figures by index; without those that the station never has
+   */
+  @Internal(shared = true)
+  public record Period(String label, int days, Map<String, Value> figures) {}
+
+  /** A figure of one period. Its unit is a UCUM code, and an unknown number is null. */
+  @Internal(shared = true)
+  public record Value(
+      String unit,
+      @Nullable Double value,
+      @Nullable Double normal,
+      @Nullable Double departure,
+      int daysWithData,
+      boolean hasTrace) {}
+
+  @Internal(shared = true)
+  public record Row(List<Cell> cells) {}
+
+  /**
    * @param footer rows that summarize the others
    */
   @Internal(shared = true)
-  public record Table(
-      String title, List<Heading> headings, List<List<Cell>> body, List<List<Cell>> footer) {
+  public record Table(String title, List<Heading> headings, List<Row> body, List<Row> footer) {
     public List<List<Cell>> rows() {
-      return Stream.concat(body.stream(), footer.stream()).toList();
+      return Stream.concat(body.stream(), footer.stream()).map(Row::cells).toList();
     }
 
     /** The first column of each group. */
@@ -77,19 +101,20 @@ public record Report(
   public record Heading(String group, String name) {}
 
   /**
-   * @param number what the text shows, unrounded; NaN if that is no number
+   * @param number what the text shows, unrounded; null if that is no number
+   * @param unit the UCUM code of a figure; empty for other cells
    * @param isRecord whether no year has exceeded it
    */
   @Internal(shared = true)
-  public record Cell(String text, double number, boolean isRecord) {
+  public record Cell(String text, @Nullable Double number, String unit, boolean isRecord) {
     static final Cell EMPTY = of("");
 
-    static Cell of(String text) {
-      return new Cell(text, Double.NaN, false);
+    public static Cell of(String text) {
+      return new Cell(text, null, "", false);
     }
 
     static Cell of(int number) {
-      return new Cell(Integer.toString(number), number, false);
+      return new Cell(Integer.toString(number), (double) number, "", false);
     }
   }
 
@@ -107,10 +132,12 @@ public record Report(
     var text = new ReportText(climate, provenance);
     var tables = new ReportTables(climate);
     return new Report(
+        provenance.site.key().toString(),
         text.heading(),
         text.warnings(),
+        climate.whole.result(),
+        climate.parts.stream().map(ClimateFigures.Period::result).toList(),
         tables.summaries(),
-        ReportChart.svg(climate),
         tables.details(),
         text.notes());
   }

@@ -1,32 +1,34 @@
-package org.mesohub.web.report;
+package org.mesohub.report;
 
-import static org.mesohub.web.report.Figure.COLDEST;
-import static org.mesohub.web.report.Figure.COOLING;
-import static org.mesohub.web.report.Figure.GUST;
-import static org.mesohub.web.report.Figure.HEATING;
-import static org.mesohub.web.report.Figure.HOTTEST;
-import static org.mesohub.web.report.Figure.MAXIMUM;
-import static org.mesohub.web.report.Figure.MEAN;
-import static org.mesohub.web.report.Figure.MINIMUM;
-import static org.mesohub.web.report.Figure.PEAK;
-import static org.mesohub.web.report.Figure.PRECIPITATION;
-import static org.mesohub.web.report.Figure.SNOW;
-import static org.mesohub.web.report.Figure.WETTEST;
-import static org.mesohub.web.report.Figure.WIND;
+import static org.mesohub.report.Figure.COLDEST;
+import static org.mesohub.report.Figure.COOLING;
+import static org.mesohub.report.Figure.GUST;
+import static org.mesohub.report.Figure.HEATING;
+import static org.mesohub.report.Figure.HOTTEST;
+import static org.mesohub.report.Figure.MAXIMUM;
+import static org.mesohub.report.Figure.MEAN;
+import static org.mesohub.report.Figure.MINIMUM;
+import static org.mesohub.report.Figure.PEAK;
+import static org.mesohub.report.Figure.PRECIPITATION;
+import static org.mesohub.report.Figure.SNOW;
+import static org.mesohub.report.Figure.WETTEST;
+import static org.mesohub.report.Figure.WIND;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.web.report.ClimateFigures.Period;
-import org.mesohub.web.report.Figure.Kind;
-import org.mesohub.web.report.Report.Cell;
-import org.mesohub.web.report.Report.Heading;
-import org.mesohub.web.report.Report.Table;
+import org.mesohub.report.ClimateFigures.Period;
+import org.mesohub.report.Figure.Kind;
+import org.mesohub.report.Report.Cell;
+import org.mesohub.report.Report.Heading;
+import org.mesohub.report.Report.Row;
+import org.mesohub.report.Report.Table;
 
 /** Arranges the figures of a report in tables. */
 final class ReportTables {
@@ -178,8 +180,8 @@ final class ReportTables {
     }
   }
 
-  private List<List<Cell>> footer(List<Column<Period>> columns) {
-    var rows = new ArrayList<List<Cell>>();
+  private List<Row> footer(List<Column<Period>> columns) {
+    var rows = new ArrayList<Row>();
     rows.add(footerRow(columns, isYear ? "Year" : "Month", one -> value(whole, one)));
     if (hasNormals) {
       rows.add(footerRow(columns, "Normal", one -> normal(whole, one)));
@@ -189,23 +191,25 @@ final class ReportTables {
     return rows;
   }
 
-  private static List<Cell> footerRow(
+  private static Row footerRow(
       List<Column<Period>> columns, String name, Function<Figure, Cell> cell) {
-    return Stream.concat(
-            Stream.of(Cell.of(name)),
-            columns.stream()
-                .skip(1)
-                .map(column -> column.summed == null ? Cell.EMPTY : cell.apply(column.summed)))
-        .toList();
+    return new Row(
+        Stream.concat(
+                Stream.of(Cell.of(name)),
+                columns.stream()
+                    .skip(1)
+                    .map(column -> column.summed == null ? Cell.EMPTY : cell.apply(column.summed)))
+            .toList());
   }
 
   private static <R> Table table(
-      String title, List<Column<R>> columns, List<R> rows, List<List<Cell>> footer) {
+      String title, List<Column<R>> columns, List<R> rows, List<Row> footer) {
     return new Table(
         title,
         columns.stream().map(Column::heading).toList(),
         rows.stream()
             .map(row -> columns.stream().map(column -> column.cell.apply(row)).toList())
+            .map(Row::new)
             .toList(),
         footer);
   }
@@ -233,20 +237,21 @@ final class ReportTables {
         rounded.signum() == 0
             && !figure.traceVariable().isEmpty()
             && (value > 0 || period.hasTrace(figure));
-    return isTrace ? Cell.of("T" + mark) : new Cell(rounded.toPlainString() + mark, value, false);
+    return isTrace ? Cell.of("T" + mark) : cell(rounded.toPlainString() + mark, value, figure);
   }
 
   /** A value, highlighted if it holds or equals the record of its dates. */
   private Cell marked(Period part, Figure figure) {
     Cell cell = value(part, figure);
+    double shown = Objects.requireNonNullElse(cell.number(), Double.NaN);
     Figure extreme = isYear ? figure : figure.extreme();
     boolean isRecord =
         List.of(HOTTEST, COLDEST, WETTEST).contains(extreme)
             && !isDry(part, extreme)
-            && ofDays(part, extreme).filter(day -> day.value(extreme) == cell.number()).isPresent()
+            && ofDays(part, extreme).filter(day -> day.value(extreme) == shown).isPresent()
             && part.daysInAllYears(extreme).stream().map(Period::year).distinct().count()
                 >= RECORD_YEARS_MIN;
-    return new Cell(cell.text(), cell.number(), isRecord);
+    return new Cell(cell.text(), cell.number(), cell.unit(), isRecord);
   }
 
   private static boolean isDry(Period period, Figure figure) {
@@ -257,7 +262,7 @@ final class ReportTables {
     double normal = period.normal(figure);
     return Double.isNaN(normal)
         ? MISSING
-        : new Cell(rounded(normal, decimals(figure)).toPlainString(), normal, false);
+        : cell(rounded(normal, decimals(figure)).toPlainString(), normal, figure);
   }
 
   private Cell departure(Period period, Figure figure) {
@@ -266,12 +271,16 @@ final class ReportTables {
       return MISSING;
     }
     BigDecimal rounded = rounded(departure, decimals(figure));
-    return new Cell(
+    return cell(
         (rounded.signum() > 0 ? "+" : "")
             + rounded.toPlainString()
             + (period.lacksDays(figure) ? INCOMPLETE : ""),
         departure,
-        false);
+        figure);
+  }
+
+  private Cell cell(String text, double number, Figure figure) {
+    return new Cell(text, number, climate.unitCode(figure), false);
   }
 
   private int decimals(Figure figure) {

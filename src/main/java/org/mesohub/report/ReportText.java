@@ -1,4 +1,4 @@
-package org.mesohub.web.report;
+package org.mesohub.report;
 
 import static java.util.function.Predicate.not;
 
@@ -22,14 +22,14 @@ import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Target;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.query.AnswerSources.Source;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.report.ClimateFigures.Period;
+import org.mesohub.report.Report.Note;
+import org.mesohub.report.Report.Provenance;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Located;
 import org.mesohub.station.NetworkDescription;
-import org.mesohub.web.Site;
-import org.mesohub.web.report.ClimateFigures.Period;
-import org.mesohub.web.report.Report.Note;
-import org.mesohub.web.report.Report.Provenance;
 
 /** The heading, the warnings and the notes of a report. */
 final class ReportText {
@@ -77,11 +77,13 @@ final class ReportText {
    * The station as it was at noon of the last day, so that a move dated in UTC counts by its date.
    */
   private Located site() {
-    return provenance.site().asAt(whole.range().toMicros() - Day.MICROS / 2);
+    StationTimeline timeline = provenance.site().timeline();
+    long noon = whole.range().toMicros() - Day.MICROS / 2;
+    return timeline.varies() ? timeline.at(noon) : provenance.site();
   }
 
   List<String> heading() {
-    Site site = provenance.site();
+    ReportStation site = provenance.site();
     Located then = site();
     NetworkDescription network = provenance.network();
     String position =

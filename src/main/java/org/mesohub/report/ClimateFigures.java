@@ -1,4 +1,4 @@
-package org.mesohub.web.report;
+package org.mesohub.report;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -6,19 +6,21 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.UnitSymbols;
+import org.mesohub.report.ReportRequest.NoDataException;
 import org.mesohub.statistics.Stage;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.statistics.index.IndexRequest;
-import org.mesohub.web.report.ReportRequest.NoDataException;
 
 /**
  * The figures of one report. The stages of {@code mesohub indices} compute all of them; this class
@@ -40,6 +42,7 @@ final class ClimateFigures {
   final List<Period> years;
 
   private final List<Figure> figures;
+  private final List<Figure> recorded;
   private final List<IndexColumn> columns;
   private final List<StatisticsRow> statistics;
   private final List<StatisticsRow> traces;
@@ -70,6 +73,23 @@ final class ClimateFigures {
 
     double departure(Figure figure) {
       return row.values()[3 * figures.indexOf(figure) + 2];
+    }
+
+    /** The published figures; only for {@link #whole} and {@link #parts}. */
+    Report.Period result() {
+      var values = new LinkedHashMap<String, Report.Value>();
+      for (Figure one : recorded) {
+        values.put(
+            one.index(),
+            new Report.Value(
+                unitCode(one),
+                orNull(value(one)),
+                orNull(normal(one)),
+                orNull(departure(one)),
+                days(one).size(),
+                hasTrace(one)));
+      }
+      return new Report.Period(label, length(), values);
     }
 
     TimeRange range() {
@@ -129,6 +149,8 @@ final class ClimateFigures {
     compute(daily).stream()
         .filter(day -> figures.stream().anyMatch(one -> !Double.isNaN(day.value(one))))
         .forEach(day -> record.put(day.label, day));
+    this.recorded =
+        figures.stream().filter(one -> !known(record.values().stream(), one).isEmpty()).toList();
 
     String period = request.period(zone);
     requireOverlap(station, period);
@@ -215,7 +237,7 @@ final class ClimateFigures {
 
   /** Whether any day of the record has a value. */
   boolean has(Figure figure) {
-    return record.values().stream().anyMatch(day -> !Double.isNaN(day.value(figure)));
+    return recorded.contains(figure);
   }
 
   boolean hasNormals(Period period) {
@@ -230,7 +252,15 @@ final class ClimateFigures {
   }
 
   String unit(Figure figure) {
-    return UnitSymbols.of(columns.get(figures.indexOf(figure)).unit());
+    return UnitSymbols.of(unitCode(figure));
+  }
+
+  String unitCode(Figure figure) {
+    return columns.get(figures.indexOf(figure)).unit();
+  }
+
+  private static @Nullable Double orNull(double number) {
+    return Double.isNaN(number) ? null : number;
   }
 
   /** As {@code 18 °C}. The column of degree days is named after their base. */

@@ -1,0 +1,185 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.access.NetworkDescriptions;
+import org.mesohub.access.NetworkView;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Listed;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.StationEdits;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.report.Report;
+import org.mesohub.report.ReportRequest;
+import org.mesohub.report.ReportStation;
+import org.mesohub.station.Edit;
+import org.mesohub.station.NetworkDescription;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Workspace;
+
+/** Reads the daily statistics and the rules of a station, and assembles its report. */
+@Internal(shared = true)
+public final class ReportQuery {
+  /** The heap of a row of statistics, with its share of the figures that are made of it. */
+  private static final long ROW_BYTES = 400;
+
+  private final NodeApi node;
+  private final Subject subject;
+  private final StatisticsQuery daily;
+  private final List<PeerOutcome> listPeers;
+  private volatile List<PeerOutcome> readPeers = List.of();
+
+  /** Everything besides rows and rules that a report depends on; part of its cache key. */
+  private record Subject(
+      ReportRequest request, ReportStation site, NetworkDescription network, boolean listsRules) {}
+
+  private ReportQuery(
+      NodeApi node, Subject subject, StatisticsQuery daily, List<PeerOutcome> listPeers) {
+    this.node = node;
+    this.subject = subject;
+    this.daily = daily;
+    this.listPeers = listPeers;
+  }
+
+  /**
+   * Throws NOT_FOUND if the station is unknown.
+   *
+   * @param listed the stations of {@link ReportRequest#selection}
+   * @param view the caller's view of the networks
+   */
+  public static Future<ReportQuery> of(
+      NodeApi node,
+      ReportRequest request,
+      Listed<StationInfo> listed,
+      NetworkDescriptions networks,
+      NetworkView view) {
+    List<ReportStation> sites =
+        listed.items().stream().filter(one -> one.rows() > 0).map(ReportQuery::site).toList();
+    ReportStation site = found(() -> request.only(sites, !listed.items().isEmpty()));
+    NetworkDescription network = networks.of(site.key().network(), view);
+    var subject = new Subject(request, site, network, !view.scope().publicOnly());
+    return StatisticsQuery.of(node, request.statistics(site), request.nowMicros())
+        .map(daily -> new ReportQuery(node, subject, daily, listed.peers()));
+  }
+
+  private static ReportStation site(StationInfo info) {
+    var rows = new TimeRange(info.firstMicros(), info.lastMicros() + 1);
+    var timeline = StationTimeline.of(info.history(), info.description(), info.places());
+    return new ReportStation(info.key(), info.description(), rows, timeline);
+  }
+
+  private static <T> T found(Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (ReportRequest.NoDataException e) {
+      throw new ApiException(ApiException.Reason.NOT_FOUND, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Prepares the read of the rows, whose name covers all that the report depends on. */
+  public Future<PreparedRead> prepare() {
+    String variant = DependentRead.hash(Stream.of(subject));
+    return daily.prepare().map(read -> new DependentRead(read, variant, listPeers, null));
+  }
+
+  /**
+   * @param read from {@link #prepare}; the caller closes it
+   * @param workspaces they are closed with the result
+   */
+  public Result open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
+    return new Result(vertx, read, workspaces);
+  }
+
+  /** The outcomes of the peers so far. A failure prevails over a success in another call. */
+  public List<PeerOutcome> peers() {
+    var peers = new LinkedHashMap<String, PeerOutcome>();
+    Stream.concat(listPeers.stream(), readPeers.stream())
+        .forEach(one -> peers.merge(one.cluster(), one, (a, b) -> a.isIncomplete() ? a : b));
+    return List.copyOf(peers.values());
+  }
+
+  /** One computation of the report. */
+  @Internal(shared = true)
+  public final class Result {
+    private final Vertx vertx;
+    private final StatisticsQuery.Result statistics;
+    private final long commit;
+    private final Workspace memory;
+    private final List<StatisticsRow> rows = new ArrayList<>();
+
+    private Result(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
+      this.vertx = vertx;
+      this.statistics = daily.open(vertx, read, workspaces);
+      this.commit = read.commit();
+      this.memory = workspaces.get();
+    }
+
+    /** Reads all input, then assembles and encodes the report on a worker. Call it once. */
+    public <T> Future<T> encode(Function<Report, T> encoder) {
+      return drain()
+          .compose(drained -> rules())
+          .compose(rules -> vertx.executeBlocking(() -> encoder.apply(report(rules)), false));
+    }
+
+    private Future<Void> drain() {
+      return statistics.next(this::add).compose(more -> more ? drain() : Future.succeededFuture());
+    }
+
+    private boolean add(List<StatisticsRow> page) {
+      memory.hold(ROW_BYTES * (rows.size() + page.size()));
+      return rows.addAll(page);
+    }
+
+    /** Null for a reader without a token. */
+    private Future<@Nullable List<Edit>> rules() {
+      if (!subject.listsRules) {
+        return Future.succeededFuture();
+      }
+      var kinds = Set.of("flag", "adjust");
+      return node.edits()
+          .list(
+              new StationEdits.Filter(subject.site.selection(), kinds, false, commit, any -> true))
+          .map(entries -> entries.stream().map(StationEdits.Entry::edit).toList());
+    }
+
+    private Report report(@Nullable List<Edit> rules) {
+      readPeers = statistics.peers();
+      var provenance =
+          new Report.Provenance(
+              subject.site,
+              subject.network,
+              rules,
+              statistics.sources().list(),
+              statistics.removedValues(),
+              peers().stream()
+                  .filter(PeerOutcome::isIncomplete)
+                  .map(PeerOutcome::cluster)
+                  .toList());
+      try {
+        return found(() -> Report.of(subject.request, rows, provenance));
+      } finally {
+        rows.clear();
+        memory.close();
+      }
+    }
+
+    /** Idempotent. */
+    public void close() {
+      statistics.close();
+      memory.close();
+    }
+  }
+}

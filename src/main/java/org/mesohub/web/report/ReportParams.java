@@ -1,0 +1,36 @@
+package org.mesohub.web.report;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.report.ReportRequest;
+import org.mesohub.web.Params;
+
+/** The query parameters of a report. */
+@Internal(shared = true)
+public final class ReportParams {
+  private static final String NAMES =
+      "station month year units zone day-starts base-period max-missing scope partial token";
+
+  private ReportParams() {}
+
+  /** Rejects unknown names. */
+  public static Params parse(@Nullable String query) {
+    Params params = Params.parse(query);
+    params.allow(Set.of(NAMES.split(" ", -1)));
+    return params;
+  }
+
+  public static ReportRequest request(Params params, long nowMicros) {
+    return new ReportRequest(
+        params.get("station"),
+        params.get("month"),
+        params.get("year"),
+        params.get("units"),
+        params.get("zone"),
+        params.get("day-starts"),
+        params.get("base-period"),
+        params.get("max-missing"),
+        nowMicros);
+  }
+}
