@@ -49,6 +49,7 @@ import org.mesohub.cli.write.GenerateCommand;
 import org.mesohub.cli.write.PutCommand;
 import org.mesohub.cli.write.RevertCommand;
 import org.mesohub.cli.write.WatchCommand;
+import org.mesohub.config.UsageException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -169,6 +170,10 @@ public final class Cli {
     if (e instanceof CliException known) {
       console.message(text(known));
       return known.exitCode();
+    }
+    if (e instanceof UsageException) {
+      console.message(text(e));
+      return ExitCode.USAGE;
     }
     if (e instanceof CallException call) {
       console.message(text(call));
