@@ -26,7 +26,7 @@ import org.mesohub.statistics.StatisticsRequest;
  */
 final class StatisticsHashes {
   /** Increase it whenever a release computes other statistics from the same rows. */
-  private static final int REVISION = 2;
+  private static final int REVISION = 3;
 
   private StatisticsHashes() {}
 

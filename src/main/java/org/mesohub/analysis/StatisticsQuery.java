@@ -312,6 +312,11 @@ public final class StatisticsQuery {
       return begun == null ? null : begun.result();
     }
 
+    /** Empty unless the result has indices. */
+    public List<IndexColumn> indexColumns() {
+      return StatisticsQuery.this.indexColumns();
+    }
+
     public AnswerSources sources() {
       StatisticsPart all = summary();
       return all == null ? fromRows.input().sources() : all.sources();

@@ -12,7 +12,6 @@ import org.mesohub.grpc.wire.Messages;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.PeerStatistics;
-import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.RelayedStatistics;
 import org.mesohub.proto.v1.StatsRequest;
@@ -41,30 +40,10 @@ public final class PeerStatisticsCodec {
   /** Without stations and networks, of which a peer must learn only its own. */
   public static StatsRequest write(StatisticsOptions options) {
     Selection all = options.selection;
-    return StatsRequest.newBuilder()
+    return StatisticsCodec.request(options)
         .setSelection(
             FederationCodec.write(
                 new Selection(all.range(), List.of(), Set.of(), all.bbox(), all.where())))
-        .setLocalFrom(options.from)
-        .setLocalTo(options.to)
-        .addAllVariables(options.variables)
-        .addAllStatistics(options.statistics)
-        .setEvery(options.every)
-        .setZone(options.zone)
-        .setDayStarts(options.dayStarts)
-        .setFromStart(options.fromStart)
-        .setUnits(options.units)
-        .setQuality(Quality.valueOf("QUALITY_" + options.quality.name()))
-        .setRaw(options.raw)
-        .setDerive(options.derive)
-        .setMinCoverage(options.minCoverage)
-        .setCadence(options.cadence)
-        .setEmpty(options.empty)
-        .setNormals(options.normals)
-        .setBase(options.base)
-        .setCap(options.cap)
-        .setSectors(options.sectors)
-        .addAllSpeeds(options.speeds)
         .build();
   }
 

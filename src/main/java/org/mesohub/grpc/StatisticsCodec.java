@@ -1,56 +1,94 @@
 package org.mesohub.grpc;
 
+import java.util.ArrayList;
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.StatsHeader;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsRow;
 import org.mesohub.proto.v1.StatsValue;
 import org.mesohub.query.Quality;
 import org.mesohub.statistics.Statistic;
+import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.index.IndexColumn;
 
 /** Statistics to and from {@code mesohub.v1} messages. */
 public final class StatisticsCodec {
+  private static final String KIND_PREFIX = "INDEX_KIND_";
+  private static final String MISMATCH = "StatsRequest lacks a field of StatisticsOptions";
+
   private StatisticsCodec() {}
 
   public static StatisticsOptions options(StatsRequest request) {
     var options = new StatisticsOptions();
     options.selection = RequestCodec.selection(request.getSelection());
-    options.asOfCommit = request.getAsOfCommit();
-    options.from = request.getLocalFrom();
-    options.to = request.getLocalTo();
-    options.variables = request.getVariablesList();
-    options.statistics = request.getStatisticsList();
-    options.every = request.getEvery();
-    options.zone = request.getZone();
-    options.dayStarts = request.getDayStarts();
-    options.fromStart = request.getFromStart();
-    options.units = request.getUnits();
+
     options.quality =
         request.getQualityValue() == 0
             ? Quality.REMOVE
             : RequestCodec.quality(request.getQuality());
-    options.raw = request.getRaw();
-    options.derive = request.getDerive();
-    options.minCoverage = request.getMinCoverage();
-    options.cadence = request.getCadence();
-    options.empty = request.getEmpty();
-    options.normals = request.getNormals();
-    options.base = request.getBase();
-    options.cap = request.getCap();
-    options.sectors = request.getSectors();
-    options.speeds = request.getSpeedsList();
-    options.by = request.getBy();
-    options.indices = request.getIndicesList();
-    options.basePeriod = request.getBasePeriod();
-    options.departure = request.getDeparture();
-    options.accumulate = request.getAccumulate();
-    options.maxMissing = request.getMaxMissing();
-    options.windHeight = request.getWindHeightM();
+    try {
+      for (StatisticsOption one : StatisticsOption.ALL) {
+        String getter = "get" + property(one) + (one.isList() ? "List" : "");
+        one.set(options, StatsRequest.class.getMethod(getter).invoke(request));
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(MISMATCH, e);
+    }
     return options;
+  }
+
+  /** A request with the options, but without their selection. */
+  @Internal(shared = true)
+  public static StatsRequest.Builder request(StatisticsOptions options) {
+    var request = StatsRequest.newBuilder();
+    try {
+      for (StatisticsOption one : StatisticsOption.given(options)) {
+        String setter = (one.isList() ? "addAll" : "set") + property(one);
+        Class<?> type = one.isList() ? Iterable.class : one.type();
+        StatsRequest.Builder.class.getMethod(setter, type).invoke(request, one.get(options));
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(MISMATCH, e);
+    }
+    return request.setQuality(
+        org.mesohub.proto.v1.Quality.valueOf("QUALITY_" + options.quality.name()));
+  }
+
+  /** Fields are found by their accessors: loading the descriptors would cost the CLI 0.3 s. */
+  private static String property(StatisticsOption option) {
+    String proto = option.declared().proto();
+    String name = proto.isEmpty() ? option.field().getName() : proto;
+    return Character.toUpperCase(name.charAt(0)) + name.substring(1);
+  }
+
+  @Internal(shared = true)
+  public static StatsHeader.Column column(IndexColumn index) {
+    return StatsHeader.Column.newBuilder()
+        .setName(index.name())
+        .setUnit(index.unit())
+        .setIndexKind(StatsHeader.IndexKind.valueOf(KIND_PREFIX + index.kind()))
+        .build();
+  }
+
+  /** The columns of indices; empty unless all have a known kind, which releases to 0.3.0 omit. */
+  @Internal(shared = true)
+  public static List<IndexColumn> indexColumns(StatsHeader header) {
+    var columns = new ArrayList<IndexColumn>();
+    for (StatsHeader.Column one : header.getColumnsList()) {
+      if (one.getIndexKindValue() == 0
+          || one.getIndexKind() == StatsHeader.IndexKind.UNRECOGNIZED) {
+        return List.of();
+      }
+      String kind = one.getIndexKind().name().substring(KIND_PREFIX.length());
+      columns.add(new IndexColumn(one.getName(), one.getUnit(), IndexColumn.Kind.valueOf(kind)));
+    }
+    return columns;
   }
 
   public static StatsRow write(StatisticsRow row, List<Statistic> columns) {

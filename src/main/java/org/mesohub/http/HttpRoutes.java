@@ -12,9 +12,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -126,7 +123,7 @@ public final class HttpRoutes {
       getOrHead(router, "/pages/:version/:file").handler(assets::file);
       getOrHead(router, "/").handler(assets::index);
       getOrHead(router, "/metrics").handler(rc -> admitScrape(web, rc));
-      String description = description();
+      String description = OpenApi.text();
       getOrHead(router, "/openapi.json").handler(rc -> describe(web, rc, description));
     }
     getOrHead(router, "/").handler(HttpRoutes::about);
@@ -191,15 +188,6 @@ public final class HttpRoutes {
       return !rc.normalizedPath().isEmpty();
     } catch (IllegalArgumentException e) {
       return false;
-    }
-  }
-
-  private static String description() {
-    try {
-      return new String(
-          StaticAssets.resource("/org/mesohub/http/openapi.json"), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
@@ -101,9 +102,10 @@ public final class OverStations implements Stage {
         !byNetwork && !by.equals("all"), "by: '" + by + "' is not station, network or all");
     StatisticsRequest.refuse(
         request.listsEmpty(), "empty: does not apply with by; the column stations shows gaps");
+    Predicate<Measure> single = one -> one.pooling == Measure.Pooling.NONE;
     StatisticsRequest.refuse(
-        request.has(Measure::isRun),
-        "stat: run_start and run_end describe one station; leave them out, or leave out by");
+        request.has(single),
+        "stat: " + Measure.list(single) + " describe one station; leave them out, or leave out by");
     StatisticsRequest.requireExtremes(pooled, "by");
   }
 

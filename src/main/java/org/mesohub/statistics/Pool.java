@@ -45,9 +45,7 @@ public final class Pool {
   }
 
   static boolean describesExtreme(Measure measure) {
-    return measure == Measure.MIN_TIME
-        || measure == Measure.MAX_TIME
-        || measure == Measure.MAX_HOURS;
+    return measure.pooling == Measure.Pooling.WITH_EXTREME;
   }
 
   /** A NaN is left out. */
@@ -67,9 +65,8 @@ public final class Pool {
   }
 
   private void add(int i, double value) {
-    switch (columns.get(i).measure()) {
-      case MIN, MAX, FIRST_TIME, LAST_TIME, TRACE ->
-          values[i] = prevails(i, value) ? value : values[i];
+    switch (columns.get(i).measure().pooling) {
+      case LEAST, GREATEST -> values[i] = prevails(i, value) ? value : values[i];
       default -> {
         values[i] += isDirection(i) ? Compass.east(value) : value;
         northward[i] += isDirection(i) ? Compass.north(value) : 0;
@@ -79,15 +76,15 @@ public final class Pool {
   }
 
   private boolean prevails(int i, double value) {
-    Measure measure = columns.get(i).measure();
-    boolean least = measure == Measure.MIN || measure == Measure.FIRST_TIME;
+    boolean least = columns.get(i).measure().pooling == Measure.Pooling.LEAST;
     return !Double.isNaN(value)
         && (counts[i] == 0 || (least ? value < values[i] : value > values[i]));
   }
 
   private boolean isDirection(int i) {
     Measure measure = columns.get(i).measure();
-    return measure == Measure.VECTOR_DIRECTION || (ofDirections && measure == Measure.MEAN);
+    return measure.pooling == Measure.Pooling.DIRECTION
+        || (ofDirections && measure == Measure.MEAN);
   }
 
   public double[] result() {
@@ -100,14 +97,13 @@ public final class Pool {
     if (isDirection(i)) {
       return Compass.mean(values[i], northward[i], counts[i]);
     }
-    return switch (columns.get(i).measure()) {
-      case TRACE -> {
-        int sum = columns.indexOf(Statistic.of(Measure.SUM));
-        yield sum >= 0 && values[sum] > 0 ? 0 : values[i];
-      }
-      case MIN, MAX, FIRST_TIME, LAST_TIME, COUNT, CALMS, ROSE -> values[i];
-      case SUM -> addsSums ? values[i] : values[i] / counts[i];
-      default -> values[i] / counts[i];
-    };
+    Measure measure = columns.get(i).measure();
+    if (measure == Measure.TRACE) {
+      int sum = columns.indexOf(Statistic.of(Measure.SUM));
+      return sum >= 0 && values[sum] > 0 ? 0 : values[i];
+    }
+    boolean averages =
+        measure.pooling == Measure.Pooling.MEAN && !(addsSums && measure == Measure.SUM);
+    return averages ? values[i] / counts[i] : values[i];
   }
 }

@@ -81,6 +81,6 @@ public record Statistic(String name, Measure measure, double argument) {
       }
     }
     throw new InvalidQueryException(
-        "stat: '%s' is not a statistic; use %s".formatted(text, Measure.list(any -> true)));
+        "stat: '%s' is not a statistic; use %s".formatted(text, Measure.NAMES));
   }
 }

@@ -1,7 +1,6 @@
 package org.mesohub.statistics;
 
 import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +56,7 @@ public final class StatisticsRequest {
   private final boolean normals;
   private final @Nullable Threshold base;
   private final @Nullable Threshold cap;
+  private final String optionsKey;
 
   /** Throws {@link InvalidQueryException} that says what would work. */
   public StatisticsRequest(StatisticsOptions options, long nowMicros) {
@@ -92,23 +92,11 @@ public final class StatisticsRequest {
     derive = options.derive;
     minCoverage =
         OptionParser.minCoverage(
-            options.minCoverage,
-            normals,
-            has(
-                one ->
-                    one == Measure.SUM
-                        || one == Measure.DAYS
-                        || one == Measure.CHILL_HOURS
-                        || one.isDegreeDays()));
+            options.minCoverage, normals, has(one -> one.is(Measure.Trait.TOTAL)));
     cadence = OptionParser.cadence(options.cadence);
     empty = options.empty;
-    refuse(
-        !options.basePeriod.isEmpty()
-            || options.departure
-            || options.accumulate
-            || !options.maxMissing.isEmpty()
-            || options.windHeight != 0,
-        "base-period, departure, accumulate, max-missing and wind-height apply only to indices; leave them out");
+    optionsKey = StatisticsOption.cacheKey(options);
+    StatisticsOption.checkApplicable(options, false);
     checkMeaning();
     checkCombination();
   }
@@ -173,20 +161,14 @@ public final class StatisticsRequest {
     refuse(
         normals
             && (has(Subject.Kind.DIRECTION)
-                || has(one -> one.isTime() || one == Measure.VECTOR_DIRECTION)),
+                || has(one -> one.isTime() || one.pooling == Measure.Pooling.DIRECTION)),
         "normals: times and directions have no normal; leave them out, or use the rose of wind");
     refuse(
         normals && !selection.where().isEmpty(),
         "where: a normal would omit the years without a match; leave out normals, and average the result");
     if (timing.isDailyCycle()) {
       refuse(
-          empty
-              || has(
-                  one ->
-                      one.isDaily()
-                          || one.isRun()
-                          || one == Measure.TIME_WEIGHTED_MEAN
-                          || one == Measure.CHILL_HOURS),
+          empty || has(one -> one.isDaily() || one.is(Measure.Trait.CONSECUTIVE)),
           "every: hour-of-day has no empty periods, statistics of days or times between values; leave them out");
       requireExtremes(has(Subject.Kind.AMOUNT) ? statistics : List.of(), "hour-of-day");
     }
@@ -440,22 +422,8 @@ public final class StatisticsRequest {
 
   /** Everything that a result depends on beside its rows and stations. */
   public String cacheKey() {
-    return Arrays.asList(
-            timing,
-            rose,
-            subjects,
-            statistics,
-            units.system(),
-            new TreeMap<>(units.byVariable()),
-            quality,
-            rules,
-            derive,
-            minCoverage,
-            cadence,
-            empty,
-            normals,
-            base,
-            cap)
+    return List.of(
+            optionsKey, timing, subjects, statistics, new TreeMap<>(units.byVariable()), quality)
         .toString();
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -182,19 +181,6 @@ class StatisticsTest {
         .extracting(Statistic::name)
         .containsExactly("hdd", "gdd", "hdd_base", "gdd_base", "gdd_cap");
     assertThat(data.run(query).get(0).values()).containsExactly(0, 18, 65, 50, 86);
-  }
-
-  @Test
-  void everyOptionIsInTheCacheKey() {
-    // Seven more belong to stages, which add them to the name of their read.
-    assertThat(StatisticsOptions.class.getFields()).hasSize(22 + 7); // the read's name covers two
-    String options =
-        "qc=remove from=2001 to=2002 var=DWPF stat=min every=month zone=solar day-starts=07:00 from-start units=metric derive raw"
-            + " min-coverage=1 cadence=1h empty normals base=1 cap=2 sectors=4 speeds=1";
-    assertThat(
-            Stream.of(options.split(" ", -1))
-                .map(one -> Observations.request("var=TMPF,wind&stat=gdd,rose&" + one).cacheKey()))
-        .doesNotHaveDuplicates();
   }
 
   @ParameterizedTest

@@ -1,13 +1,12 @@
 package org.mesohub.surface;
 
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Locale;
-import org.mesohub.Mesohub;
+import org.mesohub.http.OpenApi;
 
 /**
  * The HTTP routes of {@code openapi.json}, with their parameters and enumerated values.
@@ -17,10 +16,7 @@ final class RouteSurface {
   private RouteSurface() {}
 
   static Surface read() throws IOException {
-    JsonObject document;
-    try (var in = Mesohub.class.getResourceAsStream("http/openapi.json")) {
-      document = new JsonObject(Buffer.buffer(in.readAllBytes()));
-    }
+    var document = new JsonObject(OpenApi.text());
     var surface = new Surface();
     for (var path : document.getJsonObject("paths")) {
       for (var method : (JsonObject) path.getValue()) {

@@ -1,6 +1,5 @@
 package org.mesohub.cli.statistics;
 
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.mesohub.cli.Console;
@@ -19,11 +18,10 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
       "no period has enough values, or periods are shorter than the reported amounts; try a longer"
           + " --every, a lower --min-coverage or --qc keep";
 
-  @Mixin StatsOptions options = new StatsOptions();
   @Mixin StatsRead call;
 
   public StatsCommand(Console console) {
-    this.call = new StatsRead(console);
+    this.call = new StatsRead(console, false);
   }
 
   @Override
@@ -36,6 +34,6 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
     if (call.read.filter.variables.isEmpty()) {
       throw CliException.usage("--var is required, as in --var air_temperature,precipitation,wind");
     }
-    return call.run(options.addTo(call.request()).build(), List.of(), NO_PERIOD);
+    return call.run(call.request(), NO_PERIOD);
   }
 }

@@ -34,13 +34,17 @@ import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsResponse;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.statistics.OverStations;
+import org.mesohub.statistics.StatisticsOption;
+import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.index.IndexColumn;
+import org.mesohub.statistics.index.IndexRequest;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.statistics.StatisticsTable;
 import org.mesohub.web.table.TableWriter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** The options and the call that {@code stats} and {@code indices} share. */
 final class StatsRead {
@@ -49,23 +53,25 @@ final class StatsRead {
   @Mixin ReadOptions read = new ReadOptions();
   @Mixin ExplainOption explain = new ExplainOption();
 
-  @Option(
-      names = "--day-starts",
-      paramLabel = "HH:MM",
-      description = "Local time at which a day begins (default: 00:00).")
-  String dayStarts = "";
+  /** The flags of the declared options. The node validates their values. */
+  @Mixin CommandSpec flags = CommandSpec.create();
 
-  @Option(names = "--from-start", description = "Count periods from --from, as for water years.")
-  boolean fromStart;
+  private final List<StatisticsOption> declared;
 
-  @Option(
-      names = "--cadence",
-      paramLabel = "DURATION",
-      description = "Expected time between reports, for the coverage (default: detected).")
-  String cadence = "";
-
-  StatsRead(Console console) {
+  StatsRead(Console console, boolean ofIndices) {
     this.console = console;
+    this.declared =
+        StatisticsOption.of(ofIndices).stream().filter(one -> !one.declared().common()).toList();
+    for (StatisticsOption option : declared) {
+      flags.addOption(
+          OptionSpec.builder("--" + option.name(), option.declared().aliases())
+              .type(option.field().getType())
+              .auxiliaryTypes(option.type())
+              .splitRegex(option.isList() ? "," : "")
+              .paramLabel(option.declared().label())
+              .description(option.help(ofIndices))
+              .build());
+    }
   }
 
   private QueryRequest rows() {
@@ -76,10 +82,17 @@ final class StatsRead {
   }
 
   /** The node resolves the range in each station's zone. */
-  StatsRequest.Builder request() {
+  StatsRequest request() {
     QueryRequest rows = rows();
     SelectionOptions keys = read.filter.keys;
-    return StatsRequest.newBuilder()
+    var options = new StatisticsOptions();
+    for (StatisticsOption option : declared) {
+      Object value = flags.findOption(option.name()).getValue();
+      if (value != null) {
+        option.set(options, value);
+      }
+    }
+    return StatisticsCodec.request(options)
         .setSelection(rows.getSelection())
         .addAllVariables(rows.getVariablesList())
         .setUnits(rows.getUnits())
@@ -92,18 +105,15 @@ final class StatsRead {
         .setZone(keys.zone)
         .setLocalFrom(Objects.requireNonNullElse(keys.from, ""))
         .setLocalTo(Objects.requireNonNullElse(keys.to, ""))
-        .setDayStarts(dayStarts)
-        .setFromStart(fromStart)
-        .setCadence(cadence);
+        .build();
   }
 
   /**
    * Writes the result, and returns the exit code.
    *
-   * @param indices the columns of a request for indices; empty for statistics
    * @param unexplained why the result may be empty although rows match
    */
-  int run(StatsRequest request, List<IndexColumn> indices, String unexplained) {
+  int run(StatsRequest request, String unexplained) {
     ResultFormat format = read.output.summaryFormat(console);
     var contents = new ResultContents(rows());
     QueryRequest tested = withImpliedDerive(rows());
@@ -111,9 +121,7 @@ final class StatsRead {
         var messages = ResponseReader.open(client, ObservationServiceGrpcClient.Stats, request)) {
       QueryEnd end =
           read.output.write(
-              console,
-              contents::rows,
-              out -> write(messages, request, indices, format, contents, out));
+              console, contents::rows, out -> write(messages, request, format, contents, out));
       explain.print(console, messages.serverTiming());
       // Pooled rows do not name the stations that have contributed.
       QueryRequest named =
@@ -160,7 +168,6 @@ final class StatsRead {
   private QueryEnd write(
       ResponseReader<StatsResponse> messages,
       StatsRequest request,
-      List<IndexColumn> indices,
       ResultFormat format,
       ResultContents contents,
       OutputStream out)
@@ -173,14 +180,8 @@ final class StatsRead {
       throw new CliException(
           ExitCode.REFUSED, "--by: the node's release does not support it; upgrade it");
     }
+    List<IndexColumn> indices = indexColumns(request, header);
     List<String> names = indices.stream().map(IndexColumn::name).toList();
-    if (!names.isEmpty()
-        && !names.equals(
-            header.getColumnsList().stream().map(StatsHeader.Column::getName).toList())) {
-      throw new CliException(
-          ExitCode.REFUSED,
-          "--index: the node has other columns for these indices; use a client of its release");
-    }
     var table =
         !indices.isEmpty()
             ? StatisticsTable.ofIndices(indices)
@@ -217,6 +218,25 @@ final class StatsRead {
                   header.getRemovedValues(), header.getRemovedValues() == 1 ? "value" : "values"));
     }
     return message.getEnd();
+  }
+
+  /**
+   * A node of release 0.3.0 sends only the names of indices; the request then gives their kinds.
+   */
+  static List<IndexColumn> indexColumns(StatsRequest request, StatsHeader header) {
+    List<IndexColumn> sent = StatisticsCodec.indexColumns(header);
+    if (!sent.isEmpty() || request.getIndicesCount() == 0) {
+      return sent;
+    }
+    List<IndexColumn> parsed =
+        new IndexRequest(StatisticsCodec.options(request), SelectionOptions.nowMicros()).columns();
+    List<String> names = header.getColumnsList().stream().map(StatsHeader.Column::getName).toList();
+    if (!names.equals(parsed.stream().map(IndexColumn::name).toList())) {
+      throw new CliException(
+          ExitCode.REFUSED,
+          "--index: the node has other columns for these indices; use a client of its release");
+    }
+    return parsed;
   }
 
   private static StatsResponse next(ResponseReader<StatsResponse> messages) {

@@ -75,8 +75,12 @@ final class StatsPages implements Pages {
         .setRemovedValues(stream.removedValues())
         .addAllNotices(stream.notices())
         .setAsOfCommit(asOfCommit);
-    columns.forEach(
-        one -> header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
+    if (stream.indexColumns().isEmpty()) {
+      columns.forEach(
+          one -> header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
+    } else {
+      stream.indexColumns().forEach(one -> header.addColumns(StatisticsCodec.column(one)));
+    }
     add(response);
   }
 

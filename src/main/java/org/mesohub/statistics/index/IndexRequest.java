@@ -25,6 +25,7 @@ import org.mesohub.station.Period;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.Stage;
 import org.mesohub.statistics.Statistic;
+import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
@@ -160,9 +161,8 @@ public final class IndexRequest {
     refuse(
         !options.base.isEmpty() || !options.cap.isEmpty(),
         "base, cap: write them in the index, as in GDD50F-86F");
-    refuse(
-        !options.by.isEmpty() || options.empty || !options.speeds.isEmpty(),
-        "index: by, empty and speeds apply only to stats; leave them out");
+    options.sectors = 0; // Released clients may send it, and it has no effect.
+    StatisticsOption.checkApplicable(options, true);
     refuse(
         !options.basePeriod.isEmpty() && !needsBase(),
         "base-period: needs normals, departure or an index with a percentile");
@@ -223,7 +223,7 @@ public final class IndexRequest {
   /** The share of a day that a statistic needs. */
   double coverageMin(Measure measure) {
     return StatisticsRequest.coverageForNormals(
-        options.minCoverage, measure == Measure.SUM || measure == Measure.CHILL_HOURS);
+        options.minCoverage, measure.is(Measure.Trait.TOTAL));
   }
 
   /** The request for the statistics that the {@link #stage} takes. */
@@ -402,15 +402,6 @@ public final class IndexRequest {
   /** Everything that a result depends on beside the statistics and the stations. */
   public String cacheKey() {
     boolean isPast = read().toMicros() < nowMicros;
-    return List.of(
-            options.indices,
-            timing,
-            base,
-            missingDays,
-            windHeight,
-            options.minCoverage,
-            List.of(isEnglish, isNormals, hasDepartures, accumulates),
-            isPast ? 0 : nowMicros)
-        .toString();
+    return List.of(StatisticsOption.cacheKey(options), timing, isPast ? 0 : nowMicros).toString();
   }
 }

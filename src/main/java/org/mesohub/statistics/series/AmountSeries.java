@@ -242,20 +242,9 @@ final class AmountSeries implements Series {
     if (input.needsReportMaxima() && AmountInput.isMaximum(measure)) {
       return report == null ? Double.NaN : value(measure, report, conversion);
     }
-    return switch (measure) {
-      case SUM -> Digits.round(conversion.apply(total.millimetres()));
-      case TRACE -> total.trace();
-      case DAYS -> total.wetDays();
-      case MAX -> Digits.round(conversion.apply(total.wettestDay()));
-      case MAX_TIME -> total.wettestDayStart();
-      case MAX_HOURS -> hours(Math.min(Micros.DAY, periods.usualMicros()));
-      case COUNT -> (double) total.count();
-      case FIRST_TIME -> (double) total.summary().first();
-      case LAST_TIME -> (double) total.summary().last();
-      case RUN_START -> (double) total.longestRun().fromMicros();
-      case RUN_END -> (double) total.longestRun().toMicros();
-      default -> Double.NaN;
-    };
+    return measure == Measure.MAX_HOURS
+        ? hours(Math.min(Micros.DAY, periods.usualMicros()))
+        : total.value(measure, conversion);
   }
 
   private double value(Measure measure, Maximum report, Units.Conversion conversion) {

@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.time.Micros;
@@ -56,30 +58,25 @@ final class PeriodTotals {
       return (int) summary.timing()[1];
     }
 
-    /** Only if runs were requested. */
-    TimeRange longestRun() {
-      return new TimeRange(summary.timing()[4], summary.timing()[5]);
-    }
-
     double millimetres() {
       return summary.values()[0];
     }
 
-    /** 1 if the period had only traces, else 0. */
-    double trace() {
-      return summary.values()[1];
-    }
-
-    double wetDays() {
-      return summary.values()[2];
-    }
-
-    double wettestDay() {
-      return summary.values()[3];
-    }
-
-    double wettestDayStart() {
-      return summary.values()[4];
+    /** A statistic of the period, from the positions at which {@link #close} stores it. */
+    double value(Measure measure, Units.Conversion conversion) {
+      return switch (measure) {
+        case SUM -> Digits.round(conversion.apply(millimetres()));
+        case TRACE -> summary.values()[1];
+        case DAYS -> summary.values()[2];
+        case MAX -> Digits.round(conversion.apply(summary.values()[3]));
+        case MAX_TIME -> summary.values()[4];
+        case COUNT -> (double) count();
+        case FIRST_TIME -> (double) summary.first();
+        case LAST_TIME -> (double) summary.last();
+        case RUN_START -> (double) summary.timing()[4];
+        case RUN_END -> (double) summary.timing()[5];
+        default -> Double.NaN;
+      };
     }
 
     /** Time outside the period that is in the total counts against it. */

@@ -71,13 +71,15 @@ final class SummaryExtremes {
   }
 
   private long used(Measure measure) {
-    return switch (measure) {
-      case MIN, MIN_TIME, MEAN_MIN -> low.reported > 0 ? low.reported : means;
-      case MAX, MAX_TIME, MEAN_MAX -> high.reported > 0 ? high.reported : means;
-      case HDD, CDD, GDD -> Math.max(means, Math.min(low.reported, high.reported));
-      case COUNT, DAYS, FIRST_TIME, LAST_TIME, RUN_START, RUN_END -> 0;
-      default -> means;
-    };
+    if (!measure.needsExtremes()) {
+      return measure.is(Measure.Trait.OF_TIMES) ? 0 : means;
+    }
+    boolean ofMinima = measure.is(Measure.Trait.OF_MINIMA);
+    if (ofMinima && measure.is(Measure.Trait.OF_MAXIMA)) {
+      return Math.max(means, Math.min(low.reported, high.reported));
+    }
+    long reported = ofMinima ? low.reported : high.reported;
+    return reported > 0 ? reported : means;
   }
 
   /** The argument of {@link #basis} for the extremes among some statistics. */

@@ -1,5 +1,6 @@
 package org.mesohub.statistics.series;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -42,8 +43,10 @@ final class ValueSeries implements Series {
   private final Scalars scalars;
   private final @Nullable DailyExtremes days;
   private final @Nullable WindVectors wind;
-  private final @Nullable TimeWeights weights;
-  private final @Nullable TimeWeights chill;
+
+  /** One for each computed statistic that has its own, in their order. */
+  private final Accumulator[] accumulators;
+
   private final @Nullable SummaryExtremes summaries;
 
   /** Whether a value stands for much more than a period, so that it is no total of one. */
@@ -81,10 +84,14 @@ final class ValueSeries implements Series {
     this.run = request.has(Measure::isRun) ? new LongestRun() : null;
     this.times = new ReportTimes(request.cadence(), interval, run);
     this.scalars = new Scalars(request, column.variable(), storedUnit, unit);
-    this.weights = request.has(one -> one == Measure.TIME_WEIGHTED_MEAN) ? new TimeWeights() : null;
-    boolean chills = kind == Subject.Kind.TEMPERATURE && Units.convertible(storedUnit, "K");
-    this.chill =
-        chills && request.has(one -> one == Measure.CHILL_HOURS) ? new TimeWeights() : null;
+    var own = new ArrayList<Accumulator>();
+    for (Statistic statistic : request.computed()) {
+      Accumulator.Factory factory = statistic.measure().accumulator(kind);
+      if (factory != null) {
+        own.add(factory.create(column.variable(), storedUnit, conversion));
+      }
+    }
+    this.accumulators = own.toArray(Accumulator[]::new);
     boolean both = kind == Subject.Kind.DAILY_EXTREMES;
     boolean summarized = input.holdsMeans || (dated && !input.reported.isEmpty());
     this.summaries = summarized ? new SummaryExtremes() : null;
@@ -182,8 +189,7 @@ final class ValueSeries implements Series {
     hasKeys = needsExtremes && (days == null || !scalars.hasTraces()) && samples.readKeys();
     if ((needsExtremes && !hasKeys)
         || scalars.needsValues()
-        || weights != null
-        || chill != null
+        || accumulators.length > 0
         || wind != null) {
       samples.readValues();
     }
@@ -208,22 +214,11 @@ final class ValueSeries implements Series {
       samples.findExtremes(samples.from, samples.to);
       scalars.addExtremes(samples, samples.from);
     }
-    for (int i = samples.from; weights != null && i < samples.to; i++) {
-      weights.add(samples.times[i], scalars.measured(samples.values[i]));
-    }
-    if (chill != null) {
-      addChill(chill, samples);
+    for (Accumulator one : accumulators) {
+      one.add(samples.times, samples.values, samples.from, samples.to);
     }
     if (wind != null) {
       wind.add(samples, conversion);
-    }
-  }
-
-  private void addChill(TimeWeights hours, Samples samples) {
-    double from = Digits.round(Units.convert(32, "[degF]", storedUnit));
-    double to = Digits.round(Units.convert(45, "[degF]", storedUnit));
-    for (int i = samples.from; i < samples.to; i++) {
-      hours.add(samples.times[i], samples.values[i] >= from && samples.values[i] <= to ? 1 : 0);
     }
   }
 
@@ -272,8 +267,8 @@ final class ValueSeries implements Series {
       if (!Double.isNaN(mean)) {
         hasMeans = true;
         scalars.add(time[row], mean);
-        if (weights != null) {
-          weights.add(time[row], mean);
+        for (Accumulator one : accumulators) {
+          one.addSummary(time[row], mean);
         }
         if (wind != null) {
           wind.add(QuantityCells.value(input.companion("deg"), row), conversion.apply(mean));
@@ -329,20 +324,15 @@ final class ValueSeries implements Series {
       present = (double) summaries.fewest(statistics, times.count());
       values[statistics.size() + 1] = summaries.basisCode(statistics);
     }
-    for (int i = 0; i < statistics.size(); i++) {
-      values[i] = Digits.round(value(statistics.get(i)));
+    for (int i = 0, next = 0; i < statistics.size(); i++) {
+      boolean hasOwn = statistics.get(i).measure().accumulator(kind) != null;
+      values[i] = Digits.round(hasOwn ? accumulators[next++].finish() : value(statistics.get(i)));
     }
     values[statistics.size()] = present / (double) times.count();
     log.append(new Summary(period, times.first(), times.last(), derived, times.drain(), values));
     halves = 0;
     if (summaries != null) {
       summaries.clear();
-    }
-    if (weights != null) {
-      weights.clear();
-    }
-    if (chill != null) {
-      chill.clear();
     }
     derived = false;
     scalars.clear();
@@ -361,10 +351,8 @@ final class ValueSeries implements Series {
       return Double.NaN;
     }
     if (summaries != null && summaries.means() == 0) {
-      if (measure == Measure.STD
-          || measure == Measure.PERCENTILE
-          || measure == Measure.TIME_WEIGHTED_MEAN
-          || measure.isWind()) {
+      if (measure == Measure.STD || measure == Measure.PERCENTILE || measure.isWind()) {
+
         return Double.NaN;
       }
     } else if (summaries != null && measure == Measure.COUNT) {
@@ -379,14 +367,8 @@ final class ValueSeries implements Series {
     if (wind != null && (measure.isWind() || kind == Subject.Kind.DIRECTION)) {
       return wind.value(statistic);
     }
-    if (measure == Measure.CHILL_HOURS) {
-      return chill == null ? Double.NaN : chill.hours(times.last() - times.first());
-    }
     if (days != null && measure.isDaily()) {
       return statistic.isParameter() ? days.parameter(statistic) : days.value(measure);
-    }
-    if (weights != null && measure == Measure.TIME_WEIGHTED_MEAN) {
-      return conversion.apply(weights.mean());
     }
     return measure == Measure.COUNT ? (double) times.count() : scalars.value(statistic);
   }

@@ -1,16 +1,20 @@
 package org.mesohub.web.statistics;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Selection;
 import org.mesohub.query.WhereParser;
+import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.web.Params;
 
@@ -20,20 +24,21 @@ import org.mesohub.web.Params;
  */
 public final class StatisticsParams {
   private static final Set<String> LISTS =
-      Set.of("station", "network", "var", "stat", "where", "index");
+      names("station network where", one -> one.isList() && one.type() == String.class);
   private static final Set<String> NAMES =
-      Set.of(
-          ("station network bbox where from to var stat every zone day-starts from-start units qc"
-                  + " derive min-coverage cadence empty normals base cap sectors speeds"
-                  + " by index base-period departure accumulate max-missing wind-height"
-                  + " raw as-of scope partial token formulaguard")
-              .split(" ", -1));
+      names("station network bbox where qc scope partial token formulaguard", any -> true);
 
   /** A comma between conditions, as opposed to one in a list of values. */
   private static final Pattern NEXT_CONDITION =
       Pattern.compile("(?i),(?![^(]*\\))(?=[^,]*([<>=!]| in\\b))");
 
   private StatisticsParams() {}
+
+  private static Set<String> names(String general, Predicate<StatisticsOption> wanted) {
+    var names = new HashSet<>(List.of(general.split(" ", -1)));
+    StatisticsOption.ALL.stream().filter(wanted).forEach(one -> names.add(one.name()));
+    return Set.copyOf(names);
+  }
 
   /** Throws {@link InvalidQueryException} for an unknown name. */
   public static Params parse(@Nullable String query) {
@@ -45,38 +50,36 @@ public final class StatisticsParams {
   public static StatisticsOptions options(Params params) {
     var options = new StatisticsOptions();
     options.selection = selection(params);
-    options.asOfCommit = params.commit("as-of");
-    options.from = params.get("from");
-    options.to = params.get("to");
-    options.variables = params.list("var");
-    options.statistics = params.list("stat");
-    options.every = params.get("every");
-    options.zone = params.get("zone");
-    options.dayStarts = params.get("day-starts");
-    options.fromStart = params.isSet("from-start");
-    options.units = params.get("units");
+
     options.quality =
         params.choice("qc", "remove", "keep").equals("keep") ? Quality.KEEP : Quality.REMOVE;
-    options.raw = params.isSet("raw");
-    options.derive = params.isSet("derive");
-    options.minCoverage = params.get("min-coverage");
-    options.cadence = params.get("cadence");
-    options.empty = params.isSet("empty");
-    options.normals = params.isSet("normals");
-    options.base = params.get("base");
-    options.cap = params.get("cap");
-    options.sectors = Integer.parseInt(params.choice("sectors", "16", "4", "8", "12", "36"));
-    options.speeds =
-        params.list("speeds").stream().map(text -> Params.number("speeds", text)).toList();
-    options.by = params.get("by");
-    options.indices = params.list("index");
-    options.basePeriod = params.get("base-period");
-    options.departure = params.isSet("departure");
-    options.accumulate = params.isSet("accumulate");
-    options.maxMissing = params.get("max-missing");
-    options.windHeight =
-        params.has("wind-height") ? Params.number("wind-height", params.get("wind-height")) : 0;
+    for (StatisticsOption option : StatisticsOption.ALL) {
+      String name = option.name();
+      if (option.type() == boolean.class) {
+        option.set(options, params.isSet(name));
+      } else if (option.isList()) {
+        option.set(options, params.list(name).stream().map(text -> value(option, text)).toList());
+      } else if (option.type() == long.class) {
+        option.set(options, params.commit(name));
+      } else if (params.has(name)) {
+        String[] choices = option.declared().choices();
+        option.set(
+            options,
+            value(option, choices.length == 0 ? params.get(name) : params.choice(name, choices)));
+      }
+    }
     return options;
+  }
+
+  private static Object value(StatisticsOption option, String text) {
+    if (option.type() != int.class) {
+      return option.type() == String.class ? text : Params.number(option.name(), text);
+    }
+    if (!text.matches("-?[0-9]{1,9}")) {
+      throw new InvalidQueryException(
+          "%s: '%s' is not a whole number such as 5".formatted(option.name(), text));
+    }
+    return Integer.valueOf(text);
   }
 
   /** The stations, networks, box and conditions. */
