@@ -28,13 +28,15 @@ import org.mesohub.node.LeakCheck;
  * temporary folder, on a free port.
  *
  * <p>An {@code sh} block must succeed silently. In a {@code console} block, each line after {@code
- * $} must print the lines below it, where an ellipsis matches any text within a line. The jar is
+ * $} must print the lines below it, where an ellipsis matches any text within a line, and a line
+ * with only an ellipsis matches any number of lines. A {@code text} block is not run. The jar is
  * already built, and {@code deploy/test.sh} is not run, because it runs this test.
  */
 @Tag("long")
 class ManualIT {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\\n(.*?)^ *```");
   private static final String SEPARATOR = "--- end of step ---";
+  private static final String ELLIPSIS = "\u2026";
   private static final long TIMEOUT_SECONDS = 180;
 
   private record Step(String command, String output) {}
@@ -107,10 +109,10 @@ class ManualIT {
     List<Step> steps = new ArrayList<>();
     Matcher block = BLOCK.matcher(Files.readString(Path.of(page)).replace(":8080", ":" + port));
     while (block.find()) {
-      assertThat(block.group(1)).as("language of a block in " + page).isIn("sh", "console");
+      assertThat(block.group(1)).as("language of a block in " + page).isIn("sh", "console", "text");
       if (block.group(1).equals("sh")) {
         steps.add(new Step(block.group(2), ""));
-      } else {
+      } else if (block.group(1).equals("console")) {
         Arrays.stream(block.group(2).split("(?m)^\\$ "))
             .skip(1)
             .map(text -> text.split("\n", 2))
@@ -142,9 +144,16 @@ class ManualIT {
     String[] outputs = read(name + ".out").split(SEPARATOR + "\n", -1);
     assertThat(outputs).hasSameSizeAs(steps);
     for (int i = 0; i < outputs.length; i++) {
-      String expected = Pattern.quote(steps.get(i).output()).replace("\u2026", "\\E.*\\Q");
+      String expected =
+          steps.get(i).output().lines().map(ManualIT::linePattern).collect(Collectors.joining());
       assertThat(outputs[i]).as(steps.get(i).command()).matches(expected);
     }
+  }
+
+  private static String linePattern(String line) {
+    return line.equals(ELLIPSIS)
+        ? "(?:.*\n)*"
+        : Pattern.quote(line).replace(ELLIPSIS, "\\E.*\\Q") + "\n";
   }
 
   private Process start(String name, String script) throws IOException {
