@@ -17,6 +17,13 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.backup.folder.BackupCheck;
+import org.mesohub.backup.folder.BackupCleanup;
+import org.mesohub.backup.folder.BackupFolder;
+import org.mesohub.backup.folder.BackupLabel;
+import org.mesohub.backup.folder.BackupWriter;
+import org.mesohub.backup.folder.DurableFiles;
+import org.mesohub.backup.folder.Generations;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
@@ -211,6 +218,8 @@ public final class BackupCommand implements Callable<Integer> {
     try {
       new BackupCleanup(target, disk, console::report)
           .run(keep == null ? Integer.MAX_VALUE : keep, prune || keep != null);
+    } catch (BackupCheck.Damaged e) {
+      throw new CliException(ExitCode.PARTIAL, String.valueOf(e.getMessage()));
     } catch (IOException | UncheckedIOException e) {
       throw new CliException(
           ExitCode.PARTIAL,

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.mesohub.backup.folder.BackupLabel;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.terminal.CliException;
@@ -31,8 +32,6 @@ import org.mesohub.segment.ChunkId;
  * thread, which blocks.
  */
 final class BackupStream implements AutoCloseable {
-  /** Format of copies that this release reads. */
-  static final int FORMAT = 1;
 
   /**
    * Bytes a second at least: the last chunks asked for, of 2 MiB each, are taken before the node
@@ -56,14 +55,14 @@ final class BackupStream implements AutoCloseable {
     this.request = request;
     this.answers = answers;
     this.header = next(BackupResponse.PartCase.HEADER).getHeader();
-    if (header.getFormat() != FORMAT) {
+    if (header.getFormat() != BackupLabel.FORMAT) {
       answers.close();
       throw new CliException(
           ExitCode.REFUSED,
           "the node sends backups of format "
               + header.getFormat()
               + "; this release supports format "
-              + FORMAT
+              + BackupLabel.FORMAT
               + ": use the node's release");
     }
   }

@@ -1,4 +1,7 @@
-/** Backup, restore, repair and recover commands, and the format of a {@link BackupFolder}. */
+/**
+ * Backup, restore, repair and recover commands, and the format of a {@link
+ * org.mesohub.backup.folder.BackupFolder}.
+ */
 @NullMarked
 package org.mesohub.cli.backup;
 

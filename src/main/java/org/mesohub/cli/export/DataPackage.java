@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.terminal.Csv;
+import org.mesohub.export.Citation;
 import org.mesohub.export.Manifest;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Column;

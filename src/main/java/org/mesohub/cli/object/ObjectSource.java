@@ -10,7 +10,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.Globs;
+import org.mesohub.feed.Globs;
 import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.TreeHash;

@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.follow.CheckpointFolder;
-import org.mesohub.cli.follow.FollowedPaths;
-import org.mesohub.cli.follow.Follower;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.StopSignal;
+import org.mesohub.feed.Receipts;
+import org.mesohub.feed.WatchedFolder;
+import org.mesohub.feed.follow.CheckpointFolder;
+import org.mesohub.feed.follow.FollowedPaths;
+import org.mesohub.feed.follow.Follower;
 import org.mesohub.segment.ChunkId;
 
 /**
@@ -48,7 +50,8 @@ record FollowRun(
     Path folder = state != null ? state : defaultState(client, paths);
     try (var stop = new StopSignal();
         CheckpointFolder store = CheckpointFolder.open(folder)) {
-      var receipts = new Receipts(client, folder.resolve(Receipts.FILE), console::message);
+      var receipts =
+          new Receipts(new NodeReceipts(client), folder.resolve(Receipts.FILE), console::message);
       var destination = new FollowDestination(console, client, options, stop, receipts);
       Duration settle = pause.multipliedBy(SETTLE_POLLS);
       try (var follower =
@@ -58,6 +61,8 @@ record FollowRun(
         }
         return follow(client, follower, destination, receipts, stop);
       }
+    } catch (CheckpointFolder.InUseException e) {
+      throw new CliException(ExitCode.REFUSED, String.valueOf(e.getMessage()));
     } catch (StopSignal.Stopped e) {
       return ExitCode.INTERRUPTED;
     }

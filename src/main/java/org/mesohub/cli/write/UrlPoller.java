@@ -17,12 +17,13 @@ import java.util.function.Function;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.fetch.FetchException;
-import org.mesohub.cli.fetch.Fetcher;
-import org.mesohub.cli.fetch.Validators;
-import org.mesohub.cli.fetch.WebAddress;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.StopSignal;
+import org.mesohub.feed.Receipts;
+import org.mesohub.feed.fetch.FetchException;
+import org.mesohub.feed.fetch.Fetcher;
+import org.mesohub.feed.fetch.Validators;
+import org.mesohub.feed.fetch.WebAddress;
 import org.mesohub.proto.v1.PutHeader;
 
 /**
@@ -78,7 +79,9 @@ record UrlPoller(
             sent -> {});
     var known = new AtomicReference<>(Validators.NONE);
     try {
-      var receipts = new Receipts(client, null, text -> console.message(address + ": " + text));
+      var receipts =
+          new Receipts(
+              new NodeReceipts(client), null, text -> console.message(address + ": " + text));
       while (true) {
         long start = System.nanoTime();
         Duration retryAfter = Duration.ZERO;

@@ -28,9 +28,11 @@ import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
-import org.mesohub.cli.write.WatchedFolder.Found;
-import org.mesohub.cli.write.WatchedFolder.Stored;
 import org.mesohub.config.Units;
+import org.mesohub.feed.Receipts;
+import org.mesohub.feed.WatchedFolder;
+import org.mesohub.feed.WatchedFolder.Found;
+import org.mesohub.feed.WatchedFolder.Stored;
 import org.mesohub.format.ReadOption;
 import org.mesohub.proto.v1.DeleteObjectRequest;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
@@ -160,7 +162,8 @@ public final class WatchCommand implements Callable<Integer> {
             ExitCode.REFUSED, "another mesohub watch is already watching " + folder);
       }
       var watched = new WatchedFolder(folder, console::message);
-      var receipts = new Receipts(client, folder.resolve(Receipts.FILE), console::message);
+      var receipts =
+          new Receipts(new NodeReceipts(client), folder.resolve(Receipts.FILE), console::message);
       if (receipts.newest() == 0 && as == As.rows) {
         receipts.addAll(receiptsOf(watched.stored()));
       }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.feed.Receipts;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.QueryRequest;
 

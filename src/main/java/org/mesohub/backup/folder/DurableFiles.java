@@ -1,0 +1,31 @@
+package org.mesohub.backup.folder;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.mesohub.Internal;
+import org.mesohub.disk.DurableFile;
+
+/**
+ * The changes that a backup makes to files. Each is atomic, and durable once its directory is
+ * synced. Tests override them to crash at every step.
+ */
+@Internal(shared = true)
+public class DurableFiles {
+  /** Suffix of a file that is being written. */
+  static final String PART = ".part";
+
+  public void write(Path file, byte[] bytes) throws IOException {
+    DurableFile.replace(
+        file, file.resolveSibling(file.getFileName() + PART), ByteBuffer.wrap(bytes));
+  }
+
+  void sync(Path folder) throws IOException {
+    DurableFile.syncFolder(folder);
+  }
+
+  void delete(Path file) throws IOException {
+    Files.deleteIfExists(file);
+  }
+}

@@ -1,0 +1,61 @@
+package org.mesohub.cli.write;
+
+import io.vertx.core.Future;
+import io.vertx.grpc.client.GrpcClientRequest;
+import org.mesohub.cli.client.CallException;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.feed.Receipts;
+import org.mesohub.proto.v1.ColumnBatch;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.PutHeader;
+import org.mesohub.proto.v1.PutRequest;
+import org.mesohub.proto.v1.PutResponse;
+import org.mesohub.proto.v1.PutToken;
+import org.mesohub.proto.v1.StatusRequest;
+
+/** Stores and tests receipts with empty puts. Calls throw {@link CallException}. */
+record NodeReceipts(NodeClient client) implements Receipts.Store {
+  private static final String SOURCE = "mesohub-receipt";
+
+  @Override
+  public void commit(PutToken token) {
+    putNothing(token, false);
+  }
+
+  @Override
+  public boolean knows(PutToken token) {
+    try {
+      return putNothing(token, true).getReplayed();
+    } catch (CallException e) {
+      // Used with other content, or used and expired.
+      if (e.status().equals("ALREADY_EXISTS") || e.status().equals("FAILED_PRECONDITION")) {
+        return true;
+      }
+      throw e;
+    }
+  }
+
+  private PutResponse putNothing(PutToken token, boolean dryRun) {
+    PutHeader header =
+        PutHeader.newBuilder().setSource(SOURCE).setToken(token).setDryRun(dryRun).build();
+    GrpcClientRequest<PutRequest, PutResponse> request =
+        client.await(client.open(ObservationServiceGrpcClient.Put), client.silenceMax());
+    Future<PutResponse> response = client.answer(request);
+    request.write(PutRequest.newBuilder().setHeader(header).build());
+    request.end(PutRequest.newBuilder().setBatch(ColumnBatch.getDefaultInstance()).build());
+    return client.await(response, client.silenceMax());
+  }
+
+  @Override
+  public boolean isEmpty() {
+    try {
+      var request = StatusRequest.getDefaultInstance();
+      return client.call(ObservationServiceGrpcClient.Status, request).getCommit() == 0;
+    } catch (CallException e) {
+      if (e.isCallerRefused()) {
+        return false;
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package org.mesohub.feed.fetch;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses a proxy by {@code http_proxy}, {@code https_proxy}, {@code all_proxy} and {@code
+ * no_proxy}, in lower or upper case. Loopback addresses are never proxied.
+ */
+record Proxies(Map<String, String> environment) {
+  Optional<WebAddress> of(WebAddress target) {
+    if (isExempt(target)) {
+      return Optional.empty();
+    }
+    String name = target.isSecure() ? "https_proxy" : "http_proxy";
+    return variable(name).or(() -> variable("all_proxy")).map(Proxies::parse);
+  }
+
+  private static WebAddress parse(String value) {
+    return WebAddress.tryParse(WebAddress.isUrl(value) ? value : "http://" + value)
+        .filter(proxy -> !proxy.isSecure())
+        .orElseThrow(
+            () ->
+                FetchException.permanent(
+                    "the proxy in http_proxy, https_proxy or all_proxy is not supported; expected"
+                        + " http://host:port"));
+  }
+
+  private boolean isExempt(WebAddress target) {
+    String host = target.host();
+    return host.matches("localhost|127(\\.[0-9]+){3}|\\[::1\\]")
+        || Arrays.stream(variable("no_proxy").orElse("").toLowerCase(Locale.ROOT).split("[,\\s]+"))
+            .map(entry -> entry.replaceFirst("^\\*?\\.", ""))
+            .map(entry -> entry.replaceFirst(":" + target.port() + "$", ""))
+            .anyMatch(entry -> entry.equals("*") || ("." + host).endsWith("." + entry));
+  }
+
+  private Optional<String> variable(String name) {
+    return Stream.of(name, name.toUpperCase(Locale.ROOT))
+        .map(key -> environment.getOrDefault(key, "").strip())
+        .filter(value -> !value.isEmpty())
+        .findFirst();
+  }
+}
