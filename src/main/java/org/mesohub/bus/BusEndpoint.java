@@ -24,17 +24,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's place on the bus: asks peers and answers them, under addresses made of the cluster's and
- * the nodes' configured ids. A question is answered, or fails after the time of its {@link
- * FrameKind}; beyond a peer's credit it fails at once.
+ * A node's RPC endpoint on the event bus, addressed by the configured cluster and node ids. A
+ * request gets a response or fails after the timeout of its {@link FrameKind}; it fails at once if
+ * the peer's send window is full.
  *
- * <p>What comes late is dropped ({@link PeerClock}); whoever sent it has given up. A message that
- * is larger than a frame travels in pieces, the last of which is the one that is answered.
+ * <p>Expired frames are dropped ({@link PeerClock}), because their sender has timed out. A message
+ * larger than a frame is fragmented, and the response goes to its last fragment.
  *
- * <p>Threading: any. Futures complete on threads of the bus, which must not be blocked.
+ * <p>Thread-safe. Futures complete on threads of the bus, which must not be blocked.
  */
 public final class BusEndpoint {
-  /** Works off what peers ask. Called on the lane of the kind, which it may block. */
+  /** Handles requests from peers. Runs on the executor of the frame kind, which it may block. */
   interface Handler {
     CompletionStage<byte[]> handle(FrameKind kind, byte[] message);
   }
@@ -42,7 +42,7 @@ public final class BusEndpoint {
   /** Failure codes on the bus. */
   private enum Refusal {
     UNREADABLE,
-    STRANGER,
+    NOT_A_MEMBER,
     NOT_READY,
     BUSY,
     FAILED
@@ -54,19 +54,19 @@ public final class BusEndpoint {
   private final EventBus bus;
   private final String clusterId;
   private final String selfId;
-  private final long boot = new SecureRandom().nextLong();
+  private final long bootId = new SecureRandom().nextLong();
   private final LongSupplier clockNanos;
   private final long originNanos;
   private final Function<FrameKind, Duration> timeouts;
   private final AtomicLong requestIds = new AtomicLong();
   private final Map<String, BusPeerState> peers = new ConcurrentHashMap<>();
-  private final InboundExecutors lanes;
+  private final InboundExecutors executors;
   private final Map<FrameKind, Handler> handlers = new ConcurrentHashMap<>();
   private volatile @Nullable LongSupplier ownTerm;
   private @Nullable MessageConsumer<Frame> consumer;
 
   /**
-   * @param peerIds the other nodes of the cluster; more can be met later
+   * @param peerIds the other nodes of the cluster; {@link #meet} adds more
    */
   public BusEndpoint(Vertx vertx, String clusterId, String selfId, Collection<String> peerIds) {
     this(vertx, clusterId, selfId, peerIds, System::nanoTime, FrameKind::timeout);
@@ -86,11 +86,11 @@ public final class BusEndpoint {
     this.bus = vertx.eventBus();
     this.clusterId = clusterId;
     this.selfId = selfId;
-    this.lanes = new InboundExecutors(selfId);
+    this.executors = new InboundExecutors(selfId);
     peerIds.forEach(this::meet);
   }
 
-  /** Where a node of a cluster is to be found on the bus. */
+  /** The bus address of a node. */
   static String address(String clusterId, String nodeId) {
     return "raft." + clusterId + "." + nodeId;
   }
@@ -104,19 +104,19 @@ public final class BusEndpoint {
     return List.copyOf(peers.keySet());
   }
 
-  /** Lets a node take part that was not known at first. */
+  /** Adds a peer. Idempotent. */
   public void meet(String peerId) {
     if (!peerId.equals(selfId)) {
       peers.computeIfAbsent(peerId, id -> new BusPeerState(id, address(clusterId, id)));
     }
   }
 
-  /** Takes a node for a stranger from now on. */
+  /** Removes a peer; its messages are rejected from now on. */
   public void forget(String peerId) {
     peers.remove(peerId);
   }
 
-  /** Begins to answer; pings only, until there is a handler. */
+  /** Starts receiving. Only pings are served until handlers are set. */
   public synchronized Future<Void> start() {
     try {
       bus.registerCodec(new FrameCodec());
@@ -129,7 +129,7 @@ public final class BusEndpoint {
     return registered.completion();
   }
 
-  /** Works off Raft's messages from now on; null: no longer. */
+  /** Sets the handler of Raft messages; null removes it. */
   void serve(@Nullable Handler handler) {
     FrameKind.RAFT.forEach(kind -> serve(kind, handler));
   }
@@ -145,56 +145,58 @@ public final class BusEndpoint {
   public synchronized Future<Void> close() {
     handlers.clear();
     ownTerm = null;
-    lanes.close();
+    executors.close();
     MessageConsumer<Frame> old = consumer;
     return old == null ? Future.succeededFuture() : old.unregister();
   }
 
-  /** Asks a peer; fails with {@link BusException}. */
-  CompletableFuture<byte[]> ask(String peerId, FrameKind kind, long term, byte[] message) {
+  /** Sends a request to a peer; fails with {@link BusException}. */
+  CompletableFuture<byte[]> call(String peerId, FrameKind kind, long term, byte[] message) {
     BusPeerState peer = peers.get(peerId);
     if (peer == null) {
       return CompletableFuture.failedFuture(new BusException("unknown node " + peerId));
     }
-    return send(peer, kind, term, message).thenApply(answer -> answer.payload().getBytes());
+    return send(peer, kind, term, message).thenApply(response -> response.payload().getBytes());
   }
 
-  /** Greets a peer, whose log need not be open; fails with {@link BusException}. */
+  /** Sends a join handshake; the peer's log need not be open. Fails with {@link BusException}. */
   public CompletableFuture<byte[]> greet(String peerId, byte[] message) {
-    return ask(peerId, FrameKind.GREETING, 0, message);
+    return call(peerId, FrameKind.GREETING, 0, message);
   }
 
-  /** Answers greetings from now on, on a thread that may be blocked; null: no longer. */
-  public void answerGreetings(@Nullable UnaryOperator<byte[]> answers) {
+  /** Sets the handler of join handshakes, which may block; null removes it. */
+  public void answerGreetings(@Nullable UnaryOperator<byte[]> responder) {
     serve(
         FrameKind.GREETING,
-        answers == null
+        responder == null
             ? null
-            : (kind, message) -> CompletableFuture.completedFuture(answers.apply(message)));
+            : (kind, message) -> CompletableFuture.completedFuture(responder.apply(message)));
   }
 
-  /** Asks a peer whether the leader has ended for it, too; fails with {@link BusException}. */
+  /** Requests a peer's confirmation of the leader's crash; fails with {@link BusException}. */
   public CompletableFuture<byte[]> suspect(String peerId, byte[] message) {
-    return ask(peerId, FrameKind.SUSPICION, 0, message);
+    return call(peerId, FrameKind.SUSPICION, 0, message);
   }
 
-  /** Answers suspicions from now on; null: no longer. */
-  public void answerSuspicions(@Nullable Function<byte[], CompletableFuture<byte[]>> answers) {
-    serve(FrameKind.SUSPICION, answers == null ? null : (kind, message) -> answers.apply(message));
+  /** Sets the handler of {@link #suspect} requests; null removes it. */
+  public void answerSuspicions(@Nullable Function<byte[], CompletableFuture<byte[]>> responder) {
+    serve(
+        FrameKind.SUSPICION,
+        responder == null ? null : (kind, message) -> responder.apply(message));
   }
 
-  /** The term of a peer, now or later than this call; fails with {@link BusException}. */
+  /** A peer's Raft term, read after this call began; fails with {@link BusException}. */
   public CompletableFuture<Long> term(String peerId) {
-    return ask(peerId, FrameKind.TERM, 0, new byte[0])
-        .thenApply(answer -> Buffer.buffer(answer).getLong(0));
+    return call(peerId, FrameKind.TERM, 0, new byte[0])
+        .thenApply(response -> Buffer.buffer(response).getLong(0));
   }
 
-  /** Tells peers the own term from now on, on an event loop; null: no longer. */
+  /** Sets the source of the term returned to peers, called on an event loop; null removes it. */
   public void answerTerms(@Nullable LongSupplier term) {
     ownTerm = term;
   }
 
-  /** Round trip to a peer, microseconds; a ping under way is shared. */
+  /** Measures the round-trip time in microseconds; concurrent calls share one ping. */
   CompletableFuture<Long> ping(String peerId) {
     BusPeerState peer = peers.get(peerId);
     return peer == null
@@ -203,17 +205,17 @@ public final class BusEndpoint {
   }
 
   private CompletableFuture<Long> ping(BusPeerState peer) {
-    CompletableFuture<Long> mine = new CompletableFuture<>();
-    CompletableFuture<Long> shared = peer.pingOnce(mine);
-    if (shared == mine) {
-      long askedMicros = nowMicros();
+    CompletableFuture<Long> candidate = new CompletableFuture<>();
+    CompletableFuture<Long> shared = peer.pingOnce(candidate);
+    if (shared == candidate) {
+      long requestMicros = nowMicros();
       send(peer, FrameKind.PING, 0, new byte[0])
           .whenComplete(
-              (answer, failure) -> {
+              (response, failure) -> {
                 if (failure == null) {
-                  mine.complete(nowMicros() - askedMicros);
+                  candidate.complete(nowMicros() - requestMicros);
                 } else {
-                  mine.completeExceptionally(failure);
+                  candidate.completeExceptionally(failure);
                 }
               });
     }
@@ -222,16 +224,17 @@ public final class BusEndpoint {
 
   private CompletableFuture<Frame> send(
       BusPeerState peer, FrameKind kind, long term, byte[] message) {
-    CompletableFuture<Frame> answer = new CompletableFuture<>();
-    if (!peer.credit.take(message.length)) {
-      answer.completeExceptionally(
+    CompletableFuture<Frame> response = new CompletableFuture<>();
+    if (!peer.sendWindow.tryAcquire(message.length)) {
+      response.completeExceptionally(
           new BusException(
-              "the send window to node %s is full: %s".formatted(peer.id, peer.credit)));
-      return answer;
+              "the send window to node %s is full: %s".formatted(peer.id, peer.sendWindow)));
+      return response;
     }
-    long askedMicros = nowMicros();
+    long requestMicros = nowMicros();
     List<Frame> frames =
-        Frame.cut(kind, selfId, boot, requestIds.incrementAndGet(), askedMicros, term, message);
+        Frame.split(
+            kind, selfId, bootId, requestIds.incrementAndGet(), requestMicros, term, message);
     DeliveryOptions options =
         new DeliveryOptions()
             .setCodecName(FrameCodec.NAME)
@@ -239,22 +242,22 @@ public final class BusEndpoint {
     request(peer.address, frames, options)
         .onComplete(
             outcome -> {
-              peer.credit.giveBack(message.length);
+              peer.sendWindow.release(message.length);
               if (outcome.succeeded()) {
-                peer.answered(outcome.result().body(), askedMicros, nowMicros());
-                answer.complete(outcome.result().body());
+                peer.onResponse(outcome.result().body(), requestMicros, nowMicros());
+                response.complete(outcome.result().body());
               } else {
-                answer.completeExceptionally(peer.silence(outcome.cause()));
+                response.completeExceptionally(peer.callFailure(outcome.cause()));
               }
             });
-    return answer;
+    return response;
   }
 
   private Future<Message<Frame>> request(
       String address, List<Frame> frames, DeliveryOptions options) {
     try {
-      for (Frame piece : frames.subList(0, frames.size() - 1)) {
-        bus.send(address, piece, options);
+      for (Frame fragment : frames.subList(0, frames.size() - 1)) {
+        bus.send(address, fragment, options);
       }
       return bus.request(address, frames.get(frames.size() - 1), options);
     } catch (IllegalStateException e) {
@@ -273,33 +276,36 @@ public final class BusEndpoint {
     BusPeerState peer = peers.get(frame.sender());
     if (peer == null) {
       refuse(
-          message, Refusal.STRANGER, "node " + frame.sender() + " is not a member of this cluster");
+          message,
+          Refusal.NOT_A_MEMBER,
+          "node " + frame.sender() + " is not a member of this cluster");
     } else if (frame.kind() == FrameKind.PING) {
-      answer(message, frame, new byte[0]);
+      reply(message, frame, new byte[0]);
     } else if (frame.kind() == FrameKind.TERM) {
-      tellTerm(message, frame);
+      replyWithTerm(message, frame);
     } else {
-      judge(message, frame, peer, true);
+      acceptIfFresh(message, frame, peer, true);
     }
   }
 
-  private void tellTerm(Message<Frame> message, Frame frame) {
+  private void replyWithTerm(Message<Frame> message, Frame frame) {
     LongSupplier term = ownTerm;
     if (term == null) {
       refuse(message, Refusal.NOT_READY, "the log of node " + selfId + " is not open");
     } else {
-      answer(message, frame, Buffer.buffer().appendLong(term.getAsLong()).getBytes());
+      reply(message, frame, Buffer.buffer().appendLong(term.getAsLong()).getBytes());
     }
   }
 
-  private void judge(Message<Frame> message, Frame frame, BusPeerState peer, boolean mayAsk) {
-    switch (peer.judge(frame, nowMicros())) {
-      case FRESH -> peer.assemble(message).ifPresent(whole -> work(whole, frame));
-      case LATE -> peer.late.incrementAndGet();
-      case NOT_MET -> {
-        if (mayAsk) {
+  private void acceptIfFresh(
+      Message<Frame> message, Frame frame, BusPeerState peer, boolean mayPing) {
+    switch (peer.classify(frame, nowMicros())) {
+      case FRESH -> peer.assemble(message).ifPresent(complete -> dispatch(complete, frame));
+      case LATE -> peer.lateFrames.incrementAndGet();
+      case UNKNOWN_BOOT -> {
+        if (mayPing) {
           ping(peer)
-              .thenRun(() -> judge(message, frame, peer, false))
+              .thenRun(() -> acceptIfFresh(message, frame, peer, false))
               .exceptionally(failure -> countLate(peer));
         } else {
           countLate(peer);
@@ -309,31 +315,31 @@ public final class BusEndpoint {
   }
 
   private static @Nullable Void countLate(BusPeerState peer) {
-    peer.late.incrementAndGet();
+    peer.lateFrames.incrementAndGet();
     return null;
   }
 
-  private void work(BusPeerState.Complete whole, Frame frame) {
+  private void dispatch(BusPeerState.Complete complete, Frame frame) {
     Handler current = handlers.get(frame.kind());
     if (current == null) {
-      refuse(whole.last(), Refusal.NOT_READY, "the log of node " + selfId + " is not open");
+      refuse(complete.last(), Refusal.NOT_READY, "the log of node " + selfId + " is not open");
       return;
     }
-    boolean taken =
-        lanes.run(
+    boolean accepted =
+        executors.run(
             frame.kind().lane(),
             () ->
-                handle(current, frame.kind(), whole.bytes())
+                handle(current, frame.kind(), complete.bytes())
                     .whenComplete(
-                        (answer, failure) -> {
+                        (response, failure) -> {
                           if (failure == null) {
-                            answer(whole.last(), frame, answer);
+                            reply(complete.last(), frame, response);
                           } else {
-                            refuse(whole.last(), Refusal.FAILED, failure.toString());
+                            refuse(complete.last(), Refusal.FAILED, failure.toString());
                           }
                         }));
-    if (!taken) {
-      refuse(whole.last(), Refusal.BUSY, "node " + selfId + " is busy");
+    if (!accepted) {
+      refuse(complete.last(), Refusal.BUSY, "node " + selfId + " is busy");
     }
   }
 
@@ -345,15 +351,15 @@ public final class BusEndpoint {
     }
   }
 
-  private void answer(Message<Frame> message, Frame asked, byte[] payload) {
+  private void reply(Message<Frame> message, Frame request, byte[] payload) {
     message.reply(
         new Frame(
             FrameKind.REPLY,
             selfId,
-            boot,
-            asked.requestId(),
+            bootId,
+            request.requestId(),
             nowMicros(),
-            asked.ttlMillis(),
+            request.ttlMillis(),
             0,
             0,
             1,
@@ -361,27 +367,27 @@ public final class BusEndpoint {
         new DeliveryOptions().setCodecName(FrameCodec.NAME));
   }
 
-  private static void refuse(Message<Frame> message, Refusal why, String text) {
-    message.fail(why.ordinal() + 1, text);
+  private static void refuse(Message<Frame> message, Refusal reason, String text) {
+    message.fail(reason.ordinal() + 1, text);
   }
 
-  /** Frames of the peer that came too late and were dropped. */
+  /** The number of frames from a peer that were dropped as stale. */
   public long lateFrames(String peerId) {
     BusPeerState peer = peers.get(peerId);
-    return peer == null ? 0 : peer.late.get();
+    return peer == null ? 0 : peer.lateFrames.get();
   }
 
-  /** Since the peer last answered, milliseconds; -1 when it never did. */
+  /** Milliseconds since a peer's last response; -1 if it never responded. */
   public long silentMillis(String peerId) {
     BusPeerState peer = peers.get(peerId);
     return peer == null ? -1 : peer.silentMillis().orElse(-1L);
   }
 
-  /** Notes why a peer cannot answer, for whoever asks it; null: nothing is known. */
-  void explain(String peerId, @Nullable String why) {
+  /** Sets the reason that failed calls to a peer report; null if it is unknown. */
+  void setDiagnosis(String peerId, @Nullable String reason) {
     BusPeerState peer = peers.get(peerId);
     if (peer != null) {
-      peer.explain(why);
+      peer.setDiagnosis(reason);
     }
   }
 

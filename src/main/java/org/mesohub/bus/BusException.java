@@ -2,7 +2,7 @@ package org.mesohub.bus;
 
 import java.io.IOException;
 
-/** A message that was not answered; whether the peer has acted on it is unknown. */
+/** A request on the bus has failed; whether the peer has acted on it is unknown. */
 public final class BusException extends IOException {
   private static final long serialVersionUID = 1;
 

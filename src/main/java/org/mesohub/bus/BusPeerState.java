@@ -10,90 +10,90 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The state that a {@code BusEndpoint} keeps for one other member. Threading: any. */
+/** The state that a {@code BusEndpoint} keeps for one other member. Thread-safe. */
 final class BusPeerState {
   private static final Logger LOG = LoggerFactory.getLogger(BusPeerState.class);
 
-  /** Heartbeats of a second, votes and an append, with room; a snapshot goes chunk by chunk. */
+  /** Fits a second of heartbeats, votes and an append; snapshot chunks are sent one at a time. */
   private static final int MESSAGES_MAX = 64;
 
   private static final long BYTES_MAX = 2L * Frame.MESSAGE_BYTES_MAX;
 
-  /** A whole message and where its answer goes. */
+  /** A reassembled message, and its last fragment, which receives the response. */
   record Complete(Message<Frame> last, byte[] bytes) {}
 
   final String id;
   final String address;
-  final SendWindow credit = new SendWindow(MESSAGES_MAX, BYTES_MAX);
-  final AtomicLong late = new AtomicLong();
+  final SendWindow sendWindow = new SendWindow(MESSAGES_MAX, BYTES_MAX);
+  final AtomicLong lateFrames = new AtomicLong();
   private final PeerClock clock = new PeerClock();
-  private final FrameReassembler assembly = new FrameReassembler();
-  private @Nullable Message<Frame> lastPiece;
-  private @Nullable CompletableFuture<Long> pinging;
-  private volatile long answeredNanos;
-  private volatile boolean everAnswered;
+  private final FrameReassembler reassembler = new FrameReassembler();
+  private @Nullable Message<Frame> lastFragment;
+  private @Nullable CompletableFuture<Long> pingInFlight;
+  private volatile long lastResponseNanos;
+  private volatile boolean hasResponded;
 
-  /** Why it cannot answer, as far as that is known. */
-  private volatile @Nullable String why;
+  /** Why the peer is unreachable; null if unknown. */
+  private volatile @Nullable String diagnosis;
 
   BusPeerState(String id, String address) {
     this.id = id;
     this.address = address;
   }
 
-  synchronized PeerClock.Verdict judge(Frame frame, long nowMicros) {
-    return clock.judge(frame, nowMicros);
+  synchronized PeerClock.Verdict classify(Frame frame, long nowMicros) {
+    return clock.classify(frame, nowMicros);
   }
 
-  synchronized void answered(Frame answer, long askedMicros, long nowMicros) {
-    clock.answered(answer.boot(), answer.sentMicros(), askedMicros, nowMicros);
-    answeredNanos = System.nanoTime();
-    everAnswered = true;
-    why = null;
+  synchronized void onResponse(Frame response, long requestMicros, long nowMicros) {
+    clock.onRoundTrip(response.bootId(), response.sentMicros(), requestMicros, nowMicros);
+    lastResponseNanos = System.nanoTime();
+    hasResponded = true;
+    diagnosis = null;
   }
 
-  void explain(@Nullable String reason) {
-    if (reason != null && !reason.equals(why)) {
+  void setDiagnosis(@Nullable String reason) {
+    if (reason != null && !reason.equals(diagnosis)) {
       LOG.warn("node {} is unreachable: {}", id, reason);
     }
-    why = reason;
+    diagnosis = reason;
   }
 
-  /** What to tell who asked in vain. */
-  BusException silence(Throwable cause) {
+  /** The exception for a failed call. It cites the diagnosis unless the peer rejected the call. */
+  BusException callFailure(Throwable cause) {
     boolean refused =
         cause instanceof ReplyException reply
             && reply.failureType() == ReplyFailure.RECIPIENT_FAILURE;
-    String known = refused ? null : why;
+    String reason = refused ? null : diagnosis;
     return new BusException(
-        "node %s does not respond: %s".formatted(id, known == null ? cause.getMessage() : known),
+        "node %s does not respond: %s".formatted(id, reason == null ? cause.getMessage() : reason),
         cause);
   }
 
-  /** Takes a piece; the whole message with its last one. */
+  /** Adds a fragment; returns the message once it is complete. */
   synchronized Optional<Complete> assemble(Message<Frame> message) {
     Frame frame = message.body();
-    if (frame.isLastPiece()) {
-      lastPiece = message;
+    if (frame.isLastFragment()) {
+      lastFragment = message;
     }
-    Message<Frame> last = lastPiece;
-    return assembly.add(frame).map(bytes -> new Complete(last == null ? message : last, bytes));
+    Message<Frame> last = lastFragment;
+    return reassembler.add(frame).map(bytes -> new Complete(last == null ? message : last, bytes));
   }
 
-  /** The ping under way, or the given one. */
+  /** Returns the ping in flight; if there is none, registers and returns {@code next}. */
   synchronized CompletableFuture<Long> pingOnce(CompletableFuture<Long> next) {
-    CompletableFuture<Long> current = pinging;
+    CompletableFuture<Long> current = pingInFlight;
     if (current != null && !current.isDone()) {
       return current;
     }
-    pinging = next;
+    pingInFlight = next;
     return next;
   }
 
-  /** Since the peer last answered anything, milliseconds; empty when it never did. */
+  /** Milliseconds since the peer's last response; empty if it never responded. */
   Optional<Long> silentMillis() {
-    return everAnswered
-        ? Optional.of((System.nanoTime() - answeredNanos) / 1_000_000)
+    return hasResponded
+        ? Optional.of((System.nanoTime() - lastResponseNanos) / 1_000_000)
         : Optional.empty();
   }
 }

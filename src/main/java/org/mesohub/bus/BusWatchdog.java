@@ -11,62 +11,63 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pings every peer's address over the bus, tells how each one does, and says so once when that
- * changes. In the place of one that stays silent it asks who is there ({@link IdentityProbe}). The
- * pings are also what teaches the endpoint its peers' clocks.
+ * A failure detector: pings every peer over the bus, and logs each change of its reachability once.
+ * The address of an unresponsive peer is checked by an {@link IdentityProbe}. The pings also give
+ * the endpoint its peers' clock offsets.
  */
 public final class BusWatchdog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BusWatchdog.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** A peer that answers nothing for so long is told of; also the time between two questions. */
-  private static final Duration SILENCE = Duration.ofSeconds(3);
+  /** A peer is down after this long without a response; also the interval of identity probes. */
+  private static final Duration DOWN_AFTER = Duration.ofSeconds(3);
 
   /**
-   * How a peer does.
+   * The health of a peer.
    *
-   * @param silentMillis since it last answered; -1 when it never did
-   * @param roundTripMicros of the last answered ping; -1 when there is none
-   * @param lateFrames dropped because they came too late
+   * @param silentMillis time since its last response; -1 if it never responded
+   * @param roundTripMicros round-trip time of the last successful ping; -1 if there was none
+   * @param lateFrames number of its frames that were dropped as stale
    */
   public record PeerState(
       String id, boolean up, long silentMillis, long roundTripMicros, long lateFrames) {}
 
   private final BusEndpoint endpoint;
   private final Vertx vertx;
-  private final IdentityProbe introductions;
+  private final IdentityProbe identityProbe;
   private final long timer;
   private final long startedNanos = System.nanoTime();
   private final Map<String, Long> roundTrips = new ConcurrentHashMap<>();
-  private final Map<String, Long> askedNanos = new ConcurrentHashMap<>();
+  private final Map<String, Long> lastProbeNanos = new ConcurrentHashMap<>();
   private volatile Consumer<String> listener = id -> {};
 
   public BusWatchdog(BusEndpoint endpoint, Membership membership) {
     this.endpoint = endpoint;
     this.vertx = endpoint.vertx();
-    this.introductions = new IdentityProbe(endpoint, membership);
-    this.timer = vertx.setPeriodic(0, INTERVAL.toMillis(), id -> look());
+    this.identityProbe = new IdentityProbe(endpoint, membership);
+    this.timer = vertx.setPeriodic(0, INTERVAL.toMillis(), id -> pingAll());
   }
 
-  /** Tells a listener the id of a peer that answers after it was silent. */
+  /** Sets the listener that receives the id of a peer that responds again after being down. */
   public void onReturn(Consumer<String> next) {
     listener = next;
   }
 
   /**
-   * Asks all peers now, and silent ones from time to time, whether they were recovered as a new
-   * cluster without this node. The listener gets the reason, on an event loop, possibly repeatedly.
+   * Probes all peers now, and unresponsive ones periodically, to learn whether they were recovered
+   * as a new cluster without this node. The listener gets the reason, on an event loop, possibly
+   * repeatedly.
    */
   public void onFenced(Consumer<String> fence) {
-    introductions.onFenced(fence);
+    identityProbe.onFenced(fence);
   }
 
-  /** All peers, by id. */
+  /** The health of all peers, sorted by id. */
   public List<PeerState> peers() {
     return endpoint.peerIds().stream().sorted().map(this::state).toList();
   }
 
-  /** How a node does; one that is no peer has never answered. */
+  /** The health of a node; an unknown node is reported as never having responded. */
   public PeerState peer(String id) {
     return state(id);
   }
@@ -75,53 +76,53 @@ public final class BusWatchdog implements AutoCloseable {
     long silent = endpoint.silentMillis(id);
     return new PeerState(
         id,
-        silent >= 0 && silent < SILENCE.toMillis(),
+        silent >= 0 && silent < DOWN_AFTER.toMillis(),
         silent,
         roundTrips.getOrDefault(id, -1L),
         endpoint.lateFrames(id));
   }
 
-  private void look() {
+  private void pingAll() {
     for (String id : endpoint.peerIds()) {
       endpoint
           .ping(id)
-          .thenAccept(micros -> answered(id, micros))
+          .thenAccept(micros -> onPong(id, micros))
           .exceptionally(
               failure -> {
-                silent(id);
+                onPingFailure(id);
                 return null;
               });
     }
   }
 
-  private void answered(String id, long micros) {
+  private void onPong(String id, long micros) {
     roundTrips.put(id, micros);
-    if (askedNanos.remove(id) != null) {
+    if (lastProbeNanos.remove(id) != null) {
       LOG.info("node {} responds on the bus again", id);
       listener.accept(id);
     }
   }
 
-  private void silent(String id) {
+  private void onPingFailure(String id) {
     long now = System.nanoTime();
     long silent = endpoint.silentMillis(id);
     long millis = silent < 0 ? (now - startedNanos) / 1_000_000 : silent;
-    if (millis < SILENCE.toMillis()) {
+    if (millis < DOWN_AFTER.toMillis()) {
       return;
     }
-    Long before = askedNanos.get(id);
+    Long before = lastProbeNanos.get(id);
     if (before == null) {
       LOG.warn("node {} has not responded on the bus for {} ms", id, millis);
-    } else if (now - before < SILENCE.toNanos()) {
+    } else if (now - before < DOWN_AFTER.toNanos()) {
       return;
     }
-    askedNanos.put(id, now);
-    introductions.ask(id);
+    lastProbeNanos.put(id, now);
+    identityProbe.probe(id);
   }
 
   @Override
   public void close() {
     vertx.cancelTimer(timer);
-    introductions.close();
+    identityProbe.close();
   }
 }

@@ -30,20 +30,21 @@ import org.slf4j.LoggerFactory;
 public final class ClusteredBus {
   private static final Logger LOG = LoggerFactory.getLogger(ClusteredBus.class);
 
-  /** A dead connection is noticed and replaced within this and the next one together. */
+  /** A dead connection is detected and replaced within this plus {@link #PING_REPLY_MS}. */
   private static final int PING_INTERVAL_MS = 500;
 
   private static final int PING_REPLY_MS = 1_000;
   private static final int CONNECT_TIMEOUT_MS = 1_000;
 
-  /** Merging again takes Hazelcast seconds. */
+  /** Maximum join attempts, a second apart: Hazelcast takes seconds to merge after a partition. */
   private static final int ATTEMPTS_MAX = 30;
 
-  private static final Executor PAUSE = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+  private static final Executor RETRY_DELAY =
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
   /**
-   * Hazelcast's part is small, so are its threads and partitions; the times make it find together
-   * again soon after a partition of the network.
+   * Hazelcast does little here, so it gets few threads and partitions. The short intervals make it
+   * merge soon after a network partition.
    */
   private static final Map<String, String> HAZELCAST =
       Map.ofEntries(
@@ -68,12 +69,12 @@ public final class ClusteredBus {
 
   /**
    * Starts Vert.x with the bus bound to this member's host and bus port, Hazelcast to its discovery
-   * port. Takes seconds; other members need not run yet. Hazelcast looks for the members of now
-   * only, and finds later ones when they look for it; nothing depends on that.
+   * port. Takes seconds; other members need not run yet. Hazelcast contacts only the current
+   * members, and learns of later ones when they contact it; nothing depends on that.
    *
-   * @param base everything but the bus
-   * @param tls with it, only members with a certificate of the cluster's authority are let in;
-   *     Hazelcast itself has none and must be on a private interface
+   * @param base the options for everything except the bus
+   * @param tls if present, only members with a certificate of the cluster's authority may connect;
+   *     Hazelcast itself has no TLS and must be on a private interface
    */
   public static Future<Vertx> start(
       VertxOptions base, String clusterId, Membership membership, Optional<PeerTls> tls) {
@@ -90,7 +91,7 @@ public final class ClusteredBus {
     Config hazelcast;
     try {
       hazelcast = hazelcast(clusterId, members);
-      checkReach(members);
+      requireReachableHost(members);
     } catch (IllegalStateException e) {
       return Future.failedFuture(e);
     } catch (UnknownHostException e) {
@@ -104,26 +105,26 @@ public final class ClusteredBus {
         .buildClustered()
         .recover(
             failure -> {
-              if (attempts == 1 || !isClosed(failure)) {
+              if (attempts == 1 || !isJoinRefused(failure)) {
                 return Future.failedFuture(failure);
               }
               LOG.info("cannot join the cluster bus yet; trying again");
-              return Future.fromCompletionStage(CompletableFuture.runAsync(() -> {}, PAUSE))
+              return Future.fromCompletionStage(CompletableFuture.runAsync(() -> {}, RETRY_DELAY))
                   .compose(paused -> start(base, clusterId, membership, tls, attempts - 1));
             });
   }
 
-  /** Debian has a machine's own name lead to loopback, where nobody else would find this member. */
-  private static void checkReach(Members members) throws UnknownHostException {
+  /** Rejects a host that resolves to loopback, as on Debian, if other members are remote. */
+  private static void requireReachableHost(Members members) throws UnknownHostException {
     InetAddress own = InetAddress.getByName(members.self().host());
-    if (own.isLoopbackAddress() && members.others().stream().anyMatch(ClusteredBus::isElsewhere)) {
+    if (own.isLoopbackAddress() && members.others().stream().anyMatch(ClusteredBus::isRemote)) {
       throw new IllegalStateException(
           "%s resolves to %s on this machine, an address that other members cannot reach: correct /etc/hosts, or set the address as host in cluster.members"
               .formatted(members.self().host(), own.getHostAddress()));
     }
   }
 
-  private static boolean isElsewhere(Member member) {
+  private static boolean isRemote(Member member) {
     try {
       return !InetAddress.getByName(member.host()).isLoopbackAddress();
     } catch (UnknownHostException e) {
@@ -131,8 +132,8 @@ public final class ClusteredBus {
     }
   }
 
-  /** While its members find together again after a partition, Hazelcast takes nobody in. */
-  private static boolean isClosed(Throwable failure) {
+  /** Whether Hazelcast refused the join, as it does while it merges after a partition. */
+  private static boolean isJoinRefused(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof IllegalStateException
           && String.valueOf(cause.getMessage()).contains("Node failed to start")) {

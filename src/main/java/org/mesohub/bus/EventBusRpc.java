@@ -27,9 +27,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 
-/** Ratis' questions to other voters, and the answers of this one, over an endpoint of the bus. */
+/** The Ratis server transport: sends and serves Raft RPCs over a {@link BusEndpoint}. */
 final class EventBusRpc implements RaftServerRpc {
-  /** The request tells the term of the last entry only, which may be an older one. */
+  /** The term for StartLeaderElection, which has only its last entry's, possibly older, term. */
   private static final long NO_TERM = 0;
 
   private final RpcType type;
@@ -57,7 +57,7 @@ final class EventBusRpc implements RaftServerRpc {
     endpoint.serve(null);
   }
 
-  /** Ratis wants an address to print; peers find this node by its name on the bus. */
+  /** A placeholder that Ratis prints; peers address this node by its name on the bus. */
   @Override
   public InetSocketAddress getInetSocketAddress() {
     return InetSocketAddress.createUnresolved("bus", 0);
@@ -68,22 +68,23 @@ final class EventBusRpc implements RaftServerRpc {
     peers.forEach(peer -> endpoint.meet(peer.getId().toString()));
   }
 
-  /** The bus connects again by itself. */
+  /** Does nothing, because the bus reconnects automatically. */
   @Override
   public void handleException(RaftPeerId peer, Exception e, boolean reconnect) {}
 
   private CompletionStage<byte[]> handle(FrameKind kind, byte[] message) {
     try {
       return switch (kind) {
-        case VOTE -> done(server.requestVote(RequestVoteRequestProto.parseFrom(message)));
+        case VOTE -> serialized(server.requestVote(RequestVoteRequestProto.parseFrom(message)));
         case START_ELECTION ->
-            done(server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(message)));
+            serialized(
+                server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(message)));
         case HEARTBEAT, APPEND ->
             ((RaftServerAsynchronousProtocol) server)
                 .appendEntriesAsync(AppendEntriesRequestProto.parseFrom(message))
                 .thenApply(MessageLite::toByteArray);
         case SNAPSHOT ->
-            done(server.installSnapshot(InstallSnapshotRequestProto.parseFrom(message)));
+            serialized(server.installSnapshot(InstallSnapshotRequestProto.parseFrom(message)));
         case PING, REPLY, GREETING, TERM, SUSPICION ->
             throw new IllegalArgumentException("unexpected frame kind " + kind);
       };
@@ -92,15 +93,15 @@ final class EventBusRpc implements RaftServerRpc {
     }
   }
 
-  private static CompletionStage<byte[]> done(MessageLite answer) {
-    return CompletableFuture.completedFuture(answer.toByteArray());
+  private static CompletionStage<byte[]> serialized(MessageLite response) {
+    return CompletableFuture.completedFuture(response.toByteArray());
   }
 
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-    return counted(
+    return withoutEmptyLastEntry(
         await(
-            ask(
+            call(
                 FrameKind.VOTE,
                 request.getServerRequest(),
                 request.getCandidateTerm(),
@@ -109,13 +110,13 @@ final class EventBusRpc implements RaftServerRpc {
   }
 
   /**
-   * Has Ratis count the vote of a voter whose log is empty. It would not, for a voter may have lost
-   * its log; here such a one does not vote before it is taken in anew (incarnations). One that the
-   * first leader did not reach before it died has an empty log as well, and is needed: without its
-   * vote nobody could be elected until that leader is back. Ratis takes an answer that leaves the
-   * last entry out as one of a release before this check.
+   * Makes Ratis count the vote of a voter with an empty log. Ratis ignores such votes because the
+   * voter may have lost its log, but here the incarnation check bars that voter until it rejoins. A
+   * voter that the first leader never reached also has an empty log, and without its vote no leader
+   * could be elected until the first returns. Ratis treats a reply without a last entry as coming
+   * from a release that predates its check.
    */
-  private static RequestVoteReplyProto counted(RequestVoteReplyProto vote) {
+  private static RequestVoteReplyProto withoutEmptyLastEntry(RequestVoteReplyProto vote) {
     return vote.getLastEntry().getTerm() > 0 ? vote : vote.toBuilder().clearLastEntry().build();
   }
 
@@ -123,7 +124,7 @@ final class EventBusRpc implements RaftServerRpc {
   public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
       throws IOException {
     return await(
-        ask(
+        call(
             FrameKind.START_ELECTION,
             request.getServerRequest(),
             NO_TERM,
@@ -138,7 +139,7 @@ final class EventBusRpc implements RaftServerRpc {
   }
 
   CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request) {
-    return ask(
+    return call(
         request.getEntriesCount() == 0 ? FrameKind.HEARTBEAT : FrameKind.APPEND,
         request.getServerRequest(),
         request.getLeaderTerm(),
@@ -154,7 +155,7 @@ final class EventBusRpc implements RaftServerRpc {
 
   CompletableFuture<InstallSnapshotReplyProto> installSnapshotAsync(
       InstallSnapshotRequestProto request) {
-    return ask(
+    return call(
         FrameKind.SNAPSHOT,
         request.getServerRequest(),
         request.getLeaderTerm(),
@@ -162,7 +163,7 @@ final class EventBusRpc implements RaftServerRpc {
         InstallSnapshotReplyProto.parser());
   }
 
-  private <T> CompletableFuture<T> ask(
+  private <T> CompletableFuture<T> call(
       FrameKind kind,
       RaftRpcRequestProto header,
       long term,
@@ -170,25 +171,25 @@ final class EventBusRpc implements RaftServerRpc {
       Parser<T> parser) {
     String peer = RaftPeerId.valueOf(header.getReplyId()).toString();
     return endpoint
-        .ask(peer, kind, term, request.toByteArray())
+        .call(peer, kind, term, request.toByteArray())
         .thenApply(
-            answer -> {
+            response -> {
               try {
-                return parser.parseFrom(answer);
+                return parser.parseFrom(response);
               } catch (InvalidProtocolBufferException e) {
                 throw new CompletionException(e);
               }
             });
   }
 
-  private static <T> T await(CompletableFuture<T> answer) throws IOException {
+  private static <T> T await(CompletableFuture<T> response) throws IOException {
     try {
-      return answer.get();
+      return response.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for a voter");
     } catch (ExecutionException e) {
-      throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+      throw e.getCause() instanceof IOException ioError ? ioError : new IOException(e.getCause());
     }
   }
 }

@@ -15,7 +15,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Ratis' way to the other voters: their endpoints on the event bus. Its {@link Parameters} hold the
+ * The Ratis RPC type that reaches other voters over the event bus. Its {@link Parameters} hold the
  * node's {@link BusEndpoint} under the name of that class.
  */
 public final class EventBusRpcType implements RpcType {

@@ -6,34 +6,34 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A message on the bus, or a piece of one.
+ * A message on the bus, or a fragment of one.
  *
  * <pre>
- * format u8 | kind u8 | pieces u16 | piece u16 | ttl ms u32 | boot i64 | request i64 | sent µs i64 |
+ * format u8 | kind u8 | fragments u16 | fragment u16 | ttl ms u32 | boot i64 | request i64 | sent µs i64 |
  * term i64 | length of sender u8 | sender, UTF-8 | length of payload u32 | payload
  * </pre>
  *
- * @param boot random number of the sender's process
+ * @param bootId random id of the sender's process
  * @param requestId ascending within a boot
- * @param sentMicros the sender's monotonic clock, microseconds since an instant of its own
- * @param ttlMillis the sender waits no longer
- * @param term Raft term of the sender, 0 when it has none to tell; never goes back
- * @param piece number of this piece, from 0
+ * @param sentMicros the sender's monotonic clock, microseconds since an arbitrary origin
+ * @param ttlMillis the sender's timeout, after which the frame is stale
+ * @param term Raft term of the sender, which never decreases; 0 if the message has none
+ * @param fragment index of this fragment, from 0
  */
 record Frame(
     FrameKind kind,
     String sender,
-    long boot,
+    long bootId,
     long requestId,
     long sentMicros,
     int ttlMillis,
     long term,
-    int piece,
-    int pieces,
+    int fragment,
+    int fragments,
     Buffer payload) {
   static final byte FORMAT = 1;
 
-  /** Largest frame on the wire; what is larger travels in pieces. */
+  /** Maximum frame size on the wire; larger messages are fragmented. */
   static final int BYTES_MAX = 256 << 10;
 
   private static final int FIXED_BYTES = 1 + 1 + 2 + 2 + 4 + 4 * Long.BYTES + 1 + 4;
@@ -41,14 +41,14 @@ record Frame(
 
   static final int PAYLOAD_BYTES_MAX = BYTES_MAX - FIXED_BYTES - SENDER_BYTES_MAX;
 
-  /** Largest message: a batch of the log with what Ratis puts around it, and room to grow. */
+  /** Maximum message size: a batch of log entries with Ratis's envelope, plus headroom. */
   static final int MESSAGE_BYTES_MAX = 4 << 20;
 
-  static final int PIECES_MAX = MESSAGE_BYTES_MAX / PAYLOAD_BYTES_MAX + 1;
+  static final int FRAGMENTS_MAX = MESSAGE_BYTES_MAX / PAYLOAD_BYTES_MAX + 1;
 
   Frame {
-    if (pieces < 1 || pieces > PIECES_MAX || piece < 0 || piece >= pieces) {
-      throw new IllegalArgumentException("piece %d of %d".formatted(piece, pieces));
+    if (fragments < 1 || fragments > FRAGMENTS_MAX || fragment < 0 || fragment >= fragments) {
+      throw new IllegalArgumentException("fragment %d of %d".formatted(fragment, fragments));
     }
     if (payload.length() > PAYLOAD_BYTES_MAX) {
       throw new IllegalArgumentException(
@@ -56,15 +56,15 @@ record Frame(
     }
   }
 
-  boolean isLastPiece() {
-    return piece == pieces - 1;
+  boolean isLastFragment() {
+    return fragment == fragments - 1;
   }
 
-  /** This frame's message cut into frames; itself holds the whole payload no longer. */
-  static List<Frame> cut(
+  /** Splits a message into one or more frames. */
+  static List<Frame> split(
       FrameKind kind,
       String sender,
-      long boot,
+      long bootId,
       long requestId,
       long sentMicros,
       long term,
@@ -73,25 +73,25 @@ record Frame(
       throw new IllegalArgumentException(
           "a message of %d bytes, at most %d".formatted(message.length, MESSAGE_BYTES_MAX));
     }
-    Buffer whole = Buffer.buffer(message);
-    int pieces = Math.max(1, (message.length + PAYLOAD_BYTES_MAX - 1) / PAYLOAD_BYTES_MAX);
+    Buffer buffer = Buffer.buffer(message);
+    int fragments = Math.max(1, (message.length + PAYLOAD_BYTES_MAX - 1) / PAYLOAD_BYTES_MAX);
     int ttl = (int) kind.timeout().toMillis();
-    List<Frame> frames = new ArrayList<>(pieces);
-    for (int i = 0; i < pieces; i++) {
+    List<Frame> frames = new ArrayList<>(fragments);
+    for (int i = 0; i < fragments; i++) {
       int from = i * PAYLOAD_BYTES_MAX;
       int to = Math.min(message.length, from + PAYLOAD_BYTES_MAX);
       frames.add(
           new Frame(
               kind,
               sender,
-              boot,
+              bootId,
               requestId,
               sentMicros,
               ttl,
               term,
               i,
-              pieces,
-              whole.slice(from, to)));
+              fragments,
+              buffer.slice(from, to)));
     }
     return frames;
   }
@@ -100,10 +100,10 @@ record Frame(
     byte[] name = sender.getBytes(StandardCharsets.UTF_8);
     wire.appendByte(FORMAT)
         .appendByte(kind.code())
-        .appendUnsignedShort(pieces)
-        .appendUnsignedShort(piece)
+        .appendUnsignedShort(fragments)
+        .appendUnsignedShort(fragment)
         .appendInt(ttlMillis)
-        .appendLong(boot)
+        .appendLong(bootId)
         .appendLong(requestId)
         .appendLong(sentMicros)
         .appendLong(term)
@@ -121,21 +121,22 @@ record Frame(
               .formatted(wire.getByte(from), FORMAT));
     }
     FrameKind kind = FrameKind.of(wire.getByte(from + 1));
-    int pieces = wire.getUnsignedShort(from + 2);
-    int piece = wire.getUnsignedShort(from + 4);
+    int fragments = wire.getUnsignedShort(from + 2);
+    int fragment = wire.getUnsignedShort(from + 4);
     int ttl = wire.getInt(from + 6);
-    int at = from + 10;
-    long boot = wire.getLong(at);
-    long requestId = wire.getLong(at + 8);
-    long sent = wire.getLong(at + 16);
-    long term = wire.getLong(at + 24);
-    int nameEnd = at + 33 + wire.getUnsignedByte(at + 32);
-    String sender = wire.getString(at + 33, nameEnd);
+    int offset = from + 10;
+    long bootId = wire.getLong(offset);
+    long requestId = wire.getLong(offset + 8);
+    long sent = wire.getLong(offset + 16);
+    long term = wire.getLong(offset + 24);
+    int nameEnd = offset + 33 + wire.getUnsignedByte(offset + 32);
+    String sender = wire.getString(offset + 33, nameEnd);
     int length = wire.getInt(nameEnd);
     if (length < 0 || length > PAYLOAD_BYTES_MAX) {
       throw new IllegalArgumentException("a frame with %d bytes".formatted(length));
     }
     Buffer payload = wire.getBuffer(nameEnd + 4, nameEnd + 4 + length);
-    return new Frame(kind, sender, boot, requestId, sent, ttl, term, piece, pieces, payload);
+    return new Frame(
+        kind, sender, bootId, requestId, sent, ttl, term, fragment, fragments, payload);
   }
 }

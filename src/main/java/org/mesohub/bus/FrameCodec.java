@@ -3,7 +3,7 @@ package org.mesohub.bus;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageCodec;
 
-/** Frames on the event bus. */
+/** The event bus codec of {@link Frame}. */
 final class FrameCodec implements MessageCodec<Frame, Frame> {
   static final String NAME = "mesohub.frame";
 
@@ -27,7 +27,7 @@ final class FrameCodec implements MessageCodec<Frame, Frame> {
     return NAME;
   }
 
-  /** What Vert.x wants of a codec that users bring along. */
+  /** Vert.x requires -1 for user codecs. */
   @Override
   public byte systemCodecID() {
     return -1;

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** The message type of a frame, with its timeout and the executor (lane) that handles it. */
 enum FrameKind {
-  /** Is anybody there, and what does your clock say? Answered by the endpoint itself. */
+  /** Checks liveness and reads the peer's clock. Served by the endpoint itself. */
   PING(1, Lane.NONE, Duration.ofMillis(1_000)),
   VOTE(2, Lane.VOTES, Duration.ofMillis(300)),
   START_ELECTION(3, Lane.VOTES, Duration.ofMillis(300)),
@@ -15,14 +15,14 @@ enum FrameKind {
   /** The last chunk makes the receiver load the state, hence the longer wait. */
   SNAPSHOT(6, Lane.ENTRIES, Duration.ofMillis(5_000)),
   REPLY(7, Lane.NONE, Duration.ofMillis(1_000)),
-  /** Who a node is, before it may take part in the log. */
+  /** The join handshake, which checks a node's incarnation before it takes part in Raft. */
   GREETING(8, Lane.GREETINGS, Duration.ofMillis(2_000)),
-  /** What is your term? Answered by the endpoint itself. */
+  /** Reads the peer's Raft term. Served by the endpoint itself. */
   TERM(9, Lane.NONE, Duration.ofMillis(300)),
-  /** Has the leader's process ended for you, too? */
+  /** Requests confirmation that the leader's process has exited. */
   SUSPICION(10, Lane.VOTES, Duration.ofMillis(200));
 
-  /** Threads of the receiver: what keeps a leader in office never queues behind entries. */
+  /** The receiver's executors; separate, so that votes and heartbeats never wait for entries. */
   enum Lane {
     NONE,
     VOTES,
@@ -31,7 +31,7 @@ enum FrameKind {
     GREETINGS
   }
 
-  /** Those of Raft itself, which the log works off. */
+  /** The kinds that the Raft server handles. */
   static final Set<FrameKind> RAFT = Set.of(VOTE, START_ELECTION, HEARTBEAT, APPEND, SNAPSHOT);
 
   private final byte code;
@@ -52,7 +52,7 @@ enum FrameKind {
     return lane;
   }
 
-  /** From sending to the answer; a frame that is older is of no use to anybody. */
+  /** The request timeout, which is also a frame's time to live. */
   Duration timeout() {
     return timeout;
   }

@@ -5,51 +5,51 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reassembles the fragments of one peer's messages. Only the newest message is kept, because a peer
- * sends one large message at a time and abandons the previous one first. Fragments may arrive twice
- * and in any order. Not thread-safe.
+ * Reassembles the fragments of one peer's messages. Only the newest message is buffered, because a
+ * peer sends one large message at a time and abandons the previous one first. Fragments may arrive
+ * twice and in any order. Not thread-safe.
  */
 final class FrameReassembler {
-  private long boot;
+  private long bootId;
   private long requestId = -1;
-  private @Nullable Frame[] pieces = {};
+  private @Nullable Frame[] fragments = {};
   private int missing;
 
-  /** The whole message, once its last missing piece has come; once only. */
+  /** Adds a fragment; returns the message when its last missing fragment arrives. */
   Optional<byte[]> add(Frame frame) {
-    if (frame.pieces() == 1) {
+    if (frame.fragments() == 1) {
       return Optional.of(frame.payload().getBytes());
     }
-    if (frame.boot() != boot || frame.requestId() > requestId) {
-      boot = frame.boot();
+    if (frame.bootId() != bootId || frame.requestId() > requestId) {
+      bootId = frame.bootId();
       requestId = frame.requestId();
-      pieces = new Frame[frame.pieces()];
-      missing = pieces.length;
+      fragments = new Frame[frame.fragments()];
+      missing = fragments.length;
     }
     if (frame.requestId() != requestId
-        || frame.pieces() != pieces.length
-        || pieces[frame.piece()] != null) {
+        || frame.fragments() != fragments.length
+        || fragments[frame.fragment()] != null) {
       return Optional.empty();
     }
-    pieces[frame.piece()] = frame;
+    fragments[frame.fragment()] = frame;
     missing--;
     return missing > 0 ? Optional.empty() : Optional.of(join());
   }
 
   private byte[] join() {
-    byte[] message = new byte[Arrays.stream(pieces).mapToInt(FrameReassembler::length).sum()];
-    int at = 0;
-    for (Frame piece : pieces) {
-      if (piece != null) {
-        piece.payload().getBytes(message, at);
-        at += piece.payload().length();
+    byte[] message = new byte[Arrays.stream(fragments).mapToInt(FrameReassembler::length).sum()];
+    int offset = 0;
+    for (Frame fragment : fragments) {
+      if (fragment != null) {
+        fragment.payload().getBytes(message, offset);
+        offset += fragment.payload().length();
       }
     }
-    Arrays.fill(pieces, pieces[0]); // a repeated piece is still known as such
+    Arrays.fill(fragments, fragments[0]); // non-null slots still detect duplicates
     return message;
   }
 
-  private static int length(@Nullable Frame piece) {
-    return piece == null ? 0 : piece.payload().length();
+  private static int length(@Nullable Frame fragment) {
+    return fragment == null ? 0 : fragment.payload().length();
   }
 }

@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
  * by host and port, in both directions.
  *
  * <pre>
- * {cluster, node, place}         who asks, and where that is
- * {cluster, node, place, known}  who answers, and where it knows the other one; "" for nowhere
+ * {cluster, node, place}         request: the sender and its address
+ * {cluster, node, place, known}  reply: also the requester's address on record, or ""
  * </pre>
  *
- * <p>Both carry the sender's {@linkplain Roster#generation generation}. A node that hears a later
- * one from a member that does not know it has been left behind by a recovery, and is fenced.
+ * <p>Both carry the sender's {@linkplain Roster#generation generation}. A node that receives a
+ * later one from a member that does not know it has been left behind by a recovery, and is fenced.
  */
 final class IdentityProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(IdentityProbe.class);
@@ -43,21 +43,21 @@ final class IdentityProbe implements AutoCloseable {
     this.endpoint = endpoint;
     this.membership = membership;
     this.bus = endpoint.vertx().eventBus();
-    this.consumer = bus.consumer(PREFIX + place(membership.now().self()), this::receive);
+    this.consumer = bus.consumer(PREFIX + location(membership.now().self()), this::receive);
   }
 
-  /** Calls a listener, on an event loop, whenever a member says that this node is fenced. */
+  /** Probes all peers, and calls the listener on an event loop whenever this node is fenced. */
   void onFenced(Consumer<String> listener) {
     fence = listener;
-    membership.now().others().forEach(peer -> ask(peer.id()));
+    membership.now().others().forEach(peer -> probe(peer.id()));
   }
 
-  /** Whether an address on the bus is a place, and no name. */
-  static boolean isPlace(String address) {
+  /** Whether a bus address names a host and port instead of a node. */
+  static boolean isProbeAddress(String address) {
     return address.startsWith(PREFIX);
   }
 
-  static NodeInfo place(String address) {
+  static NodeInfo location(String address) {
     int colon = address.lastIndexOf(':');
     return new NodeInfo(
         address.substring(PREFIX.length(), colon),
@@ -65,44 +65,48 @@ final class IdentityProbe implements AutoCloseable {
         null);
   }
 
-  private static String place(Member member) {
+  private static String location(Member member) {
     return member.host() + ":" + member.busPort();
   }
 
-  /** Asks who is where a peer should be; {@link BusEndpoint#explain} has it when that answers. */
-  void ask(String peerId) {
-    membership.now().member(peerId).ifPresent(peer -> bus.send(PREFIX + place(peer), self()));
+  /** Probes a peer's address; a reply updates {@link BusEndpoint#setDiagnosis}. */
+  void probe(String peerId) {
+    membership.now().member(peerId).ifPresent(peer -> bus.send(PREFIX + location(peer), self()));
   }
 
   private JsonObject self() {
     return new JsonObject()
         .put("cluster", endpoint.clusterId())
         .put("node", endpoint.selfId())
-        .put("place", place(membership.now().self()))
+        .put("place", location(membership.now().self()))
         .put("generation", Roster.generation(membership.epoch()));
   }
 
   private void receive(Message<JsonObject> message) {
     try {
       JsonObject other = message.body();
-      String known = other.getString("known");
-      if (known == null) {
-        String place =
-            membership.now().member(other.getString("node")).map(IdentityProbe::place).orElse("");
-        bus.send(PREFIX + other.getString("place"), self().put("known", place));
+      String knownLocation = other.getString("known");
+      if (knownLocation == null) {
+        String location =
+            membership
+                .now()
+                .member(other.getString("node"))
+                .map(IdentityProbe::location)
+                .orElse("");
+        bus.send(PREFIX + other.getString("place"), self().put("known", location));
         return;
       }
       for (Member peer : membership.now().others()) {
-        if (place(peer).equals(other.getString("place"))) {
-          endpoint.explain(peer.id(), mistake(peer, other, known));
-          if (known.isEmpty() && isRecovered(other)) {
+        if (location(peer).equals(other.getString("place"))) {
+          endpoint.setDiagnosis(peer.id(), diagnose(peer, other, knownLocation));
+          if (knownLocation.isEmpty() && isRecovered(other)) {
             fence.accept(
                 "node %s was recovered as a new cluster without this node, which is fenced; add it again with 'mesohub node add'"
                     .formatted(other.getString("node")));
           }
         }
       }
-    } catch (RuntimeException e) { // of a program that is not ours, or a newer one
+    } catch (RuntimeException e) { // sent by another program or a newer release
       LOG.debug("cannot parse an identity probe", e);
     }
   }
@@ -112,27 +116,27 @@ final class IdentityProbe implements AutoCloseable {
         && other.getLong("generation", 0L) > Roster.generation(membership.epoch());
   }
 
-  /** What is wrong between this node and whoever is in a peer's place; null: nothing. */
-  private @Nullable String mistake(Member peer, JsonObject other, String known) {
+  /** Describes the misconfiguration that a probe's reply reveals; null if there is none. */
+  private @Nullable String diagnose(Member peer, JsonObject other, String knownLocation) {
     Members members = membership.now();
     String cluster = other.getString("cluster");
     String node = other.getString("node");
     if (!endpoint.clusterId().equals(cluster)) {
       return "%s is node %s of cluster %s, not of %s: correct cluster.id or cluster.members"
-          .formatted(place(peer), node, cluster, endpoint.clusterId());
+          .formatted(location(peer), node, cluster, endpoint.clusterId());
     }
     if (!peer.id().equals(node)) {
-      return "%s is node %s: correct cluster.members".formatted(place(peer), node);
+      return "%s is node %s: correct cluster.members".formatted(location(peer), node);
     }
-    if (known.isEmpty()) {
+    if (knownLocation.isEmpty()) {
       return "it does not know node %s: run 'mesohub node add' with that node's configuration"
           .formatted(members.selfId());
     }
-    return known.equals(place(members.self()))
+    return knownLocation.equals(location(members.self()))
         ? null
         : ("it knows node %s at %s, not at %s: give this node a unique id, or, if it has moved,"
                 + " run 'mesohub node add' with its configuration")
-            .formatted(members.selfId(), known, place(members.self()));
+            .formatted(members.selfId(), knownLocation, location(members.self()));
   }
 
   @Override

@@ -27,38 +27,38 @@ import org.slf4j.LoggerFactory;
  * a new connection, the process is gone. A hung machine, a partition or a connection broken in
  * transit proves nothing.
  *
- * <p>Threading: any; listeners are called on an event loop, which they must not block.
+ * <p>Thread-safe; listeners are called on an event loop, which they must not block.
  */
 public final class Lifelines implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Lifelines.class);
 
-  /** Until a connection is tried again; the first time after it has ended, and later. */
+  /** Delay before the first reconnect; later attempts wait {@link #PAUSE_MS}. */
   private static final long PAUSE_FIRST_MS = 20;
 
   private static final long PAUSE_MS = 500;
 
   private static final int CONNECT_TIMEOUT_MS = 1_000;
 
-  /** A port that neither takes nor refuses a connection for so long is not refusing. */
+  /** Connection timeout of a probe. A timeout does not count as a refusal. */
   private static final int PROBE_TIMEOUT_MS = 100;
 
   private final Vertx vertx;
   private final Membership membership;
-  private final NetClient lines;
+  private final NetClient client;
   private final NetClient probe;
 
   // Guarded by this.
   private final Map<String, NetSocket> open = new HashMap<>();
-  private final Set<String> wanted = new HashSet<>();
+  private final Set<String> monitored = new HashSet<>();
 
-  /** Nodes whose connection has ended, and whose port did not refuse another one right then. */
-  private final Set<String> doubtful = new HashSet<>();
+  /** Nodes whose connection has closed, and whose port has not accepted or refused one since. */
+  private final Set<String> suspected = new HashSet<>();
 
   private @Nullable Consumer<String> listener;
   private boolean closed;
 
   /**
-   * @param tls as the bus has it; null: plain text
+   * @param tls the TLS settings of the bus; null for plaintext
    */
   public Lifelines(Vertx vertx, Membership membership, @Nullable PeerTls tls) {
     this(vertx, membership, tls, PROBE_TIMEOUT_MS);
@@ -72,21 +72,21 @@ public final class Lifelines implements AutoCloseable {
     if (tls != null) {
       tls.secure(options.setHostnameVerificationAlgorithm("HTTPS"));
     }
-    this.lines = vertx.createNetClient(options);
+    this.client = vertx.createNetClient(options);
     this.probe = vertx.createNetClient(new NetClientOptions().setConnectTimeout(probeMillis));
-    membership.onChange(this::follow);
+    membership.onChange(this::onMembershipChange);
   }
 
-  /** Tells a listener the id of a node whose process has ended; null: nobody. */
+  /** Sets the listener that receives the id of a node whose process has exited; null removes it. */
   public synchronized void onGone(@Nullable Consumer<String> next) {
     listener = next;
   }
 
   /**
-   * Makes the connection to a node anew: where a machine lost its power, or something on the way
-   * its memory, the old one is open here alone and would tell nothing.
+   * Reconnects to a node. After a power loss, or when a middlebox drops its state, the old
+   * connection is half-open and would detect nothing.
    *
-   * @return false when there is none, as a new one is being made already
+   * @return false if there is no open connection, as while a reconnect is in progress
    */
   public boolean renew(String id) {
     NetSocket old;
@@ -95,7 +95,7 @@ public final class Lifelines implements AutoCloseable {
       if (old == null) {
         return false;
       }
-      doubtful.add(id); // should it end before the new one is there, its port tells
+      suspected.add(id); // if the process exits before the reconnect, the refusal reports it
     }
     old.close();
     connect(id);
@@ -111,64 +111,64 @@ public final class Lifelines implements AutoCloseable {
     return probe
         .connect(member.busPort(), member.host())
         .transform(
-            tried -> {
-              if (tried.succeeded()) {
-                tried.result().close();
+            attempt -> {
+              if (attempt.succeeded()) {
+                attempt.result().close();
               }
-              return Future.succeededFuture(isRefusal(tried.cause()));
+              return Future.succeededFuture(isRefusal(attempt.cause()));
             });
   }
 
-  /** Whether somebody said that nobody is there; that nobody said anything tells nothing. */
+  /** Whether a connection was actively refused; a timeout proves nothing. */
   private static boolean isRefusal(@Nullable Throwable failure) {
     return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
   }
 
-  private synchronized void follow(Members members) {
+  private synchronized void onMembershipChange(Members members) {
     List<String> others = members.others().stream().map(Member::id).toList();
-    wanted.retainAll(others);
+    monitored.retainAll(others);
     open.entrySet()
         .removeIf(
-            line -> {
-              boolean goes = !wanted.contains(line.getKey());
-              if (goes) {
-                line.getValue().closeHandler(null).close();
+            connection -> {
+              boolean removed = !monitored.contains(connection.getKey());
+              if (removed) {
+                connection.getValue().closeHandler(null).close();
               }
-              return goes;
+              return removed;
             });
-    others.stream().filter(wanted::add).forEach(this::connect);
+    others.stream().filter(monitored::add).forEach(this::connect);
   }
 
   private void connect(String id) {
     Member member = membership.now().member(id).orElse(null);
     synchronized (this) {
-      if (closed || member == null || !wanted.contains(id)) {
+      if (closed || member == null || !monitored.contains(id)) {
         return;
       }
     }
-    lines
+    client
         .connect(member.busPort(), member.host())
-        .onSuccess(socket -> opened(id, socket))
+        .onSuccess(socket -> onConnected(id, socket))
         .onFailure(
             e -> {
-              later(id, PAUSE_MS);
+              scheduleConnect(id, PAUSE_MS);
               if (isRefusal(e)) {
-                refused(id);
+                onRefused(id);
               }
             });
   }
 
-  private void refused(String id) {
-    boolean ended;
+  private void onRefused(String id) {
+    boolean wasSuspected;
     synchronized (this) {
-      ended = doubtful.remove(id);
+      wasSuspected = suspected.remove(id);
     }
-    if (ended) {
-      tell(id);
+    if (wasSuspected) {
+      reportExit(id);
     }
   }
 
-  private void later(String id, long pauseMs) {
+  private void scheduleConnect(String id, long pauseMs) {
     try {
       vertx.setTimer(pauseMs, timer -> connect(id));
     } catch (IllegalStateException e) {
@@ -176,43 +176,43 @@ public final class Lifelines implements AutoCloseable {
     }
   }
 
-  private void opened(String id, NetSocket socket) {
+  private void onConnected(String id, NetSocket socket) {
     synchronized (this) {
-      if (closed || !wanted.contains(id)) {
+      if (closed || !monitored.contains(id)) {
         socket.close();
         return;
       }
       open.put(id, socket);
-      doubtful.remove(id);
+      suspected.remove(id);
     }
-    socket.closeHandler(end -> ended(id, socket));
+    socket.closeHandler(end -> onClosed(id, socket));
   }
 
-  private void ended(String id, NetSocket socket) {
+  private void onClosed(String id, NetSocket socket) {
     synchronized (this) {
       if (closed || !open.remove(id, socket)) {
         return;
       }
-      doubtful.add(id);
+      suspected.add(id);
     }
     isGone(id)
         .onSuccess(
             gone -> {
               if (gone) {
-                refused(id);
+                onRefused(id);
               }
             });
-    later(id, PAUSE_FIRST_MS);
+    scheduleConnect(id, PAUSE_FIRST_MS);
   }
 
-  private void tell(String id) {
-    Consumer<String> told;
+  private void reportExit(String id) {
+    Consumer<String> current;
     synchronized (this) {
-      told = closed ? null : listener;
+      current = closed ? null : listener;
     }
     LOG.info("the process of node {} has exited", id);
-    if (told != null) {
-      told.accept(id);
+    if (current != null) {
+      current.accept(id);
     }
   }
 
@@ -220,7 +220,7 @@ public final class Lifelines implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     open.clear();
-    lines.close();
+    client.close();
     probe.close();
   }
 }

@@ -11,10 +11,10 @@ import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
 
 /**
- * A cluster manager that takes from the membership where the addresses of the members are, and from
- * nowhere else: node ids on the bus are member ids, and an address leads to the member's host and
- * bus port even while Hazelcast's maps are split, merging or lost. Addresses of anything else are
- * refused, {@link IdentityProbe} apart: the bus carries the log's messages only.
+ * A cluster manager that resolves bus addresses from the membership alone: node ids on the bus are
+ * member ids, and an address leads to the member's host and bus port even while Hazelcast's maps
+ * are split, merging or lost. Other addresses are refused, except those of {@link IdentityProbe}:
+ * the bus carries the log's messages only.
  */
 final class MemberClusterManager extends HazelcastClusterManager {
   private final String clusterId;
@@ -26,7 +26,7 @@ final class MemberClusterManager extends HazelcastClusterManager {
     this.membership = membership;
   }
 
-  private @Nullable Member at(String address) {
+  private @Nullable Member memberAt(String address) {
     return membership.now().all().stream()
         .filter(member -> BusEndpoint.address(clusterId, member.id()).equals(address))
         .findFirst()
@@ -43,7 +43,7 @@ final class MemberClusterManager extends HazelcastClusterManager {
     return membership.now().all().stream().map(Member::id).toList();
   }
 
-  /** Nobody asks Hazelcast for it, and the bus fails on what it is sent until this is done. */
+  /** Completes at once: Hazelcast's copy is never read, and the bus cannot receive until then. */
   @Override
   public void setNodeInfo(NodeInfo nodeInfo, Completable<Void> promise) {
     super.setNodeInfo(nodeInfo, (done, failure) -> {});
@@ -52,8 +52,8 @@ final class MemberClusterManager extends HazelcastClusterManager {
 
   @Override
   public void getNodeInfo(String nodeId, Completable<NodeInfo> promise) {
-    if (IdentityProbe.isPlace(nodeId)) {
-      promise.succeed(IdentityProbe.place(nodeId));
+    if (IdentityProbe.isProbeAddress(nodeId)) {
+      promise.succeed(IdentityProbe.location(nodeId));
       return;
     }
     membership
@@ -66,11 +66,11 @@ final class MemberClusterManager extends HazelcastClusterManager {
 
   @Override
   public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
-    if (IdentityProbe.isPlace(address)) {
+    if (IdentityProbe.isProbeAddress(address)) {
       promise.succeed(List.of(new RegistrationInfo(address, 0, false)));
       return;
     }
-    Member member = at(address);
+    Member member = memberAt(address);
     promise.succeed(
         member == null ? List.of() : List.of(new RegistrationInfo(member.id(), 0, false)));
   }
@@ -78,7 +78,9 @@ final class MemberClusterManager extends HazelcastClusterManager {
   @Override
   public void addRegistration(
       String address, RegistrationInfo registration, Completable<Void> promise) {
-    if (registration.localOnly() || IdentityProbe.isPlace(address) || at(address) != null) {
+    if (registration.localOnly()
+        || IdentityProbe.isProbeAddress(address)
+        || memberAt(address) != null) {
       promise.succeed();
     } else {
       promise.fail(new IllegalArgumentException("the bus carries no " + address));

@@ -1,32 +1,32 @@
 package org.mesohub.bus;
 
 /**
- * Judges how old a peer's frames are without comparing wall clocks. Both sides read monotonic
- * clocks with origins of their own; how far these are apart is learned from round trips: the peer's
- * clock was read between our sending and the arrival of the answer, however long that took.
+ * Estimates the age of a peer's frames without comparing wall clocks. The offset between the two
+ * monotonic clocks is learned from round trips: the peer read its clock between the sending of a
+ * request and the arrival of its response.
  *
- * <p>The estimate errs by the fastest return way seen at most, and towards judging frames younger.
- * Between round trips it follows the drift that two clocks can have. When a round trip proves it
- * wrong (the peer's machine was suspended) it starts anew. A boot that no round trip has confirmed
- * is not judged at all: its frames may come from a process that is long dead.
+ * <p>The estimate errs by at most the shortest return delay seen, and towards a lower age. Between
+ * round trips it allows for the maximum drift. It is reset when a round trip contradicts it, as
+ * after the peer's machine was suspended. Frames with a boot id that no round trip has confirmed
+ * are not accepted: they may come from a process that exited long ago.
  *
- * <p>Times in microseconds. Not safe for threads.
+ * <p>Times are in microseconds. Not thread-safe.
  */
 final class PeerClock {
-  /** Clocks of two machines run apart by less. */
+  /** Upper bound of the relative drift between two machines' clocks. */
   private static final double DRIFT = 500e-6;
 
-  /** What to do with a frame. */
+  /** The freshness of a frame. */
   enum Verdict {
     FRESH,
-    /** Its sender waits no longer, or has sent something of a higher term since. */
+    /** The frame has expired, or its sender has since sent a higher term. */
     LATE,
-    /** Of a process that has not answered us yet. */
-    NOT_MET
+    /** No round trip has confirmed the sender's boot id yet. */
+    UNKNOWN_BOOT
   }
 
-  private boolean met;
-  private long boot;
+  private boolean calibrated;
+  private long bootId;
 
   /** Our clock minus the peer's, at {@link #atMicros}. */
   private double offsetMicros;
@@ -34,27 +34,27 @@ final class PeerClock {
   private long atMicros;
   private long termMax;
 
-  /** Takes in a round trip: the peer answered with its boot and clock. */
-  void answered(long peerBoot, long peerMicros, long askedMicros, long nowMicros) {
+  /** Updates the offset from a response with the peer's boot id and clock reading. */
+  void onRoundTrip(long peerBootId, long peerMicros, long requestMicros, long nowMicros) {
     double highest = nowMicros - peerMicros;
-    double lowest = askedMicros - peerMicros;
-    if (!met || boot != peerBoot) {
-      met = true;
-      boot = peerBoot;
+    double lowest = requestMicros - peerMicros;
+    if (!calibrated || bootId != peerBootId) {
+      calibrated = true;
+      bootId = peerBootId;
       termMax = 0;
       offsetMicros = highest;
     } else {
-      double drifted = drifted(nowMicros);
+      double drifted = offsetAt(nowMicros);
       offsetMicros = highest < drifted || lowest > drifted ? highest : drifted;
     }
     atMicros = nowMicros;
   }
 
-  Verdict judge(Frame frame, long nowMicros) {
-    if (!met || boot != frame.boot()) {
-      return Verdict.NOT_MET;
+  Verdict classify(Frame frame, long nowMicros) {
+    if (!calibrated || bootId != frame.bootId()) {
+      return Verdict.UNKNOWN_BOOT;
     }
-    double age = nowMicros - frame.sentMicros() - drifted(nowMicros);
+    double age = nowMicros - frame.sentMicros() - offsetAt(nowMicros);
     if (age > frame.ttlMillis() * 1_000.0 || (frame.term() > 0 && frame.term() < termMax)) {
       return Verdict.LATE;
     }
@@ -62,7 +62,7 @@ final class PeerClock {
     return Verdict.FRESH;
   }
 
-  private double drifted(long nowMicros) {
+  private double offsetAt(long nowMicros) {
     return offsetMicros + Math.max(0, nowMicros - atMicros) * DRIFT;
   }
 }

@@ -2,7 +2,7 @@ package org.mesohub.bus;
 
 /**
  * Limits the messages and bytes in flight to one peer. The bus itself queues without bound, so a
- * send beyond the window fails at once instead. Threading: any.
+ * send beyond the window fails at once instead. Thread-safe.
  */
 final class SendWindow {
   private final int messagesMax;
@@ -15,7 +15,7 @@ final class SendWindow {
     this.bytesMax = bytesMax;
   }
 
-  synchronized boolean take(int size) {
+  synchronized boolean tryAcquire(int size) {
     if (messages >= messagesMax || bytes + size > bytesMax) {
       return false;
     }
@@ -24,7 +24,7 @@ final class SendWindow {
     return true;
   }
 
-  synchronized void giveBack(int size) {
+  synchronized void release(int size) {
     messages--;
     bytes -= size;
     if (messages < 0 || bytes < 0) {

@@ -27,20 +27,20 @@ import org.slf4j.LoggerFactory;
  * so that entries submitted meanwhile share the next one. Heartbeats are sent separately, so that a
  * follower that is slow to write does not presume its leader dead.
  *
- * <p>A failed append is sent again as it is: it moves no index, because only answers do.
+ * <p>A failed append is sent again as it is: it moves no index, because only replies do.
  *
- * <p>Threading: all but the callbacks of answers runs on the appender's own thread.
+ * <p>Threading: everything except reply callbacks runs on the appender's own thread.
  */
 final class StopAndWaitAppender extends LogAppenderBase {
   private static final Logger LOG = LoggerFactory.getLogger(StopAndWaitAppender.class);
 
-  /** After a failure the next try waits this long. */
+  /** Delay before a retry. */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
-  /** A follower that has not answered for so long is not offered a snapshot. */
-  private static final long ABSENT_MILLIS = 1_000;
+  /** A follower that has not responded for this long is not sent a snapshot. */
+  private static final long UNRESPONSIVE_MILLIS = 1_000;
 
-  /** The longest wait for a signal: a leader that has lost its office notices by then. */
+  /** Maximum wait for a signal, which bounds the time to notice a loss of leadership. */
   private static final long WAIT_MILLIS_MAX = 100;
 
   /**
@@ -49,22 +49,22 @@ final class StopAndWaitAppender extends LogAppenderBase {
    */
   private static final long ANNOUNCE_MILLIS = 20;
 
-  /** An append under way. */
+  /** An AppendEntries request and its response. */
   private record Append(
-      AppendEntriesRequestProto request, CompletableFuture<AppendEntriesReplyProto> answer) {}
+      AppendEntriesRequestProto request, CompletableFuture<AppendEntriesReplyProto> response) {}
 
-  /** A snapshot under way, chunk by chunk. */
+  /** A snapshot transfer: the remaining chunks, and the response to the chunk in flight. */
   private record Install(
       SnapshotInfo snapshot,
       Iterator<InstallSnapshotRequestProto> chunks,
-      CompletableFuture<InstallSnapshotReplyProto> answer) {}
+      CompletableFuture<InstallSnapshotReplyProto> response) {}
 
   private final EventBusRpc rpc;
   private @Nullable Append append;
   private @Nullable Install install;
 
-  /** The latest answered heartbeat that awaits its evaluation. */
-  private volatile @Nullable Append beat;
+  /** The latest heartbeat whose reply has arrived but is not yet processed. */
+  private volatile @Nullable Append heartbeatReply;
 
   private long retryNanos = System.nanoTime();
   private boolean failing;
@@ -88,7 +88,7 @@ final class StopAndWaitAppender extends LogAppenderBase {
   @Override
   public void run() throws InterruptedException, IOException {
     while (isRunning()) {
-      evaluate();
+      processReplies();
       if (getHeartbeatWaitTimeMs() <= 0 || announceWaitMillis() <= 0) {
         sendHeartbeat();
       }
@@ -126,7 +126,7 @@ final class StopAndWaitAppender extends LogAppenderBase {
     send(request)
         .thenAccept(
             reply -> {
-              beat = new Append(request, CompletableFuture.completedFuture(reply));
+              heartbeatReply = new Append(request, CompletableFuture.completedFuture(reply));
               notifyLogAppender();
             });
   }
@@ -137,8 +137,8 @@ final class StopAndWaitAppender extends LogAppenderBase {
       return;
     }
     SnapshotInfo snapshot = shouldInstallSnapshot();
-    if (snapshot != null && isAbsent()) {
-      retryLater(); // heartbeats find out when it is back
+    if (snapshot != null && isUnresponsive()) {
+      retryLater(); // heartbeats detect the follower's return
       return;
     }
     if (snapshot != null) {
@@ -149,16 +149,16 @@ final class StopAndWaitAppender extends LogAppenderBase {
     }
     AppendEntriesRequestProto request = newAppendEntriesRequest(CallId.getAndIncrement(), false);
     if (request != null && request.getEntriesCount() > 0) {
-      CompletableFuture<AppendEntriesReplyProto> answer = send(request);
-      append = new Append(request, answer);
-      answer.whenComplete((reply, failure) -> notifyLogAppender());
+      CompletableFuture<AppendEntriesReplyProto> response = send(request);
+      append = new Append(request, response);
+      response.whenComplete((reply, failure) -> notifyLogAppender());
     } else {
       retryLater(); // an entry is not readable yet, or purged just now
     }
   }
 
-  private boolean isAbsent() {
-    return getFollower().getLastRpcResponseTime().elapsedTimeMs() > ABSENT_MILLIS;
+  private boolean isUnresponsive() {
+    return getFollower().getLastRpcResponseTime().elapsedTimeMs() > UNRESPONSIVE_MILLIS;
   }
 
   private CompletableFuture<AppendEntriesReplyProto> send(AppendEntriesRequestProto request) {
@@ -179,9 +179,9 @@ final class StopAndWaitAppender extends LogAppenderBase {
 
   private void sendChunk(SnapshotInfo snapshot, Iterator<InstallSnapshotRequestProto> chunks) {
     getFollower().updateLastRpcSendTime(false);
-    CompletableFuture<InstallSnapshotReplyProto> answer = rpc.installSnapshotAsync(chunks.next());
-    install = new Install(snapshot, chunks, answer);
-    answer.whenComplete(
+    CompletableFuture<InstallSnapshotReplyProto> response = rpc.installSnapshotAsync(chunks.next());
+    install = new Install(snapshot, chunks, response);
+    response.whenComplete(
         (reply, failure) -> {
           if (failure == null) {
             getFollower().updateLastRpcResponseTime();
@@ -190,26 +190,26 @@ final class StopAndWaitAppender extends LogAppenderBase {
         });
   }
 
-  private void evaluate() {
-    Append answered = append;
-    if (answered != null && answered.answer.isDone()) {
+  private void processReplies() {
+    Append pending = append;
+    if (pending != null && pending.response.isDone()) {
       append = null;
-      answered(answered, false);
+      onReply(pending, false);
     }
     Install chunk = install;
-    if (chunk != null && chunk.answer.isDone()) {
+    if (chunk != null && chunk.response.isDone()) {
       install = null;
-      answered(chunk);
+      onReply(chunk);
     }
-    Append beaten = beat;
-    if (beaten != null) {
-      beat = null;
-      answered(beaten, true);
+    Append heartbeat = heartbeatReply;
+    if (heartbeat != null) {
+      heartbeatReply = null;
+      onReply(heartbeat, true);
     }
   }
 
-  private void answered(Append sent, boolean heartbeat) {
-    AppendEntriesReplyProto reply = succeeded(sent.answer);
+  private void onReply(Append sent, boolean heartbeat) {
+    AppendEntriesReplyProto reply = replyOrNull(sent.response);
     if (reply == null) {
       return;
     }
@@ -229,7 +229,7 @@ final class StopAndWaitAppender extends LogAppenderBase {
       case NOT_LEADER -> onFollowerTerm(reply.getTerm());
       case INCONSISTENCY -> {
         long first = heartbeat ? RaftLog.INVALID_LOG_INDEX : request.getEntries(0).getIndex();
-        // An append that was answered in the meantime has moved the index for better reasons.
+        // A heartbeat's reply must not override an index that a concurrent append has set.
         boolean idle = append == null && install == null;
         if (!heartbeat || (idle && follower.getNextIndex() == previous + 1)) {
           follower.setNextIndex(getNextIndexForInconsistency(first, reply.getNextIndex()));
@@ -240,8 +240,8 @@ final class StopAndWaitAppender extends LogAppenderBase {
     getLeaderState().onAppendEntriesReply(this, reply);
   }
 
-  private void answered(Install chunk) {
-    InstallSnapshotReplyProto reply = succeeded(chunk.answer);
+  private void onReply(Install chunk) {
+    InstallSnapshotReplyProto reply = replyOrNull(chunk.response);
     if (reply == null) {
       return;
     }
@@ -265,16 +265,16 @@ final class StopAndWaitAppender extends LogAppenderBase {
     }
   }
 
-  /** The answer, or null after a failure, which is logged once until the next success. */
-  private <T> @Nullable T succeeded(CompletableFuture<T> answer) {
-    T reply = answer.exceptionally(failure -> null).getNow(null);
+  /** The reply, or null after a failure, which is logged once until the next success. */
+  private <T> @Nullable T replyOrNull(CompletableFuture<T> response) {
+    T reply = response.exceptionally(failure -> null).getNow(null);
     if (reply == null) {
       retryLater();
       if (!failing) {
         LOG.warn(
             "cannot replicate log entries to node {}: {}",
             getFollowerId(),
-            answer.handle((value, failure) -> String.valueOf(failure)).getNow(""));
+            response.handle((value, failure) -> String.valueOf(failure)).getNow(""));
       }
       failing = true;
     } else {

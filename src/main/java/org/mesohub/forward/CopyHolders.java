@@ -36,10 +36,10 @@ record CopyHolders(
     SharingPolicies policies,
     ReplicatedDays copies,
     PeerConnections peers) {
-  /** Timeout of the question whether a peer accepts deletions. */
+  /** Timeout of the request that checks whether a peer accepts deletions. */
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  /** Never fails. Call it before the rows are deleted. */
+  /** Finds the holders of a selection's rows; call it before they are deleted. Never fails. */
   Future<List<CopyHolder>> of(Selection selection) {
     Wanted wanted = Forwarder.wanted(selection, Scope.ALL);
     if (wanted == null || !SharedRows.exist(commits.now())) {
@@ -47,15 +47,16 @@ record CopyHolders(
     }
     NotedDays stored = LocalDigest.stored(commits.now(), wanted);
     var holders = new ArrayList<Future<CopyHolder>>();
-    for (PeerTracker book : peers.books()) {
-      Choice pushed = book.peer().push();
-      if (pushed != null && includes(book.cluster(), pushed, stored)) {
-        holders.add(effectOfPush(book).map(effect -> new CopyHolder(book.cluster(), effect)));
+    for (PeerTracker tracker : peers.trackers()) {
+      Choice pushed = tracker.peer().push();
+      if (pushed != null && includes(tracker.cluster(), pushed, stored)) {
+        holders.add(effectOfPush(tracker).map(effect -> new CopyHolder(tracker.cluster(), effect)));
       }
-      SortedSet<String> given = policies.given(book.cluster());
+      SortedSet<String> replicatedNetworks = policies.replicatedNetworks(tracker.cluster());
       if (copies.now().within(wanted).days().values().stream()
-          .anyMatch(networks -> !Collections.disjoint(networks, given))) {
-        holders.add(Future.succeededFuture(new CopyHolder(book.cluster(), Effect.HAS_ORIGINALS)));
+          .anyMatch(networks -> !Collections.disjoint(networks, replicatedNetworks))) {
+        holders.add(
+            Future.succeededFuture(new CopyHolder(tracker.cluster(), Effect.HAS_ORIGINALS)));
       }
     }
     for (DeletionExchange.Puller puller : exchange.pullers()) {
@@ -75,9 +76,9 @@ record CopyHolders(
         .anyMatch(day -> allowed.has(day.getKey(), day.getValue()));
   }
 
-  private Future<Effect> effectOfPush(PeerTracker book) {
-    PeerClient client = peers.clients().get(book.cluster());
-    if (client == null || book.peer().dial() == FederationSettings.Dial.CONTRACT) {
+  private Future<Effect> effectOfPush(PeerTracker tracker) {
+    PeerClient client = peers.clients().get(tracker.cluster());
+    if (client == null || tracker.peer().dial() == FederationSettings.Dial.CONTRACT) {
       return Future.succeededFuture(Effect.KEEPS);
     }
     return ListCall.<PassedDeletions, TakenDeletions>unary(
@@ -86,7 +87,7 @@ record CopyHolders(
             FederationServiceGrpcClient.TakeDeletions,
             PassedDeletions.newBuilder().setCluster(cluster).build(),
             TIMEOUT)
-        .map(taken -> taken.getAccepted() ? Effect.DELETES : Effect.KEEPS)
+        .map(response -> response.getAccepted() ? Effect.DELETES : Effect.KEEPS)
         .otherwise(e -> PeerClient.failure(e).isOfOlderRelease() ? Effect.KEEPS : Effect.UNKNOWN);
   }
 }

@@ -94,14 +94,15 @@ final class FederatedNode implements NodeApi {
     return new FederatedNode(local, federation, reach, true);
   }
 
-  /** An answer of here with those that the client may ask itself. */
-  private Future<AnswerStream> redirected(Future<AnswerStream> here, Query query, Scope scope) {
-    return here.compose(
-        answer ->
+  /** Adds to a local result the peers that the client may query directly. */
+  private Future<AnswerStream> redirected(
+      Future<AnswerStream> localResult, Query query, Scope scope) {
+    return localResult.compose(
+        result ->
             confirmedLister()
-                .compose(lister -> lister.others(local, query.selection(), scope))
-                .<AnswerStream>map(others -> new RedirectedResult(answer, others))
-                .onFailure(e -> answer.close()));
+                .compose(lister -> lister.referrals(local, query.selection(), scope))
+                .<AnswerStream>map(referrals -> new RedirectedResult(result, referrals))
+                .onFailure(e -> result.close()));
   }
 
   @Override
@@ -121,41 +122,43 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<AnswerStream> query(Query query) {
-    boolean past = query.history() || query.asOfCommit() != 0;
-    if (past && reach.scope() == Scope.ALL) {
-      return Future.failedFuture(ownHistory());
+    boolean historical = query.history() || query.asOfCommit() != 0;
+    if (historical && reach.scope() == Scope.ALL) {
+      return Future.failedFuture(historyIsLocal());
     }
-    if (redirects && !past) {
+    if (redirects && !historical) {
       return redirected(local.query(query), query, reach.scope());
     }
-    return past || reach.scope() == Scope.LOCAL
+    return historical || reach.scope() == Scope.LOCAL
         ? local.query(query)
-        : federation.ask(local, query, Order.KEYS, reach);
+        : federation.execute(local, query, Order.KEYS, reach);
   }
 
   @Override
   public Future<AnswerStream> latest(Query query) {
     if (query.asOfCommit() != 0) {
-      return reach.scope() == Scope.ALL ? Future.failedFuture(ownHistory()) : local.latest(query);
+      return reach.scope() == Scope.ALL
+          ? Future.failedFuture(historyIsLocal())
+          : local.latest(query);
     }
     if (redirects && reach.scope() != Scope.LOCAL) {
       return redirected(local.latest(query), query, reach.scope());
     }
     return reach.scope() == Scope.LOCAL
         ? local.latest(query)
-        : federation.ask(local, query, Order.STATIONS, reach);
+        : federation.execute(local, query, Order.STATIONS, reach);
   }
 
   @Override
   public Future<PreparedRead> prepare(Query query, boolean latest) {
-    boolean past = query.history() || query.asOfCommit() != 0;
-    if (past && reach.scope() == Scope.ALL) {
-      return Future.failedFuture(ownHistory());
+    boolean historical = query.history() || query.asOfCommit() != 0;
+    if (historical && reach.scope() == Scope.ALL) {
+      return Future.failedFuture(historyIsLocal());
     }
-    if (redirects && !past) {
+    if (redirects && !historical) {
       return NodeApi.super.prepare(query, latest);
     }
-    return past || reach.scope() == Scope.LOCAL
+    return historical || reach.scope() == Scope.LOCAL
         ? local.prepare(query, latest)
         : federation.prepare(local, query, latest ? Order.STATIONS : Order.KEYS, reach);
   }
@@ -168,37 +171,39 @@ final class FederatedNode implements NodeApi {
   @Override
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
     if (asOfCommit != 0 && reach.scope() == Scope.ALL) {
-      return Future.failedFuture(ownHistory());
+      return Future.failedFuture(historyIsLocal());
     }
     if (reach.scope() == Scope.LOCAL || asOfCommit != 0) {
       return local.count(selection, asOfCommit, quality);
     }
     if (redirects) {
       return confirmedLister()
-          .compose(lister -> lister.others(local, selection, reach.scope()))
+          .compose(lister -> lister.referrals(local, selection, reach.scope()))
           .compose(
-              others ->
+              referrals ->
                   local
                       .count(selection, 0, quality)
-                      .map(here -> new Counted(here.rows(), here.commit(), others)));
+                      .map(
+                          localResult ->
+                              new Counted(localResult.rows(), localResult.commit(), referrals)));
     }
     var query = Query.builder(selection).variables(Query.KEYS_ONLY).quality(quality).build();
     return federation
-        .ask(local, query, Order.KEYS, reach)
+        .execute(local, query, Order.KEYS, reach)
         .compose(
-            answer -> {
-              if (answer.peers().isEmpty()) {
-                answer.close();
+            result -> {
+              if (result.peers().isEmpty()) {
+                result.close();
                 return local.count(selection, 0, quality);
               }
-              reach.whenGone().accept(answer::close);
+              reach.whenGone().accept(result::close);
               var rows = new AtomicLong();
-              return ResultDrain.into(answer, batch -> rows.addAndGet(batch.rows().rows()))
+              return ResultDrain.into(result, batch -> rows.addAndGet(batch.rows().rows()))
                   .map(read -> new Counted(rows.get(), read.header().commit(), read.peers()));
             });
   }
 
-  private static ApiException ownHistory() {
+  private static ApiException historyIsLocal() {
     return new ApiException(
         Reason.INVALID, "scope: history and commits are local to each cluster; use scope local");
   }
@@ -206,7 +211,7 @@ final class FederatedNode implements NodeApi {
   @Override
   public PutSession put(PutOptions options) {
     PutSession put = local.put(options);
-    return federation.books().size() > federation.contractPeers().size()
+    return federation.trackers().size() > federation.contractPeers().size()
         ? new PeerCheckedPut(put, this)
         : put;
   }
@@ -247,13 +252,11 @@ final class FederatedNode implements NodeApi {
   public Future<Boolean> asksPeers(Selection selection) {
     return federation
         .lister()
-        .others(local, selection, reach.scope())
-        .map(others -> !others.isEmpty());
+        .referrals(local, selection, reach.scope())
+        .map(referrals -> !referrals.isEmpty());
   }
 
-  /**
-   * For reads whose callers filter the result, so that nobody here knows whether it ends up empty.
-   */
+  /** Confirms the digests first, for results that may become empty when the caller filters them. */
   private Future<ListFanOut> confirmedLister() {
     return reach.scope() == Scope.LOCAL
         ? Future.succeededFuture(federation.lister())
@@ -342,12 +345,12 @@ final class FederatedNode implements NodeApi {
             lister ->
                 redirects
                     ? lister
-                        .others(local, selection, reach.scope())
+                        .referrals(local, selection, reach.scope())
                         .compose(
-                            others ->
+                            referrals ->
                                 listing
-                                    .here(local, selection)
-                                    .map(items -> new Listed<>(items, others)))
+                                    .listLocal(local, selection)
+                                    .map(items -> new Listed<>(items, referrals)))
                     : lister.list(listing, local, selection, reach));
   }
 
@@ -398,27 +401,27 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public StationEdits edits() {
-    StationEdits own = local.edits();
+    StationEdits localEdits = local.edits();
     return new StationEdits() {
       @Override
       public Future<Outcome> edit(Request request) {
-        return own.edit(request).map(done -> withOlderHolders(request, done));
+        return localEdits.edit(request).map(done -> withOlderHolders(request, done));
       }
 
       @Override
       public Future<List<Entry>> list(Filter filter) {
-        return own.list(filter);
+        return localEdits.list(filter);
       }
 
       @Override
       public Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter) {
-        return own.histories(filter);
+        return localEdits.histories(filter);
       }
 
       @Override
       public Future<String> digest(
           TimeRange range, long asOfCommit, boolean withRecords, Predicate<String> networks) {
-        return own.digest(range, asOfCommit, withRecords, networks);
+        return localEdits.digest(range, asOfCommit, withRecords, networks);
       }
     };
   }

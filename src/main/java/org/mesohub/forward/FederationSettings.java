@@ -17,21 +17,21 @@ import org.mesohub.tls.ClusterTrust;
 import org.mesohub.tls.PublicTls;
 
 /**
- * How this cluster meets others.
+ * The federation settings of this cluster.
  *
- * @param cluster name of this one
- * @param node this node
- * @param own its public port, as it reaches it itself
- * @param identity what it shows to others that ask for a certificate; null: nothing
- * @param peers the others that are known from the start
- * @param patience longest wait for other clusters, all waits of one read together
- * @param hops how many clusters a query may be passed on to, one after the other
- * @param transit whether queries of other clusters are passed on
- * @param queriesPerSecond that each of the others may ask
- * @param closed networks that not every cluster is told, each with those that are ({@link
- *     Sharing#PEERS}: all peers); none: nobody
- * @param aliases other names of networks → those that are stored
- * @param notices what is wrong with the settings themselves, each in a sentence
+ * @param cluster the name of this cluster
+ * @param node the id of this node
+ * @param own the address at which this node reaches its own public port
+ * @param identity the client certificate presented to peers; null for none
+ * @param peers the peers known at start-up
+ * @param patience the peer timeout, cumulative over all waits of one read
+ * @param hops the hop limit of forwarded queries
+ * @param transit whether this cluster is a hub, which forwards the queries of other clusters
+ * @param queriesPerSecond the rate limit for each calling cluster
+ * @param closed the restricted networks, each with the clusters that may read it, possibly none;
+ *     {@link Sharing#PEERS} stands for all peers
+ * @param aliases maps network aliases to stored names
+ * @param notices supplies warnings about these settings, one sentence each
  * @param owned (network, cluster) pairs written {@code network + "\t" + cluster}
  * @param acceptDeletionsFrom clusters whose deletions remove copies stored here
  */
@@ -50,7 +50,7 @@ public record FederationSettings(
     Supplier<List<String>> notices,
     Set<String> owned,
     Set<String> acceptDeletionsFrom) {
-  /** Accepts no deletions. */
+  /** Creates settings that accept no deletions from other clusters. */
   public FederationSettings(
       String cluster,
       String node,
@@ -82,37 +82,37 @@ public record FederationSettings(
         Set.of());
   }
 
-  /** Networks that this cluster takes itself for the authority of. */
+  /** The stored names of the networks that this cluster is configured to own. */
   @Internal
   public SortedSet<String> claimed() {
-    String own = "\t" + cluster;
+    String suffix = "\t" + cluster;
     var claimed = new TreeSet<String>();
     for (String pair : owned) {
-      if (pair.endsWith(own)) {
-        String network = pair.substring(0, pair.length() - own.length());
+      if (pair.endsWith(suffix)) {
+        String network = pair.substring(0, pair.length() - suffix.length());
         claimed.add(aliases.getOrDefault(network, network));
       }
     }
     return Collections.unmodifiableSortedSet(claimed);
   }
 
-  /** Which networks others are told while these are the peers. */
+  /** The configured access policy, with its wildcard expanded to the given peers. */
   @Internal
   public Sharing sharing(Collection<String> peers) {
     return new Sharing(closed).among(peers);
   }
 
   /**
-   * Another cluster.
+   * The settings of a peer cluster.
    *
-   * @param endpoints where its nodes are, at least one unless it dials in
-   * @param dial who makes connections
-   * @param token what this cluster proves itself with; null: nothing
-   * @param tls how its certificates are known; null: plain text
-   * @param added whether the nodes agreed on it while they ran
-   * @param push rows that are passed on to it; null: none
-   * @param pull rows that are fetched from it; null: none
-   * @param overflow whether it is to take puts that there is no room for here
+   * @param endpoints the addresses of its nodes; at least one unless it dials in
+   * @param dial which side opens connections
+   * @param token the bearer token sent to the peer; null for none
+   * @param tls how the peer's certificates are verified; null for plaintext
+   * @param added whether the peer was added at run time, through the replicated log
+   * @param push the filter of push replication to the peer; null for no push
+   * @param pull the settings of pull replication from the peer; null for no pull
+   * @param overflow whether puts are redirected to the peer while this cluster is full
    */
   public record Peer(
       String cluster,
@@ -124,12 +124,12 @@ public record FederationSettings(
       @Nullable Choice push,
       @Nullable Pull pull,
       boolean overflow) {
-    /** The same at another endpoint. */
+    /** Returns a copy with the given endpoint as its only one. */
     Peer at(Endpoint endpoint) {
       return new Peer(cluster, List.of(endpoint), dial, token, tls, added, push, pull, overflow);
     }
 
-    /** Without the token. */
+    /** Omits the token, which is secret. */
     @Override
     public String toString() {
       return "Peer[cluster=" + cluster + ", endpoints=" + endpoints + "]";
@@ -137,21 +137,21 @@ public record FederationSettings(
   }
 
   /**
-   * Rows that are fetched.
+   * The settings of pull replication.
    *
-   * @param every pause between two times
+   * @param every the pause between pulls
    */
   public record Pull(Choice choice, Duration every) {}
 
-  /** How two clusters meet. */
+  /** How this cluster and a peer connect. */
   public enum Dial {
-    /** Each calls the other. */
+    /** Each cluster connects directly to the other. */
     BOTH(""),
-    /** The other, which nobody can call, holds connections open for this one. */
+    /** The peer accepts no inbound connections, and opens a reverse tunnel to this cluster. */
     IN("in"),
-    /** This one, which nobody can call, holds connections open for the other. */
+    /** This cluster accepts no inbound connections, and opens a reverse tunnel to the peer. */
     OUT("out"),
-    /** The other speaks the contract of 2018 only, and is called. */
+    /** This cluster connects to a legacy peer, which supports only the 2018 contract. */
     CONTRACT("contract");
 
     private final String word;
@@ -166,11 +166,13 @@ public record FederationSettings(
     }
   }
 
-  /** Less than the caller's, so that what is here is told before the caller gives up. */
+  /** The peer timeout for a forwarded request: shorter than the caller's, to respond in time. */
   @Internal
   public Duration patience(long callersMillis) {
-    long most = callersMillis * 3 / 4;
-    return most == 0 || most > patience.toMillis() ? patience : Duration.ofMillis(most);
+    long limitMillis = callersMillis * 3 / 4;
+    return limitMillis == 0 || limitMillis > patience.toMillis()
+        ? patience
+        : Duration.ofMillis(limitMillis);
   }
 
   /** Address of a public port. */

@@ -96,9 +96,9 @@ import org.mesohub.segment.VersionBatch;
 import org.mesohub.station.Edit;
 
 /**
- * Between clusters: listens to what peers hold, tells them what this cluster holds, passes queries
- * on, and answers those that are passed on to it. Its own event loop has the links and the feed;
- * answers belong to whoever asks.
+ * The federation service: subscribes to peers' digests, publishes this cluster's digest, forwards
+ * queries and serves forwarded ones. Peer connections and digests are confined to its event loop;
+ * each result is confined to its caller's context.
  */
 public final class ForwardingVerticle extends VerticleBase implements FederationApi {
   /** Timeout of a peer's confirmation before a read, and again of the digest that follows it. */
@@ -107,11 +107,11 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   private Duration digestTimeout = DIGEST_TIMEOUT;
 
-  /** Pause between two looks for what is wrong between clusters. */
-  private static final long NOTICES_MS = 1_000;
+  /** Interval between updates of the federation warnings. */
+  private static final long WARNINGS_INTERVAL_MS = 1_000;
 
-  /** Pause between two looks whether rows that were put to others are there. */
-  private static final long TIDY_MS = 60_000;
+  /** Interval between checks of whether peers still hold this cluster's overflow rows. */
+  private static final long PRUNE_INTERVAL_MS = 60_000;
 
   private final FederationSettings settings;
   private final Catalogue catalogue;
@@ -119,15 +119,15 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private final NodeApi local;
   private final WorkerExecutor workers;
   private final AtomicReference<@Nullable PeerConnections> peers = new AtomicReference<>();
-  private final InboundPeerGuard arrivals;
-  private final FederationWarnings notices = new FederationWarnings();
-  private final OverflowLocations notes;
-  private final ReplicatedDays copies;
+  private final InboundPeerGuard guard;
+  private final FederationWarnings warnings = new FederationWarnings();
+  private final OverflowLocations overflowLocations;
+  private final ReplicatedDays replicatedDays;
   private final Supplier<About> about;
   private final SharingPolicies policies;
-  private final ForwardedQueryHandler relays;
-  private final ForwardedObjectHandler objectAnswers;
-  private final AtomicReference<@Nullable DigestPublisher> feed = new AtomicReference<>();
+  private final ForwardedQueryHandler queryHandler;
+  private final ForwardedObjectHandler objectHandler;
+  private final AtomicReference<@Nullable DigestPublisher> publisher = new AtomicReference<>();
   private final AtomicReference<@Nullable Forwarder> forwarder = new AtomicReference<>();
   private final AtomicReference<@Nullable ListFanOut> lister = new AtomicReference<>();
   private final AtomicReference<@Nullable ObjectLocator> objects = new AtomicReference<>();
@@ -138,14 +138,14 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private final AtomicReference<@Nullable DigestBarrier> barrier = new AtomicReference<>();
   private final AtomicReference<@Nullable ConfirmedReads> confirmed = new AtomicReference<>();
   private final SentAheadTracker sentAhead = new SentAheadTracker();
-  private final AtomicReference<@Nullable ReplicationSink> intake = new AtomicReference<>();
+  private final AtomicReference<@Nullable ReplicationSink> sink = new AtomicReference<>();
 
   /**
-   * What this cluster holds.
+   * Access to this cluster's catalogue.
    *
-   * @param now as it is here
-   * @param confirmed with everything that was acknowledged before the call
-   * @param generation above those of nodes that told of this cluster before
+   * @param now supplies the state that this node has applied
+   * @param confirmed a linearizable read: includes everything acknowledged before the call
+   * @param generation supplies a digest generation above all that this cluster has published
    */
   public record Catalogue(
       Supplier<CatalogueState> now,
@@ -153,9 +153,9 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
       LongSupplier generation) {}
 
   /**
-   * @param identity of this cluster: see {@link About}
-   * @param local answers from this cluster alone
-   * @param commits for passing rows on
+   * @param identity supplies this cluster's {@link About#identity}
+   * @param local serves requests from this cluster alone
+   * @param commits the local storage, for replication
    */
   public ForwardingVerticle(
       FederationSettings settings,
@@ -167,18 +167,18 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
       WorkerExecutor workers) {
     this.settings = settings;
     this.about = () -> new About(settings.cluster(), identity.get(), settings.claimed());
-    this.policies = new SharingPolicies(settings, this::books, commits);
-    this.arrivals = new InboundPeerGuard(settings);
-    this.relays = new ForwardedQueryHandler(settings, local, arrivals, policies);
-    this.objectAnswers = new ForwardedObjectHandler(settings, local, arrivals, policies);
+    this.policies = new SharingPolicies(settings, this::trackers, commits);
+    this.guard = new InboundPeerGuard(settings);
+    this.queryHandler = new ForwardedQueryHandler(settings, local, guard, policies);
+    this.objectHandler = new ForwardedObjectHandler(settings, local, guard, policies);
     this.catalogue = catalogue;
     this.clockMicros = clockMicros;
     this.local = local;
     this.commits = commits;
     this.deletions = new DeletionExchange(settings, commits, policies);
     this.edits = new EditExchange(settings, commits, policies, deletions);
-    this.notes = new OverflowLocations(commits, System.nanoTime());
-    this.copies = new ReplicatedDays(commits);
+    this.overflowLocations = new OverflowLocations(commits, System.nanoTime());
+    this.replicatedDays = new ReplicatedDays(commits);
     this.workers = workers;
   }
 
@@ -191,7 +191,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<?> start() {
     loop.set(context);
-    var told =
+    var digestPublisher =
         new DigestPublisher(
             vertx,
             settings.cluster(),
@@ -200,13 +200,14 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
             clockMicros,
             catalogue.generation().getAsLong(),
             policies::now,
-            new TransitRoutes(settings, this::books));
-    told.start();
-    feed.set(told);
-    var way =
-        new ReplicationSink(vertx, settings.cluster(), commits, copies, policies, clockMicros);
-    intake.set(way);
-    var all =
+            new TransitRoutes(settings, this::trackers));
+    digestPublisher.start();
+    publisher.set(digestPublisher);
+    var replicationSink =
+        new ReplicationSink(
+            vertx, settings.cluster(), commits, replicatedDays, policies, clockMicros);
+    sink.set(replicationSink);
+    var connections =
         new PeerConnections(
             vertx,
             context,
@@ -214,65 +215,84 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
             about,
             clockMicros,
             commits,
-            way,
-            notes,
+            replicationSink,
+            overflowLocations,
             policies,
             deletions,
             edits);
-    peers.set(all);
-    barrier.set(new DigestBarrier(vertx, context, settings, all, digestTimeout));
+    peers.set(connections);
+    barrier.set(new DigestBarrier(vertx, context, settings, connections, digestTimeout));
     confirmed.set(new ConfirmedReads(vertx, workers, started(barrier)));
-    vertx.setPeriodic(NOTICES_MS, look -> look());
-    vertx.setPeriodic(TIDY_MS, look -> workers.executeBlocking(this::tidy));
-    return meet(all, settings.peers());
+    vertx.setPeriodic(WARNINGS_INTERVAL_MS, timer -> updateWarnings());
+    vertx.setPeriodic(
+        PRUNE_INTERVAL_MS, timer -> workers.executeBlocking(this::pruneOverflowLocations));
+    return applyPeers(connections, settings.peers());
   }
 
-  private void look() {
-    List<PeerTracker> met = books();
-    var standing = new ArrayList<>(settings.notices().get());
-    standing.addAll(
-        notes.unasked(met.stream().map(PeerTracker::cluster).collect(Collectors.toSet())));
-    edits.notices().forEach(standing::add);
-    notices.look(about.get(), met, standing);
+  private void updateWarnings() {
+    List<PeerTracker> current = trackers();
+    var localWarnings = new ArrayList<>(settings.notices().get());
+    localWarnings.addAll(
+        overflowLocations.removedPeerWarnings(
+            current.stream().map(PeerTracker::cluster).collect(Collectors.toSet())));
+    edits.notices().forEach(localWarnings::add);
+    warnings.update(about.get(), current, localWarnings);
   }
 
-  private @Nullable Void tidy() {
-    notes.tidy(books().stream().map(PeerTracker::view).toList(), System.nanoTime());
+  private @Nullable Void pruneOverflowLocations() {
+    overflowLocations.prune(trackers().stream().map(PeerTracker::view).toList(), System.nanoTime());
     return null;
   }
 
-  /** Whether a peer lacks rows of a day that are passed on to it; true until peers are known. */
+  /** Whether a day has rows that are not yet pushed to a peer; true until the peers are known. */
   public boolean owes(Day day, DayEntry rows) {
-    return forwarder.get() == null || books().stream().anyMatch(book -> book.owes(day, rows));
+    return forwarder.get() == null
+        || trackers().stream().anyMatch(tracker -> tracker.hasUnpushedRows(day, rows));
   }
 
-  /** The peers that take what there is no room for here. */
+  /** The peers that store puts while this cluster is full. */
   public Overflow overflow() {
-    return new OverflowTargets(commits, this::books);
+    return new OverflowTargets(commits, this::trackers);
   }
 
-  /** Meets these clusters from now on, and no others; answers under way go on as they began. */
+  /** Replaces the set of peers. Queries in flight continue with the previous set. */
   public Future<?> meet(List<Peer> others) {
     return Future.future(
-        met ->
+        current ->
             started(loop)
                 .runOnContext(
-                    turn -> meet(started(peers), others).<Void>mapEmpty().onComplete(met)));
+                    unused ->
+                        applyPeers(started(peers), others).<Void>mapEmpty().onComplete(current)));
   }
 
-  private Future<?> meet(PeerConnections all, List<Peer> others) {
-    return all.become(others)
+  private Future<?> applyPeers(PeerConnections connections, List<Peer> others) {
+    return connections
+        .update(others)
         .map(
-            met -> {
-              var planner = new RoutePlanner(settings, commits, notes, workers);
-              var lists = new PeerListClient(vertx, settings.cluster(), all.clients());
+            current -> {
+              var planner = new RoutePlanner(settings, commits, overflowLocations, workers);
+              var lists = new PeerListClient(vertx, settings.cluster(), connections.clients());
               lister.set(
                   new ListFanOut(
-                      vertx, settings, workers, arrivals, planner, policies, all.books(), lists));
-              objects.set(new ObjectLocator(vertx, settings, workers, all.books(), lists));
+                      vertx,
+                      settings,
+                      workers,
+                      guard,
+                      planner,
+                      policies,
+                      connections.trackers(),
+                      lists));
+              objects.set(
+                  new ObjectLocator(vertx, settings, workers, connections.trackers(), lists));
               forwarder.set(
-                  new Forwarder(vertx, settings, workers, planner, all.books(), all.clients()));
-              return met;
+                  new Forwarder(
+                      vertx,
+                      settings,
+                      workers,
+                      planner,
+                      connections.trackers(),
+                      connections.clients()));
+              return current;
             });
   }
 
@@ -285,7 +305,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<Taken> take(
       String from, VersionBatch rows, Sharing sharing, @Nullable String caller) {
-    return started(intake).take(from, rows, sharing, caller);
+    return started(sink).take(from, rows, sharing, caller);
   }
 
   @Override
@@ -299,7 +319,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
    */
   Stream<String> olderCopyHolders(List<Edit> changes) {
     SortedMap<String, Choice> older = edits.olderPullers();
-    for (PeerTracker peer : books()) {
+    for (PeerTracker peer : trackers()) {
       Choice pushed = peer.peer().push();
       if (pushed != null && peer.lacksEdits()) {
         older.put(peer.cluster(), pushed.without(policies.closedTo(peer.cluster())));
@@ -326,7 +346,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   /** The clusters that may store rows of a selection because of push or pull. */
   Future<List<CopyHolder>> copyHolders(Selection selection) {
     return new CopyHolders(
-            vertx, settings.cluster(), commits, deletions, policies, copies, started(peers))
+            vertx, settings.cluster(), commits, deletions, policies, replicatedDays, started(peers))
         .of(local.canonical(selection));
   }
 
@@ -336,13 +356,14 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     return started(barrier)
         .relay(request)
         .compose(
-            behind ->
+            downstream ->
                 own.map(
                     state -> {
                       started(loop)
                           .runOnContext(
-                              turn -> started(feed).flush(request.ticket().caller(), behind));
-                      var versions = new HashMap<>(behind);
+                              unused ->
+                                  started(publisher).flush(request.ticket().caller(), downstream));
+                      var versions = new HashMap<>(downstream);
                       versions.put(settings.cluster(), state.commit());
                       return versions;
                     }));
@@ -356,7 +377,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   /** See {@link NodeApi#peerVersions}. */
   String peerVersions() {
     long now = System.nanoTime();
-    return books().stream()
+    return trackers().stream()
         .map(PeerTracker::view)
         .flatMap(
             view ->
@@ -366,18 +387,22 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   @Override
-  public Future<Given> give(String to, PassCursor at, Choice choice, @Nullable String caller) {
-    return give(to, at, choice, caller, OptionalLong.empty());
+  public Future<Given> give(String to, PassCursor cursor, Choice choice, @Nullable String caller) {
+    return give(to, cursor, choice, caller, OptionalLong.empty());
   }
 
   @Override
   public Future<Given> give(
-      String to, PassCursor at, Choice choice, @Nullable String caller, long editsAfter) {
-    return give(to, at, choice, caller, OptionalLong.of(editsAfter));
+      String to, PassCursor cursor, Choice choice, @Nullable String caller, long editsAfter) {
+    return give(to, cursor, choice, caller, OptionalLong.of(editsAfter));
   }
 
   private Future<Given> give(
-      String to, PassCursor at, Choice choice, @Nullable String caller, OptionalLong editsAfter) {
+      String to,
+      PassCursor cursor,
+      Choice choice,
+      @Nullable String caller,
+      OptionalLong editsAfter) {
     if (caller != null && !caller.equals(to)) {
       return Future.failedFuture(
           new ApiException(Reason.FORBIDDEN, caller + " cannot pull rows on behalf of " + to));
@@ -389,19 +414,19 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         .compose(
             state ->
                 workers.executeBlocking(
-                    () -> round(to, at, allowed, state.commit(), editsAfter), false));
+                    () -> openPullRound(to, cursor, allowed, state.commit(), editsAfter), false));
   }
 
-  /** Blocks. */
-  private Given round(
-      String to, PassCursor at, Choice allowed, long commit, OptionalLong editsAfter) {
+  /** Opens the round that a pulling cluster has requested. Blocks. */
+  private Given openPullRound(
+      String to, PassCursor cursor, Choice allowed, long commit, OptionalLong editsAfter) {
     edits.pulledBy(to, editsAfter.isPresent());
     var withheld = WithheldRows.ofPull(commits, to);
-    if (!at.isBegun()) {
-      withheld.forget();
+    if (!cursor.isBegun()) {
+      withheld.clear();
     }
     boolean valid =
-        policies.isCursorValid(to, at, allowed.closed())
+        policies.isCursorValid(to, cursor, allowed.closed())
             && !withheld.areDue(allowed, editsAfter.isPresent());
     var curation =
         editsAfter.isPresent()
@@ -417,7 +442,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         settings.cluster(),
         to,
         allowed,
-        at,
+        cursor,
         valid ? commit : 0,
         sentAhead,
         curation);
@@ -425,85 +450,85 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   @Override
   public Future<?> stop() {
-    PeerConnections met = peers.get();
-    if (met != null) {
-      met.close();
+    PeerConnections current = peers.get();
+    if (current != null) {
+      current.close();
     }
-    DigestPublisher told = feed.get();
-    if (told != null) {
-      told.close();
+    DigestPublisher digestPublisher = publisher.get();
+    if (digestPublisher != null) {
+      digestPublisher.close();
     }
     return Future.succeededFuture();
   }
 
-  /** Tells those that listen that this node goes; its answers are given to their end. */
+  /** Ends digest streams and inbound tunnels for a graceful shutdown; other responses continue. */
   public void leave() {
     Context own = loop.get();
     if (own != null) {
       own.runOnContext(
-          turn -> {
-            started(feed).end(new ApiException(Reason.UNAVAILABLE, "this node is shutting down"));
-            PeerConnections met = peers.get();
-            if (met != null) {
-              met.leave();
+          unused -> {
+            started(publisher)
+                .end(new ApiException(Reason.UNAVAILABLE, "this node is shutting down"));
+            PeerConnections current = peers.get();
+            if (current != null) {
+              current.leave();
             }
           });
     }
   }
 
-  /** The node with reads that may ask peers. */
+  /** A view of the node whose reads may query peers. */
   public NodeApi federated() {
     return new FederatedNode(local, this);
   }
 
-  /** Whether other clusters listen to what this one holds. */
+  /** Whether any cluster subscribes to this cluster's digests. */
   public boolean isAsked() {
-    DigestPublisher told = feed.get();
-    return told != null && told.hasListeners();
+    DigestPublisher digestPublisher = publisher.get();
+    return digestPublisher != null && digestPublisher.hasListeners();
   }
 
   /** Names of the peers that speak only the 2018 contract. */
   List<String> contractPeers() {
-    return books().stream()
-        .filter(book -> book.peer().dial() == FederationSettings.Dial.CONTRACT)
+    return trackers().stream()
+        .filter(tracker -> tracker.peer().dial() == FederationSettings.Dial.CONTRACT)
         .map(PeerTracker::cluster)
         .toList();
   }
 
-  /** Whether there is anybody to ask. */
   boolean hasPeers() {
-    return !books().isEmpty();
+    return !trackers().isEmpty();
   }
 
-  /** Answers a client's query. */
-  Future<AnswerStream> ask(NodeApi from, Query query, Order order, Reach reach) {
-    return planned(from, query, order, reach)
+  /** Plans and begins a client's query. */
+  Future<AnswerStream> execute(NodeApi from, Query query, Order order, Reach reach) {
+    return plan(from, query, order, reach)
         .compose(read -> read.begin().onComplete(begun -> read.close()));
   }
 
-  /** Settles whom a client's query is asked of; others may wait for the same answer. */
+  /** Plans a client's query. Its client cannot cancel it, because others may share the result. */
   Future<PreparedRead> prepare(NodeApi from, Query query, Order order, Reach reach) {
     var shared = reach.cancelledBy(action -> {});
-    return planned(from, query, order, shared);
+    return plan(from, query, order, shared);
   }
 
   /** See {@link NodeApi#split}. */
   Future<Optional<SplitRead>> split(NodeApi from, Query query, Reach reach) {
     return started(forwarder)
-        .split(issued(from, query, Order.KEYS, reach), started(feed)::filter)
+        .split(newRequest(from, query, Order.KEYS, reach), started(publisher)::filter)
         .map(split -> split.filter(one -> !one.peerNetworks().isEmpty()));
   }
 
-  private Future<PreparedRead> planned(NodeApi from, Query query, Order order, Reach reach) {
-    Forwarder.OwnFilter filter = started(feed)::filter;
+  private Future<PreparedRead> plan(NodeApi from, Query query, Order order, Reach reach) {
+    Forwarder.OwnFilter filter = started(publisher)::filter;
     Supplier<Future<PreparedRead>> replan =
-        () -> started(forwarder).replan(issued(from, query, order, reach), filter);
+        () -> started(forwarder).replan(newRequest(from, query, order, reach), filter);
     return started(forwarder)
-        .prepare(issued(from, query, order, reach), filter)
+        .prepare(newRequest(from, query, order, reach), filter)
         .compose(read -> started(confirmed).of(read, reach.deadlineNanos(), replan));
   }
 
-  private Request issued(NodeApi from, Query query, Order order, Reach reach) {
+  private Request newRequest(NodeApi from, Query query, Order order, Reach reach) {
     Ticket ticket =
         Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous());
 
@@ -511,7 +536,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         from, canonical(query), order, reach.scope(), ticket, settings.patience(), reach);
   }
 
-  /** Networks by the names that are stored: those are in filters, and others know them. */
+  /** Resolves network aliases to the stored names, which filters and peers use. */
   private Query canonical(Query query) {
     return query.of(local.canonical(query.selection()), query.limit()).hinting(query.hint());
   }
@@ -523,14 +548,16 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   @Override
   public Future<Void> foreignAnswered(Selection selection) {
-    PeerConnections met = peers.get();
-    return met == null ? Future.succeededFuture() : met.foreignAnswered(selection);
+    PeerConnections current = peers.get();
+    return current == null ? Future.succeededFuture() : current.awaitLegacyQueries(selection);
   }
 
   @Override
   public Future<List<Listed<Day>>> foreignDays() {
-    PeerConnections links = peers.get();
-    return links == null ? Future.succeededFuture(List.of()) : LegacyDays.list(links, settings);
+    PeerConnections connections = peers.get();
+    return connections == null
+        ? Future.succeededFuture(List.of())
+        : LegacyDays.list(connections, settings);
   }
 
   @Override
@@ -550,23 +577,25 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   @Override
   public List<String> notices() {
-    return notices.now();
+    return warnings.active();
   }
 
   @Override
   public Future<AnswerStream> answer(RelayedQuery relayed, @Nullable String caller, Reach reach) {
-    return relays.answer(relayed, caller, reach, started(forwarder), started(feed)::filter);
+    return queryHandler.serve(
+        relayed, caller, reach, started(forwarder), started(publisher)::filter);
   }
 
   @Override
   @Internal(shared = true)
   public Future<SplitRead> split(RelayedQuery relayed, @Nullable String caller, Reach reach) {
-    return relays.split(relayed, caller, reach, started(forwarder), started(feed)::filter);
+    return queryHandler.split(
+        relayed, caller, reach, started(forwarder), started(publisher)::filter);
   }
 
   /** Corrects merged lists by the reads of a federated node. */
   ListCorrections corrections(NodeApi node) {
-    return new ListCorrections(node, commits.now(), books(), workers);
+    return new ListCorrections(node, commits.now(), trackers(), workers);
   }
 
   StationListing stationListing() {
@@ -574,63 +603,63 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         () -> commits.now().edits().ledger().renames(), new EditAuthority(settings)::owns);
   }
 
-  /** Lists of this cluster and others. */
+  /** The scatter-gather of station and day lists for the current peers. */
   ListFanOut lister() {
     return started(lister);
   }
 
-  /** Objects of this cluster, and of others where it has none. */
+  /** A view of the local objects that falls back to other clusters. */
   ObjectApi objects(ObjectApi own, Reach reach) {
     ObjectLocator others = started(objects);
     return new FederatedObjects(
         own,
         others,
-        () -> confirmDigests(reach.deadlineNanos()).map(passed -> others.client(reach)));
+        () -> confirmDigests(reach.deadlineNanos()).map(passed -> others.newRequester(reach)));
   }
 
   @Override
   public Future<FoundObject> object(
-      RelayedObject ask, @Nullable String caller, long deadlineNanos) {
-    return objectAnswers.object(ask, caller, deadlineNanos, started(objects));
+      RelayedObject request, @Nullable String caller, long deadlineNanos) {
+    return objectHandler.object(request, caller, deadlineNanos, started(objects));
   }
 
   @Override
   public Future<ObjectApi.Listing> objects(
-      RelayedObjects ask, @Nullable String caller, long deadlineNanos) {
-    return objectAnswers.list(ask, caller, deadlineNanos, started(objects));
+      RelayedObjects request, @Nullable String caller, long deadlineNanos) {
+    return objectHandler.list(request, caller, deadlineNanos, started(objects));
   }
 
   @Override
   public Future<Listed<NodeApi.StationInfo>> stations(
       RelayedList relayed, @Nullable String caller, Reach reach) {
-    return lister().answer(stationListing(), local, relayed, caller, reach);
+    return lister().serve(stationListing(), local, relayed, caller, reach);
   }
 
   @Override
   public Future<Listed<Map.Entry<Day, DayEntry>>> days(
       RelayedList relayed, @Nullable String caller, Reach reach) {
-    return lister().answer(new DayListing(), local, relayed, caller, reach);
+    return lister().serve(new DayListing(), local, relayed, caller, reach);
   }
 
   @Override
-  public Subscription digests(String asker, Consumer<Told> listener, Consumer<Throwable> end) {
-    return started(feed)
-        .listenFrom(vertx.getOrCreateContext(), started(loop), asker, listener, end);
+  public Subscription digests(String subscriber, Consumer<Told> listener, Consumer<Throwable> end) {
+    return started(publisher)
+        .listenFrom(vertx.getOrCreateContext(), started(loop), subscriber, listener, end);
   }
 
   @Override
   public List<PeerState> peers() {
     long now = System.nanoTime();
-    return books().stream().map(book -> book.state(now)).toList();
+    return trackers().stream().map(tracker -> tracker.state(now)).toList();
   }
 
-  List<PeerTracker> books() {
-    PeerConnections met = peers.get();
-    return met == null ? List.of() : met.books();
+  List<PeerTracker> trackers() {
+    PeerConnections current = peers.get();
+    return current == null ? List.of() : current.trackers();
   }
 
-  private static <T> T started(AtomicReference<@Nullable T> part) {
-    T value = part.get();
+  private static <T> T started(AtomicReference<@Nullable T> component) {
+    T value = component.get();
     if (value == null) {
       throw new ApiException(Reason.UNAVAILABLE, "this node is still starting; try again");
     }

@@ -12,33 +12,33 @@ import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.station.Edit;
 
-/** What passing rows on needs of this cluster. Thread-safe. */
+/** The local catalogue and storage, as replication between clusters needs them. Thread-safe. */
 public interface LocalCommits {
-  /** Whether this node is the one that passes on, and all others know how that is noted. */
+  /** Whether this node runs replication: it is the leader, and all members support registers. */
   boolean leads();
 
-  /** The catalogue as this node has it. */
+  /** The catalogue state that this node has applied. */
   CatalogueState now();
 
-  /** The same, and its rows can be read until it is closed. */
+  /** Pins the current state, so that its rows stay readable until the result is closed. */
   Kept keep();
 
-  /** A state whose rows stay. */
+  /** A pinned snapshot, whose chunks are protected from garbage collection. */
   interface Kept extends AutoCloseable {
     CatalogueState state();
 
-    /** Idempotent. */
+    /** Releases the pin. Idempotent. */
     @Override
     void close();
   }
 
-  /** Reads rows; blocks. */
+  /** The query engine, whose reads block. */
   QueryEngine engine();
 
   /**
-   * Sets a register and waits until that is agreed on; false when somebody else has set it since.
+   * Compares and sets a register, and blocks until that commits; false on a version conflict.
    *
-   * @param basis version of the value that it takes the place of; 0: there was none
+   * @param basis the version of the value to replace; 0 if the register is absent
    */
   boolean set(String register, long basis, ByteString value);
 

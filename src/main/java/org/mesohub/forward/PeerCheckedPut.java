@@ -19,7 +19,7 @@ import org.mesohub.station.Edit;
 
 /**
  * A put that warns if a peer's adjustment covers its rows, since they may be a download to which
- * that was applied. Only the peers that hold its days are asked, after the commit.
+ * that was applied. Only the peers that hold its days are queried, after the commit.
  */
 record PeerCheckedPut(PutSession put, NodeApi node) implements PutSession {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -54,20 +54,20 @@ record PeerCheckedPut(PutSession put, NodeApi node) implements PutSession {
     return put.finish().compose(this::checked);
   }
 
-  private Future<PutOutcome> checked(PutOutcome done) {
-    PutExtent extent = done.findings().extent();
+  private Future<PutOutcome> checked(PutOutcome outcome) {
+    PutExtent extent = outcome.findings().extent();
     if (extent == null
         || extent.rows().range().fromMicros()
             > System.currentTimeMillis() * 1_000 - PutExtent.FRESH_MICROS) {
-      return Future.succeededFuture(done);
+      return Future.succeededFuture(outcome);
     }
-    NodeApi all = node.reaching(new Reach(Scope.AUTO, System.nanoTime() + TIMEOUT_NANOS));
+    NodeApi federated = node.reaching(new Reach(Scope.AUTO, System.nanoTime() + TIMEOUT_NANOS));
     return Future.succeededFuture(extent.rows())
-        .compose(all::asksPeers)
+        .compose(federated::asksPeers)
         .compose(
-            asks ->
-                asks
-                    ? PeerAdjustments.of(all, extent.rows())
+            needsPeers ->
+                needsPeers
+                    ? PeerAdjustments.of(federated, extent.rows())
                     : Future.succeededFuture(List.<Edit>of()))
         .map(
             edits ->
@@ -80,6 +80,8 @@ record PeerCheckedPut(PutSession put, NodeApi node) implements PutSession {
                     .map(Overlaps::putWarning))
         .timeout(TIMEOUT_NANOS, TimeUnit.NANOSECONDS)
         .otherwise(failure -> Optional.of(PeerAdjustments.notCompared(failure)))
-        .map(warning -> warning.map(done.findings()::withWarning).map(done::with).orElse(done));
+        .map(
+            warning ->
+                warning.map(outcome.findings()::withWarning).map(outcome::with).orElse(outcome));
   }
 }

@@ -50,11 +50,11 @@ import org.mesohub.tls.ClusterTrust;
 /**
  * Manages the connections to all peers, direct or by reverse tunnel. Peers may be added and
  * removed; queries in flight to a removed one are allowed to finish. Confined to one context,
- * except for {@link #attach}, {@link #books} and {@link #clients}.
+ * except for {@link #attach}, {@link #trackers} and {@link #clients}.
  */
 final class PeerConnections implements PeerDirectory {
-  /** Pause between two looks whether queries are still with a peer that has gone. */
-  private static final long RETIRE_MS = 15_000;
+  /** Interval between checks of whether a removed peer still has queries in flight. */
+  private static final long DRAIN_POLL_MS = 15_000;
 
   private final Vertx vertx;
   private final Context context;
@@ -62,30 +62,31 @@ final class PeerConnections implements PeerDirectory {
   private final Supplier<About> about;
   private final LongSupplier clockMicros;
   private final LocalCommits commits;
-  private final ReplicationSink intake;
-  private final OverflowLocations notes;
+  private final ReplicationSink sink;
+  private final OverflowLocations overflowLocations;
   private final SharingPolicies policies;
   private final DeletionExchange deletions;
   private final EditExchange edits;
 
-  /** By cluster, in the order in which they were named. */
-  private Map<String, Way> ways = Map.of();
+  /** The connections by cluster name, in configuration order. */
+  private Map<String, Connection> connections = Map.of();
 
-  private final Map<String, TunnelServer> dialIns = new ConcurrentHashMap<>();
-  private Future<?> changed = Future.succeededFuture();
-  private volatile List<PeerTracker> books = List.of();
+  private final Map<String, TunnelServer> tunnelServers = new ConcurrentHashMap<>();
+  private Future<?> lastUpdate = Future.succeededFuture();
+  private volatile List<PeerTracker> trackers = List.of();
   private volatile Map<String, PeerClient> clients = Map.of();
 
   /**
-   * What leads to one peer.
+   * The resources for one peer.
    *
-   * @param leave ends what is held open for no query
-   * @param close ends all else
+   * @param stop stops background activity, and lets queries in flight continue
+   * @param close releases the remaining resources
    */
-  private record Way(PeerTracker book, PeerClient client, Runnable leave, Runnable close) {}
+  private record Connection(
+      PeerTracker tracker, PeerClient client, Runnable stop, Runnable close) {}
 
   /**
-   * @param about what this cluster says of itself
+   * @param about supplies the identity that this cluster announces
    */
   PeerConnections(
       Vertx vertx,
@@ -94,8 +95,8 @@ final class PeerConnections implements PeerDirectory {
       Supplier<About> about,
       LongSupplier clockMicros,
       LocalCommits commits,
-      ReplicationSink intake,
-      OverflowLocations notes,
+      ReplicationSink sink,
+      OverflowLocations overflowLocations,
       SharingPolicies policies,
       DeletionExchange deletions,
       EditExchange edits) {
@@ -108,147 +109,153 @@ final class PeerConnections implements PeerDirectory {
     this.context = context;
     this.settings = settings;
     this.commits = commits;
-    this.intake = intake;
-    this.notes = notes;
+    this.sink = sink;
+    this.overflowLocations = overflowLocations;
   }
 
-  /** Begins to listen to those that are new, and leaves those that are not among them any more. */
-  Future<?> become(List<Peer> peers) {
-    changed = changed.transform(before -> change(peers));
-    return changed;
+  /** Connects to new peers and retires removed ones. Updates are applied one after another. */
+  Future<?> update(List<Peer> peers) {
+    lastUpdate = lastUpdate.transform(before -> change(peers));
+    return lastUpdate;
   }
 
   private Future<?> change(List<Peer> peers) {
-    Map<String, Way> next = new LinkedHashMap<>();
-    Map<String, Way> gone = new HashMap<>(ways);
-    Future<?> met = Future.succeededFuture();
+    Map<String, Connection> next = new LinkedHashMap<>();
+    Map<String, Connection> removed = new HashMap<>(connections);
+    Future<?> connected = Future.succeededFuture();
     for (Peer peer : peers) {
-      Way known = gone.get(peer.cluster());
-      if (known != null && known.book().peer().equals(peer)) {
-        gone.remove(peer.cluster());
-        met =
-            met.map(
+      Connection existing = removed.get(peer.cluster());
+      if (existing != null && existing.tracker().peer().equals(peer)) {
+        removed.remove(peer.cluster());
+        connected =
+            connected.map(
                 before -> {
-                  next.put(peer.cluster(), known);
+                  next.put(peer.cluster(), existing);
                   return before;
                 });
       } else {
-        if (known != null) {
-          known.leave().run(); // its name is taken by the new one
+        if (existing != null) {
+          existing.stop().run(); // its replacement registers under the same name
         }
-        met =
-            met.compose(before -> meet(peer))
+        connected =
+            connected
+                .compose(before -> connect(peer))
                 .map(
-                    way -> {
-                      next.put(peer.cluster(), way);
-                      return way;
+                    connection -> {
+                      next.put(peer.cluster(), connection);
+                      return connection;
                     });
       }
     }
-    return met.onFailure(e -> next.values().forEach(this::discard))
+    return connected
+        .onFailure(e -> next.values().forEach(this::discard))
         .map(
             all -> {
-              ways = next;
-              books = next.values().stream().map(Way::book).toList();
-              Map<String, PeerClient> called = new HashMap<>();
-              next.forEach((cluster, way) -> called.put(cluster, way.client()));
-              clients = Map.copyOf(called);
-              gone.values().forEach(this::retire);
+              connections = next;
+              trackers = next.values().stream().map(Connection::tracker).toList();
+              Map<String, PeerClient> nextClients = new HashMap<>();
+              next.forEach((cluster, connection) -> nextClients.put(cluster, connection.client()));
+              clients = Map.copyOf(nextClients);
+              removed.values().forEach(this::retire);
               return all;
             });
   }
 
-  /** Takes one back that was met in vain. */
-  private void discard(Way way) {
-    if (!ways.containsValue(way)) {
-      way.leave().run();
-      way.close().run();
+  /** Closes a connection that a failed update has opened. */
+  private void discard(Connection connection) {
+    if (!connections.containsValue(connection)) {
+      connection.stop().run();
+      connection.close().run();
     }
   }
 
-  private void retire(Way way) {
-    way.leave().run();
+  private void retire(Connection connection) {
+    connection.stop().run();
     vertx.setPeriodic(
-        RETIRE_MS,
-        look -> {
-          if (way.book().isIdle()) {
-            vertx.cancelTimer(look);
-            way.close().run();
+        DRAIN_POLL_MS,
+        timer -> {
+          if (connection.tracker().isIdle()) {
+            vertx.cancelTimer(timer);
+            connection.close().run();
           }
         });
   }
 
-  /** What is known of them, in the order in which they were named. */
+  /** The trackers of the current peers, in configuration order. */
   @Override
-  public List<PeerTracker> books() {
-    return books;
+  public List<PeerTracker> trackers() {
+    return trackers;
   }
 
-  /** Calls to them, by cluster. */
   @Override
   public Map<String, PeerClient> clients() {
     return clients;
   }
 
-  /** Completes, on any thread, when none of them is asked exactly this by the 2018 contract. */
-  Future<Void> foreignAnswered(Selection selection) {
-    Future<Void> answered = Future.succeededFuture();
+  /** Completes, on any thread, when no query for this selection is in flight to a legacy peer. */
+  Future<Void> awaitLegacyQueries(Selection selection) {
+    Future<Void> finished = Future.succeededFuture();
     for (PeerClient client : clients.values()) {
-      answered = answered.compose(before -> client.foreignQueries().over(selection));
+      finished = finished.compose(before -> client.legacyQueries().whenFinished(selection));
     }
-    return answered;
+    return finished;
   }
 
-  private Future<Way> meet(Peer peer) {
+  private Future<Connection> connect(Peer peer) {
     return switch (peer.dial()) {
-      case BOTH -> Future.succeededFuture(listen(peer, peer, () -> 0).way());
+      case BOTH -> Future.succeededFuture(subscribe(peer, peer, () -> 0).connection());
       case OUT -> {
-        List<TunnelClient> out = dialOut(peer);
-        Listening heard =
-            listen(peer, peer, () -> out.stream().mapToInt(TunnelClient::lines).sum());
-        yield Future.succeededFuture(heard.way(() -> out.forEach(TunnelClient::close), () -> {}));
+        List<TunnelClient> tunnelClients = dialOut(peer);
+        Subscribed subscribed =
+            subscribe(
+                peer, peer, () -> tunnelClients.stream().mapToInt(TunnelClient::tunnelCount).sum());
+        yield Future.succeededFuture(
+            subscribed.connection(() -> tunnelClients.forEach(TunnelClient::close), () -> {}));
       }
       case IN -> {
-        var in = new TunnelServer(vertx, context, peer);
-        yield in.start()
+        var tunnelServer = new TunnelServer(vertx, context, peer);
+        yield tunnelServer
+            .start()
             .map(
                 entry -> {
-                  dialIns.put(peer.cluster(), in);
-                  Listening heard = listen(peer, peer.at(entry), in::lines);
-                  in.onLine(heard.link()::retry);
-                  return heard.way(() -> leave(peer, in), in::close);
+                  tunnelServers.put(peer.cluster(), tunnelServer);
+                  Subscribed subscribed =
+                      subscribe(peer, peer.at(entry), tunnelServer::tunnelCount);
+                  tunnelServer.onTunnel(subscribed.link()::retry);
+                  return subscribed.connection(
+                      () -> leave(peer, tunnelServer), tunnelServer::close);
                 });
       }
       case CONTRACT -> {
-        var book = new PeerTracker(peer, () -> 0);
+        var tracker = new PeerTracker(peer, () -> 0);
         var client = new PeerClient(vertx, peer, settings.identity());
-        var link = new LegacyHealthCheck(vertx, settings.cluster(), book, client);
+        var link = new LegacyHealthCheck(vertx, settings.cluster(), tracker, client);
         link.start();
-        Runnable noMore = passOn(peer, peer, book);
+        Runnable stopReplication = startReplication(peer, peer, tracker);
         yield Future.succeededFuture(
-            new Way(
-                book,
+            new Connection(
+                tracker,
                 client,
                 () -> {
                   link.close();
-                  noMore.run();
+                  stopReplication.run();
                 },
                 client::close));
       }
     };
   }
 
-  private void leave(Peer peer, TunnelServer in) {
-    dialIns.remove(peer.cluster(), in);
-    in.leave();
+  private void leave(Peer peer, TunnelServer tunnelServer) {
+    tunnelServers.remove(peer.cluster(), tunnelServer);
+    tunnelServer.closeIdle();
   }
 
   private List<TunnelClient> dialOut(Peer peer) {
-    List<TunnelClient> out = new ArrayList<>();
+    List<TunnelClient> tunnelClients = new ArrayList<>();
     for (Endpoint endpoint : peer.endpoints()) {
-      // Two endpoints may be one node: what it knows by this name it takes for one after the other.
-      String name = settings.node() + "/" + out.size();
-      out.add(
+      // Two endpoints may be one node, where tunnels with the same name would supersede each other.
+      String name = settings.node() + "/" + tunnelClients.size();
+      tunnelClients.add(
           new TunnelClient(
               vertx,
               settings.cluster(),
@@ -257,25 +264,25 @@ final class PeerConnections implements PeerDirectory {
               settings.identity(),
               settings.own()));
     }
-    out.forEach(TunnelClient::start);
-    return out;
+    tunnelClients.forEach(TunnelClient::start);
+    return tunnelClients;
   }
 
-  /** A peer that is listened to. */
-  private record Listening(
-      PeerTracker book, PeerClient client, DigestSubscription link, Runnable noMore) {
-    Way way() {
-      return way(() -> {}, () -> {});
+  /** A peer with a running digest subscription. */
+  private record Subscribed(
+      PeerTracker tracker, PeerClient client, DigestSubscription link, Runnable stopReplication) {
+    Connection connection() {
+      return connection(() -> {}, () -> {});
     }
 
-    Way way(Runnable leave, Runnable close) {
-      return new Way(
-          book,
+    Connection connection(Runnable stop, Runnable close) {
+      return new Connection(
+          tracker,
           client,
           () -> {
             link.close();
-            noMore.run();
-            leave.run();
+            stopReplication.run();
+            stop.run();
           },
           () -> {
             client.close();
@@ -284,31 +291,31 @@ final class PeerConnections implements PeerDirectory {
     }
   }
 
-  /** Listens to a peer, which is called at an address of its own or one that leads to it. */
-  private Listening listen(Peer peer, Peer called, IntSupplier lines) {
-    var book = new PeerTracker(peer, lines);
-    var client = new PeerClient(vertx, called, settings.identity());
-    Runnable noMore = passOn(peer, called, book);
-    // Connections of its own: answers that nobody reads must not make it silent.
-    var own = new PeerClient(vertx, called, settings.identity(), PeerClient.SIGNS_WINDOW_BYTES);
-    var link = new DigestSubscription(vertx, about, clockMicros, book, own, client);
+  /** Subscribes to a peer and starts replication; {@code dialled} may have a tunnel's address. */
+  private Subscribed subscribe(Peer peer, Peer dialled, IntSupplier tunnelCount) {
+    var tracker = new PeerTracker(peer, tunnelCount);
+    var client = new PeerClient(vertx, dialled, settings.identity());
+    Runnable stopReplication = startReplication(peer, dialled, tracker);
+    // A separate connection, so that unread query results cannot stall the heartbeats.
+    var digestClient =
+        new PeerClient(vertx, dialled, settings.identity(), PeerClient.DIGEST_WINDOW_BYTES);
+    var link = new DigestSubscription(vertx, about, clockMicros, tracker, digestClient, client);
     link.start();
-    return new Listening(book, client, link, noMore);
+    return new Subscribed(tracker, client, link, stopReplication);
   }
 
   /**
-   * Begins to pass rows on to a peer, and to fetch some from it, on connections of their own; gives
-   * what ends that.
+   * Starts push, pull and overflow, each on its own connection; returns the action to stop them.
    */
-  private Runnable passOn(Peer peer, Peer called, PeerTracker book) {
-    List<Runnable> ends = new ArrayList<>();
+  private Runnable startReplication(Peer peer, Peer dialled, PeerTracker tracker) {
+    List<Runnable> cleanups = new ArrayList<>();
     Choice pushed = peer.push();
     if (pushed != null) {
-      var client = new PeerClient(vertx, called, settings.identity());
+      var client = new PeerClient(vertx, dialled, settings.identity());
       var call = new SingleResponseCalls(vertx, client);
-      boolean foreign = peer.dial() == Dial.CONTRACT;
-      PeerPush.Way way =
-          foreign
+      boolean legacy = peer.dial() == Dial.CONTRACT;
+      PeerPush.Target target =
+          legacy
               ? new LegacyPushTarget(
                   settings.cluster(),
                   commits,
@@ -318,79 +325,89 @@ final class PeerConnections implements PeerDirectory {
                   settings.aliases())
               : new NativePushTarget(
                   settings.cluster(), call, () -> policies.toldTo(peer.cluster()));
-      long look = foreign ? LegacyPushTarget.LOOK_MS : PeerPush.LOOK_MS;
+      long pollMs = legacy ? LegacyPushTarget.POLL_MS : PeerPush.POLL_MS;
       Supplier<Choice> allowed = () -> pushed.without(policies.closedTo(peer.cluster()));
-      DeletionPush deleted =
-          foreign ? null : new DeletionPush(settings.cluster(), peer.cluster(), call);
-      var edited =
+      DeletionPush deletionPush =
+          legacy ? null : new DeletionPush(settings.cluster(), peer.cluster(), call);
+      var editPush =
           new EditPush(
               settings.cluster(),
               commits,
               edits,
-              book,
+              tracker,
               call,
               () -> policies.toldTo(peer.cluster()));
       var push =
-          new PeerPush(commits, settings.cluster(), book, way, deleted, edited, allowed, look);
-      book.pushed(push::state, push::taker, push::gaps);
+          new PeerPush(
+              commits,
+              settings.cluster(),
+              tracker,
+              target,
+              deletionPush,
+              editPush,
+              allowed,
+              pollMs);
+      tracker.registerPush(push::state, push::receiverIdentity, push::gaps);
       push.start();
-      ends.add(push::close);
-      ends.add(client::close);
+      cleanups.add(push::close);
+      cleanups.add(client::close);
     }
     Pull pulled = peer.pull();
     if (pulled != null) {
-      var client = new PeerClient(vertx, called, settings.identity());
+      var client = new PeerClient(vertx, dialled, settings.identity());
       var pull =
           new PeerPull(
               vertx,
               commits,
               settings.cluster(),
-              book,
+              tracker,
               client,
-              intake,
+              sink,
               policies,
               deletions,
               edits,
               pulled);
-      book.pulled(pull::state, pull::mirrored);
+      tracker.registerPull(pull::state, pull::mirrored);
       pull.start();
-      ends.add(pull::close);
-      ends.add(client::close);
+      cleanups.add(pull::close);
+      cleanups.add(client::close);
     }
-    overflow(peer, called, book, ends);
+    configureOverflow(peer, dialled, tracker, cleanups);
     var ended = new AtomicBoolean();
     return () -> {
       if (ended.compareAndSet(false, true)) {
-        ends.forEach(Runnable::run);
+        cleanups.forEach(Runnable::run);
       }
     };
   }
 
-  private void overflow(Peer peer, Peer called, PeerTracker book, List<Runnable> ends) {
+  private void configureOverflow(
+      Peer peer, Peer dialled, PeerTracker tracker, List<Runnable> cleanups) {
     if (peer.overflow()) {
-      var client = new PeerClient(vertx, called, settings.identity());
-      var way = new PeerOverflow(vertx, settings.cluster(), book, client, notes, policies);
-      book.overflows(way, way::state);
-      ends.add(client::close);
+      var client = new PeerClient(vertx, dialled, settings.identity());
+      var target =
+          new PeerOverflow(vertx, settings.cluster(), tracker, client, overflowLocations, policies);
+      tracker.registerOverflow(target, target::state);
+      cleanups.add(client::close);
     } else {
-      book.overflows(null, () -> notes.state(peer.cluster()));
+      tracker.registerOverflow(null, () -> overflowLocations.state(peer.cluster()));
     }
   }
 
   /**
-   * Takes in a connection that a peer holds open.
+   * Accepts a reverse tunnel connection from a peer.
    *
-   * @param caller as it has proved; null where nobody has to
+   * @param caller the authenticated principal; null if authentication is not required
    */
   LinkEnd attach(String cluster, String node, long epoch, @Nullable String caller, LinkEnd other) {
-    TunnelServer in = dialIns.get(cluster);
-    if (in == null) {
+    TunnelServer tunnelServer = tunnelServers.get(cluster);
+    if (tunnelServer == null) {
       throw new ApiException(
           Reason.NOT_FOUND,
           "no cluster %s is expected to dial in: add it under peers, with dial: in"
               .formatted(cluster));
     }
-    ClusterTrust trust = in.peer().tls();
+    ClusterTrust trust = tunnelServer.peer().tls();
     if (caller == null
         && trust != null
         && (trust.authority() != null || trust.fingerprint() != null)) {
@@ -404,16 +421,16 @@ final class PeerConnections implements PeerDirectory {
           "%s cannot open a tunnel on behalf of %s: give that cluster a token whose principal is its name"
               .formatted(caller, cluster));
     }
-    return in.attach(node, epoch, other);
+    return tunnelServer.attach(node, epoch, other);
   }
 
-  /** Lets go of connections that others hold open, which would hold up the end of this node. */
+  /** Closes the inbound tunnels, which would otherwise delay shutdown. */
   void leave() {
-    dialIns.values().forEach(TunnelServer::close);
+    tunnelServers.values().forEach(TunnelServer::close);
   }
 
   void close() {
-    ways.values().forEach(way -> way.leave().run());
-    ways.values().forEach(way -> way.close().run());
+    connections.values().forEach(connection -> connection.stop().run());
+    connections.values().forEach(connection -> connection.close().run());
   }
 }

@@ -42,7 +42,7 @@ final class ChunkMessages {
         .build();
   }
 
-  /** Chunks of one message, each of which has the content it is named after. */
+  /** Decodes the chunks of one message, and verifies each against its id. */
   static List<Blob> chunks(List<StoredChunk> chunks) {
     long bytes = chunks.stream().mapToLong(chunk -> chunk.getContent().size()).sum();
     if (bytes > ReplicationLimits.BATCH_BYTES_MAX

@@ -12,7 +12,7 @@ import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
 import org.mesohub.tls.PeerTls;
 
-/** The chunks of the other members: one client each, as they come and go. */
+/** Maintains a chunk store client for each other member, following membership changes. */
 public final class ChunkPeers implements AutoCloseable {
   /** Windows below this halve the rate of uploads even on loopback. */
   private static final int STREAM_WINDOW_BYTES = 4 << 20;
@@ -26,8 +26,7 @@ public final class ChunkPeers implements AutoCloseable {
   private volatile List<RemoteReplica> peers = List.of();
 
   /**
-   * @param tls what this node proves itself with; null for plain text, between members on the
-   *     loopback interface only
+   * @param tls this node's credentials; null for plaintext, which is allowed only on loopback
    */
   public ChunkPeers(
       Vertx vertx, Membership membership, @Nullable PeerTls tls, ReplicationLimits limits) {
@@ -38,32 +37,32 @@ public final class ChunkPeers implements AutoCloseable {
     if (tls != null) {
       tls.secure(options);
     }
-    membership.now().others().forEach(this::check);
-    membership.onChange(this::become);
+    membership.now().others().forEach(this::requireTlsOrLoopback);
+    membership.onChange(this::onMembershipChange);
   }
 
-  private void check(Member member) {
+  private void requireTlsOrLoopback(Member member) {
     if (tls == null && !member.isLoopback()) {
       throw new IllegalArgumentException(
           "members on other hosts must authenticate: create certificates with 'mesohub cert'");
     }
   }
 
-  /** Keeps the connections to those that stay as they are. */
-  private void become(Members members) {
+  /** Updates the clients; unchanged members retain their connections. */
+  private void onMembershipChange(Members members) {
     List<RemoteReplica> before = peers;
-    List<RemoteReplica> now = new ArrayList<>();
+    List<RemoteReplica> updated = new ArrayList<>();
     for (Member member : members.others()) {
       if (tls != null || member.isLoopback()) {
-        now.add(
+        updated.add(
             before.stream()
                 .filter(peer -> peer.member().equals(member))
                 .findFirst()
                 .orElseGet(() -> new RemoteReplica(vertx, member, options, limits)));
       }
     }
-    peers = List.copyOf(now);
-    before.stream().filter(peer -> !now.contains(peer)).forEach(RemoteReplica::close);
+    peers = List.copyOf(updated);
+    before.stream().filter(peer -> !updated.contains(peer)).forEach(RemoteReplica::close);
   }
 
   private static HttpClientOptions options(ReplicationLimits limits) {
@@ -77,7 +76,7 @@ public final class ChunkPeers implements AutoCloseable {
         .setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES);
   }
 
-  /** In the order of the members. */
+  /** The clients, in membership order. */
   List<RemoteReplica> all() {
     return peers;
   }

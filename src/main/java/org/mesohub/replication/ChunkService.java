@@ -36,21 +36,21 @@ import org.mesohub.store.StoreException.Reason;
 public final class ChunkService {
   private final Vertx vertx;
   private final LocalChunks local;
-  private final Consumer<ChunkId> corrupt;
+  private final Consumer<ChunkId> onCorrupt;
 
-  private ChunkService(Vertx vertx, LocalChunks local, Consumer<ChunkId> corrupt) {
+  private ChunkService(Vertx vertx, LocalChunks local, Consumer<ChunkId> onCorrupt) {
     this.vertx = vertx;
     this.local = local;
-    this.corrupt = corrupt;
+    this.onCorrupt = onCorrupt;
   }
 
   /**
    * The service, to be bound to a server.
    *
-   * @param corrupt hears of chunks that a peer asked for and that are corrupt here
+   * @param onCorrupt called with each requested chunk whose local replica is corrupt
    */
-  public static Service of(Vertx vertx, LocalChunks local, Consumer<ChunkId> corrupt) {
-    var chunks = new ChunkService(vertx, local, corrupt);
+  public static Service of(Vertx vertx, LocalChunks local, Consumer<ChunkId> onCorrupt) {
+    var chunks = new ChunkService(vertx, local, onCorrupt);
     return Service.service(
             ChunkServiceGrpcService.SERVICE_NAME, ChunkServiceGrpcService.SERVICE_DESCRIPTOR)
         .bind(ChunkServiceGrpcService.Put, unary(chunks::put))
@@ -62,23 +62,23 @@ public final class ChunkService {
         .build();
   }
 
-  /** Answers a peer unless it has given up: the generated service throws then. */
+  /** A unary handler that does not respond to a cancelled call, where the generated one throws. */
   private static <Q, A> Handler<GrpcServerRequest<Q, A>> unary(Function<Q, Future<A>> work) {
     return request -> {
-      Promise<Void> gone = Promise.promise();
-      request.errorHandler(error -> gone.tryComplete());
-      request.exceptionHandler(error -> gone.tryComplete());
-      request.response().exceptionHandler(error -> gone.tryComplete());
+      Promise<Void> cancelled = Promise.promise();
+      request.errorHandler(error -> cancelled.tryComplete());
+      request.exceptionHandler(error -> cancelled.tryComplete());
+      request.response().exceptionHandler(error -> cancelled.tryComplete());
       request.handler(
           message ->
               Futures.attempt(() -> work.apply(message))
                   .onComplete(
-                      (answer, failure) -> {
-                        if (gone.future().isComplete()) {
+                      (response, failure) -> {
+                        if (cancelled.future().isComplete()) {
                           return;
                         }
                         if (failure == null) {
-                          request.response().end(answer);
+                          request.response().end(response);
                         } else {
                           request.response().fail(ReplicaErrors.status(failure));
                         }
@@ -110,7 +110,7 @@ public final class ChunkService {
     ChunkId id = ChunkMessages.id(request.getId());
     return local
         .get(id, request.getHealing())
-        .onFailure(failure -> noteCorrupt(id, request.getHealing(), failure))
+        .onFailure(failure -> reportIfCorrupt(id, request.getHealing(), failure))
         .map(
             bytes ->
                 GetChunkResponse.newBuilder()
@@ -118,9 +118,11 @@ public final class ChunkService {
                     .build());
   }
 
-  private void noteCorrupt(ChunkId id, boolean healing, Throwable failure) {
-    if (!healing && failure instanceof StoreException known && known.reason() == Reason.CORRUPT) {
-      corrupt.accept(id);
+  private void reportIfCorrupt(ChunkId id, boolean healing, Throwable failure) {
+    if (!healing
+        && failure instanceof StoreException storeError
+        && storeError.reason() == Reason.CORRUPT) {
+      onCorrupt.accept(id);
     }
   }
 

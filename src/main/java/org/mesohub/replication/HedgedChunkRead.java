@@ -19,14 +19,14 @@ import org.mesohub.store.StoreException.Reason;
  * slow. The first response with the right hash wins.
  */
 final class HedgedChunkRead {
-  /** Smaller chunks are hashed where they arrive: that takes less time than the way to a worker. */
+  /** Chunks up to this size are hashed inline, which is faster than a hand-off to a worker. */
   private static final int VERIFY_INLINE_BYTES_MAX = 32 << 10;
 
   /**
-   * What a read found.
+   * The result of a successful read.
    *
-   * @param from member that had it
-   * @param failures what those asked before said
+   * @param from id of the member that supplied the chunk
+   * @param failures by member, the errors of earlier attempts
    */
   @SuppressWarnings("ArrayRecordComponent")
   record Found(byte[] bytes, String from, Map<String, StoreException> failures) {}
@@ -42,8 +42,8 @@ final class HedgedChunkRead {
   private int next;
 
   /**
-   * @param order members to ask, best first
-   * @param healing whether the bytes are for a member whose own are corrupt
+   * @param order the members to try, in order of preference
+   * @param healing whether the read is to replace a corrupt local replica
    */
   HedgedChunkRead(
       Vertx vertx,
@@ -64,81 +64,82 @@ final class HedgedChunkRead {
     if (order.isEmpty()) {
       return Future.failedFuture(failure());
     }
-    askNext();
+    tryNextReplica();
     return found.future();
   }
 
-  private void askNext() {
-    ReplicaChannel lane;
+  private void tryNextReplica() {
+    ReplicaChannel channel;
     synchronized (this) {
       if (next == order.size() || found.future().isComplete()) {
         return;
       }
-      lane = order.get(next++);
+      channel = order.get(next++);
     }
-    long timer = vertx.setTimer(hedgeMs, late -> askNext());
-    lane.reads()
+    long timer = vertx.setTimer(hedgeMs, timeoutId -> tryNextReplica());
+    channel
+        .reads()
         .acquire(
             ReplicationLimits.CHUNK_BYTES_MAX,
-            share ->
+            permit ->
                 (found.future().isComplete()
                         ? Future.<byte[]>failedFuture("cancelled")
-                        : Futures.attempt(() -> lane.replica().get(id, healing))
-                            .compose(bytes -> verified(bytes, lane)))
+                        : Futures.attempt(() -> channel.replica().get(id, healing))
+                            .compose(bytes -> verified(bytes, channel)))
                     .onComplete(
                         done -> {
                           vertx.cancelTimer(timer);
-                          share.release();
+                          permit.release();
                           if (done.succeeded()) {
-                            succeeded(done.result(), lane);
+                            succeeded(done.result(), channel);
                           } else if (!found.future().isComplete()) {
-                            failed(lane, ReplicaErrors.of(done.cause()));
+                            failed(channel, ReplicaErrors.of(done.cause()));
                           }
                         }));
   }
 
-  private void succeeded(byte[] bytes, ReplicaChannel lane) {
+  private void succeeded(byte[] bytes, ReplicaChannel channel) {
     Map<String, StoreException> before;
     synchronized (this) {
       before = Map.copyOf(failures);
     }
-    found.tryComplete(new Found(bytes, lane.id(), before));
+    found.tryComplete(new Found(bytes, channel.id(), before));
   }
 
-  private void failed(ReplicaChannel lane, StoreException why) {
-    if (why.reason() != Reason.NOT_FOUND) {
-      counters.failed(lane.id());
+  private void failed(ReplicaChannel channel, StoreException error) {
+    if (error.reason() != Reason.NOT_FOUND) {
+      counters.failed(channel.id());
     }
     boolean last;
     synchronized (this) {
-      failures.put(lane.id(), why);
+      failures.put(channel.id(), error);
       last = failures.size() == order.size();
     }
     if (last) {
       found.tryFail(failure());
     } else {
-      askNext();
+      tryNextReplica();
     }
   }
 
   private Future<byte[]> verified(byte[] bytes, ReplicaChannel from) {
-    if (from.replica() instanceof LocalChunks) { // its store has hashed these very bytes
+    if (from.replica() instanceof LocalChunks) { // the local store has verified the hash
       return Future.succeededFuture(bytes);
     }
-    Future<Boolean> same =
+    Future<Boolean> hashMatches =
         bytes.length <= VERIFY_INLINE_BYTES_MAX
             ? Future.succeededFuture(ChunkId.of(bytes).equals(id))
             : vertx.executeBlocking(() -> ChunkId.of(bytes).equals(id), false);
-    return same.compose(
-        is ->
-            is
+    return hashMatches.compose(
+        matches ->
+            matches
                 ? Future.succeededFuture(bytes)
                 : Future.failedFuture(
                     new StoreException(
                         Reason.CORRUPT, "chunk " + id + " does not match its hash", null)));
   }
 
-  /** It is lost only when every member says so. */
+  /** Combines the errors: UNAVAILABLE unless every replica is reported missing or corrupt. */
   private synchronized StoreException failure() {
     Set<Reason> reasons = EnumSet.noneOf(Reason.class);
     failures.values().forEach(failure -> reasons.add(failure.reason()));
@@ -148,16 +149,16 @@ final class HedgedChunkRead {
             : reasons.stream().allMatch(r -> r == Reason.NOT_FOUND || r == Reason.CORRUPT)
                 ? Reason.CORRUPT
                 : Reason.UNAVAILABLE;
-    var words = new StringBuilder();
+    var details = new StringBuilder();
     failures.forEach(
-        (member, why) ->
-            words
-                .append(words.isEmpty() ? "" : "; ")
+        (member, error) ->
+            details
+                .append(details.isEmpty() ? "" : "; ")
                 .append(member)
                 .append(": ")
-                .append(why.getMessage()));
+                .append(error.getMessage()));
     @Nullable Throwable cause = failures.values().stream().findFirst().orElse(null);
     return new StoreException(
-        reason, "no member could supply chunk " + id + " (" + words + ")", cause);
+        reason, "no member could supply chunk " + id + " (" + details + ")", cause);
   }
 }

@@ -7,19 +7,16 @@ import org.mesohub.placement.Member;
 
 /** A live view of the members that store chunk replicas. Thread-safe. */
 public interface Holders {
-  /** All that are to hold chunks: those that vote and stay. */
+  /** The members that should hold replicas: the voters that are not leaving. */
   Collection<Member> all();
 
-  /**
-   * Those of them that take new chunks; those that are full do not, those that are down for a while
-   * do.
-   */
+  /** The holders that accept new chunks: full ones are excluded, temporarily down ones are not. */
   Collection<Member> taking();
 
-  /** Whether a member has answered lately; a put must not count on others. */
+  /** Whether a member has responded recently; a put must not rely on one that has not. */
   boolean answers(Member member);
 
-  /** Why too few take another chunk for want of room; empty while enough do. */
+  /** Explains why fewer than a quorum of members have free space; empty if enough do. */
   default Optional<String> shortage(int quorum) {
     List<String> taking = taking().stream().map(Member::id).toList();
     return taking.size() >= quorum

@@ -12,12 +12,12 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 final class InFlightOperations {
-  private final Set<Promise<Void>> open = ConcurrentHashMap.newKeySet();
+  private final Set<Promise<Void>> inFlight = ConcurrentHashMap.newKeySet();
 
-  /** Begins some work; it counts from before its first step. */
+  /** Starts an operation, which is registered before its first step runs. */
   <T> Future<T> track(Supplier<Future<T>> work) {
     Promise<Void> end = Promise.promise();
-    open.add(end);
+    inFlight.add(end);
     try {
       return work.get().onComplete(done -> end(end));
     } catch (RuntimeException | Error e) {
@@ -27,12 +27,12 @@ final class InFlightOperations {
   }
 
   private void end(Promise<Void> end) {
-    open.remove(end);
+    inFlight.remove(end);
     end.complete();
   }
 
-  /** Completes when all that is under way now has ended, one way or the other. */
+  /** Completes when every operation now in flight has succeeded or failed. */
   Future<Void> settled() {
-    return Future.join(List.copyOf(open).stream().map(Promise::future).toList()).mapEmpty();
+    return Future.join(List.copyOf(inFlight).stream().map(Promise::future).toList()).mapEmpty();
   }
 }

@@ -22,29 +22,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's store, for itself and its peers, behind what this node's catalogue says:
+ * The local replica store, for this node and other members. The local catalogue orders puts against
+ * garbage collection:
  *
  * <ul>
- *   <li>A put waits until the catalogue knows every condemnation its sender knows, none of the
- *       chunks is condemned and no removal of them is under way. Removals from before can then no
- *       longer take what it stores.
- *   <li>A removal takes what the catalogue has condemned at that moment, whoever asks and however
- *       late.
+ *   <li>A put waits until the catalogue has reached the sender's garbage collection epoch, and none
+ *       of its chunks is marked as garbage or being removed. No earlier removal can then delete
+ *       what it stores.
+ *   <li>A delete removes only chunks that are marked as garbage when it runs, regardless of its
+ *       sender or delay.
  * </ul>
  */
 public final class LocalChunks implements Replica {
   private static final Logger LOG = LoggerFactory.getLogger(LocalChunks.class);
-  private static final long LOOK_MS = 5;
+  private static final long POLL_MS = 5;
 
-  /** Pause after a removal until its space is given back: a collection makes many. */
-  private static final long SHRINK_MS = 5_000;
+  /** Delay from the last removal to reclaiming disk space: one sweep makes many removals. */
+  private static final long SHRINK_DELAY_MS = 5_000;
 
-  /** Does something later. */
-  interface Later {
+  interface Scheduler {
     void run(long afterMs, Runnable action);
   }
 
-  private final Later later;
+  private final Scheduler scheduler;
   private final LongSupplier clockNanos;
   private final Member self;
   private final ChunkStore store;
@@ -56,8 +56,8 @@ public final class LocalChunks implements Replica {
 
   /**
    * @param store the database of this node
-   * @param catalogue state as this node has applied it
-   * @param stat what the store takes and has; must not block
+   * @param catalogue supplies the state that this node has applied
+   * @param stat supplies the store's capacity and usage; must not block
    */
   public LocalChunks(
       Vertx vertx,
@@ -77,14 +77,14 @@ public final class LocalChunks implements Replica {
   }
 
   LocalChunks(
-      Later later,
+      Scheduler scheduler,
       LongSupplier clockNanos,
       Member self,
       ChunkStore store,
       Supplier<CatalogueState> catalogue,
       Supplier<Future<ReplicaStat>> stat,
       ReplicationLimits limits) {
-    this.later = later;
+    this.scheduler = scheduler;
     this.clockNanos = clockNanos;
     this.self = self;
     this.store = store;
@@ -98,7 +98,7 @@ public final class LocalChunks implements Replica {
     return self;
   }
 
-  /** The database itself. */
+  /** The underlying store, without the checks against garbage collection. */
   ChunkStore store() {
     return store;
   }
@@ -109,19 +109,21 @@ public final class LocalChunks implements Replica {
 
   @Override
   public Future<Void> put(long condemnEpoch, List<Blob> chunks) {
-    return whenever(() -> obstacle(condemnEpoch, chunks)).compose(free -> write(chunks));
+    return awaitUnblocked(() -> putBlocker(condemnEpoch, chunks))
+        .compose(unblocked -> write(chunks));
   }
 
   @Override
   public Future<Void> replace(long condemnEpoch, Blob chunk) {
-    return whenever(() -> obstacle(condemnEpoch, List.of(chunk))).compose(free -> replace(chunk));
+    return awaitUnblocked(() -> putBlocker(condemnEpoch, List.of(chunk)))
+        .compose(unblocked -> replace(chunk));
   }
 
   private Future<Void> write(List<Blob> chunks) {
     List<Blob> plain = new ArrayList<>();
     Future<Void> done = Future.succeededFuture();
     for (Blob chunk : chunks) {
-      if (removals.isDoubtful(chunk.id())) {
+      if (removals.isIndeterminate(chunk.id())) {
         done = done.compose(before -> replace(chunk));
       } else {
         plain.add(chunk);
@@ -134,18 +136,18 @@ public final class LocalChunks implements Replica {
     return store.replace(chunk).onSuccess(done -> removals.replaced(chunk.id()));
   }
 
-  /** Whether a chunk is condemned, or being removed here. */
-  boolean isToGo(ChunkId id) {
+  /** Whether a chunk is marked as garbage or is being removed locally. */
+  boolean isPendingRemoval(ChunkId id) {
     return catalogue.get().condemned().contains(id) || removals.isRunning(id);
   }
 
   /**
-   * Stores a chunk that this node has lost, unless it is to go anyway; gives whether it did.
+   * Restores a lost replica unless its removal is pending; returns whether it was stored.
    *
-   * @param corrupt whether there is one in its place
+   * @param corrupt whether a corrupt replica has to be overwritten
    */
   Future<Boolean> restore(Blob chunk, boolean corrupt) {
-    if (isToGo(chunk.id())) {
+    if (isPendingRemoval(chunk.id())) {
       return Future.succeededFuture(false);
     }
     return (corrupt ? replace(chunk) : write(List.of(chunk))).map(true);
@@ -156,44 +158,44 @@ public final class LocalChunks implements Replica {
     return store.get(id);
   }
 
-  /** Without those that may be on their way out: others count on what is named here. */
+  /** Omits chunks that a removal may still delete, because other members rely on the result. */
   @Override
   public Future<Set<ChunkId>> present(Collection<ChunkId> ids) {
-    return store.present(ids.stream().filter(id -> !removals.isUncertain(id)).toList());
+    return store.present(ids.stream().filter(id -> !removals.mayBeRemoved(id)).toList());
   }
 
   @Override
   public Future<Void> delete(long condemnEpoch, Collection<ChunkId> ids) {
-    return whenever(() -> behind(condemnEpoch)).compose(known -> remove(ids));
+    return awaitUnblocked(() -> epochLag(condemnEpoch)).compose(known -> remove(ids));
   }
 
   private Future<Void> remove(Collection<ChunkId> ids) {
-    // First marked, then looked up: a put looks the other way round.
-    Set<ChunkId> begun = removals.begin(ids);
+    // Register the removal, then read the catalogue; a put checks in the opposite order.
+    Set<ChunkId> marked = removals.begin(ids);
     CatalogueState state = catalogue.get();
-    Set<ChunkId> doomed = new HashSet<>(begun);
-    doomed.removeIf(id -> !state.condemned().contains(id));
-    begun.removeAll(doomed);
-    removals.spare(begun);
-    return delete(doomed);
+    Set<ChunkId> toDelete = new HashSet<>(marked);
+    toDelete.removeIf(id -> !state.condemned().contains(id));
+    marked.removeAll(toDelete);
+    removals.cancel(marked);
+    return delete(toDelete);
   }
 
-  private Future<Void> delete(Set<ChunkId> doomed) {
+  private Future<Void> delete(Set<ChunkId> toDelete) {
     return store
-        .delete(doomed)
-        .onComplete(done -> removals.end(doomed, done.succeeded()))
-        .onSuccess(done -> shrinkAfter(doomed.size()));
+        .delete(toDelete)
+        .onComplete(done -> removals.end(toDelete, done.succeeded()))
+        .onSuccess(done -> scheduleShrink(toDelete.size()));
   }
 
-  /** Each node gives back its own space: how full it is goes by the length of its files. */
-  private void shrinkAfter(int chunks) {
+  /** Schedules reclaiming disk space, because a node's usage is measured by its file sizes. */
+  private void scheduleShrink(int chunks) {
     if (chunks > 0) {
       long last = removed.addAndGet(chunks);
-      later.run(SHRINK_MS, () -> shrinkUnlessMoreWent(last));
+      scheduler.run(SHRINK_DELAY_MS, () -> shrinkIfIdle(last));
     }
   }
 
-  private void shrinkUnlessMoreWent(long last) {
+  private void shrinkIfIdle(long last) {
     if (removed.get() == last) {
       store
           .compact()
@@ -203,29 +205,30 @@ public final class LocalChunks implements Replica {
   }
 
   /**
-   * Removes chunks that others keep. They are marked first, from when on this node tells nobody
-   * that it has them, and the others are asked then: of two members that would each rely on the
-   * other at least one hears so, and keeps its copy.
+   * Removes excess replicas. They are first hidden from {@link #present}, and only then are other
+   * members checked. So if two members would each rely on the other's replica, at least one finds
+   * it absent and retains its own.
    *
-   * @param kept finds out which of some chunks enough others have
+   * @param findReplicated returns the subset of its argument that enough other members store
    * @return how many were removed
    */
   Future<Integer> release(
-      Collection<ChunkId> ids, Function<Set<ChunkId>, Future<Set<ChunkId>>> kept) {
-    Set<ChunkId> begun = removals.begin(ids);
-    return kept.apply(Set.copyOf(begun))
-        .onFailure(failure -> removals.spare(begun))
+      Collection<ChunkId> ids, Function<Set<ChunkId>, Future<Set<ChunkId>>> findReplicated) {
+    Set<ChunkId> marked = removals.begin(ids);
+    return findReplicated
+        .apply(Set.copyOf(marked))
+        .onFailure(failure -> removals.cancel(marked))
         .compose(
-            safe -> {
-              Set<ChunkId> spared = new HashSet<>(begun);
-              spared.removeAll(safe);
-              removals.spare(spared);
-              Set<ChunkId> gone = new HashSet<>(begun);
-              gone.retainAll(safe);
-              if (gone.isEmpty()) {
+            replicated -> {
+              Set<ChunkId> retained = new HashSet<>(marked);
+              retained.removeAll(replicated);
+              removals.cancel(retained);
+              Set<ChunkId> redundant = new HashSet<>(marked);
+              redundant.retainAll(replicated);
+              if (redundant.isEmpty()) {
                 return Future.succeededFuture(0);
               }
-              return delete(gone).map(gone.size());
+              return delete(redundant).map(redundant.size());
             });
   }
 
@@ -239,11 +242,11 @@ public final class LocalChunks implements Replica {
     return stat.get();
   }
 
-  /** What a put has to wait for; null when nothing is in its way. */
-  private @Nullable String obstacle(long condemnEpoch, List<Blob> chunks) {
-    String behind = behind(condemnEpoch);
-    if (behind != null) {
-      return behind;
+  /** The reason why a put has to wait; null if it can proceed. */
+  private @Nullable String putBlocker(long condemnEpoch, List<Blob> chunks) {
+    String lag = epochLag(condemnEpoch);
+    if (lag != null) {
+      return lag;
     }
     CatalogueState state = catalogue.get();
     for (Blob chunk : chunks) {
@@ -254,7 +257,7 @@ public final class LocalChunks implements Replica {
     return null;
   }
 
-  private @Nullable String behind(long condemnEpoch) {
+  private @Nullable String epochLag(long condemnEpoch) {
     long known = catalogue.get().condemnEpoch();
     return known >= condemnEpoch
         ? null
@@ -266,23 +269,25 @@ public final class LocalChunks implements Replica {
             + condemnEpoch;
   }
 
-  private Future<Void> whenever(Supplier<@Nullable String> obstacle) {
-    if (obstacle.get() == null) {
+  private Future<Void> awaitUnblocked(Supplier<@Nullable String> blocker) {
+    if (blocker.get() == null) {
       return Future.succeededFuture();
     }
-    Promise<Void> free = Promise.promise();
-    look(obstacle, clockNanos.getAsLong() + catalogueMs * 1_000_000, free);
-    return free.future();
+    Promise<Void> unblocked = Promise.promise();
+    poll(blocker, clockNanos.getAsLong() + catalogueMs * 1_000_000, unblocked);
+    return unblocked.future();
   }
 
-  private void look(Supplier<@Nullable String> obstacle, long deadlineNanos, Promise<Void> free) {
-    String reason = obstacle.get();
+  private void poll(
+      Supplier<@Nullable String> blocker, long deadlineNanos, Promise<Void> unblocked) {
+    String reason = blocker.get();
     if (reason == null) {
-      free.complete();
+      unblocked.complete();
     } else if (clockNanos.getAsLong() - deadlineNanos > 0) {
-      free.fail(ReplicaErrors.unavailable(reason + "; waited " + catalogueMs + " ms, try again"));
+      unblocked.fail(
+          ReplicaErrors.unavailable(reason + "; waited " + catalogueMs + " ms, try again"));
     } else {
-      later.run(LOOK_MS, () -> look(obstacle, deadlineNanos, free));
+      scheduler.run(POLL_MS, () -> poll(blocker, deadlineNanos, unblocked));
     }
   }
 }

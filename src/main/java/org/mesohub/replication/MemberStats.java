@@ -14,38 +14,38 @@ import java.util.function.Supplier;
 import org.mesohub.placement.Member;
 
 /**
- * How the stores of all members do, asked once a second. Members that do not answer keep what they
- * said last: that they are down for a while does not move their chunks. Thread-safe.
+ * Polls the store statistics of all members once a second. An unresponsive member retains its last
+ * statistics, so that a brief outage does not move its chunks. Thread-safe.
  */
 public final class MemberStats implements Holders, AutoCloseable {
   private static final long PERIOD_MS = 1_000;
 
-  /** A member that has not answered for this long is told as not answering, milliseconds. */
+  /** A member counts as unresponsive after this long without a response. */
   private static final long SILENCE_MS_MAX = 3_000;
 
-  /** What a member is taken for that has not answered yet. */
+  /** The statistics assumed for a member that has not responded yet. */
   private static final ReplicaStat UNKNOWN = new ReplicaStat(-1, -1, 0, true, "");
 
   /**
-   * What is known of a member's store.
+   * The last known state of a member's store.
    *
-   * @param answers whether it has answered lately
+   * @param answers whether the member has responded recently
    */
-  record Known(ReplicaStat stat, boolean answers) {}
+  record Health(ReplicaStat stat, boolean answers) {}
 
-  private record Answer(ReplicaStat stat, long nanos) {}
+  private record Sample(ReplicaStat stat, long nanos) {}
 
   private final Vertx vertx;
   private final LocalChunks local;
   private final ChunkPeers peers;
   private final Supplier<? extends Collection<Member>> holders;
-  private final Map<String, Answer> answers = new ConcurrentHashMap<>();
-  private final Set<String> silent = ConcurrentHashMap.newKeySet();
+  private final Map<String, Sample> answers = new ConcurrentHashMap<>();
+  private final Set<String> unresponsive = ConcurrentHashMap.newKeySet();
   private final LongAdder changes = new LongAdder();
   private final long timer;
 
   /**
-   * @param holders those that are to hold chunks
+   * @param holders supplies the members that should hold replicas
    */
   public MemberStats(
       Vertx vertx,
@@ -56,67 +56,67 @@ public final class MemberStats implements Holders, AutoCloseable {
     this.holders = holders;
     this.local = local;
     this.peers = peers;
-    this.timer = vertx.setPeriodic(0, PERIOD_MS, turn -> askAll());
+    this.timer = vertx.setPeriodic(0, PERIOD_MS, unused -> pollAll());
   }
 
-  private void askAll() {
-    ask(local);
-    peers.all().forEach(this::ask);
+  private void pollAll() {
+    poll(local);
+    peers.all().forEach(this::poll);
   }
 
-  private void ask(Replica replica) {
+  private void poll(Replica replica) {
     String id = replica.member().id();
     replica
         .stat()
-        .onSuccess(stat -> answers.put(id, new Answer(stat, System.nanoTime())))
+        .onSuccess(stat -> answers.put(id, new Sample(stat, System.nanoTime())))
         .onComplete(
-            answer -> {
-              if (answer.succeeded() ? silent.remove(id) : silent.add(id)) {
+            sample -> {
+              if (sample.succeeded() ? unresponsive.remove(id) : unresponsive.add(id)) {
                 changes.increment();
               }
             });
   }
 
-  /** How often a member has fallen silent or has answered again, however short that was. */
+  /** The number of transitions of members between responsive and unresponsive, however brief. */
   public long changes() {
     return changes.sum();
   }
 
-  private Known of(Member member) {
-    Answer answer = answers.get(member.id());
-    return answer == null
-        ? new Known(UNKNOWN, false)
-        : new Known(
-            answer.stat,
-            !silent.contains(member.id())
-                && System.nanoTime() - answer.nanos < SILENCE_MS_MAX * 1_000_000);
+  private Health healthOf(Member member) {
+    Sample sample = answers.get(member.id());
+    return sample == null
+        ? new Health(UNKNOWN, false)
+        : new Health(
+            sample.stat,
+            !unresponsive.contains(member.id())
+                && System.nanoTime() - sample.nanos < SILENCE_MS_MAX * 1_000_000);
   }
 
-  /** Where some are full, those that do not answer have no room either. */
+  /** Once any member is full, unresponsive members also count as having no free space. */
   @Override
   public Optional<String> shortage(int quorum) {
-    Map<String, Known> known = new LinkedHashMap<>();
-    holders.get().forEach(member -> known.put(member.id(), of(member)));
-    return shortage(known, quorum);
+    Map<String, Health> health = new LinkedHashMap<>();
+    holders.get().forEach(member -> health.put(member.id(), healthOf(member)));
+    return shortage(health, quorum);
   }
 
-  static Optional<String> shortage(Map<String, Known> members, int quorum) {
-    List<String> why = new ArrayList<>();
+  static Optional<String> shortage(Map<String, Health> members, int quorum) {
+    List<String> reasons = new ArrayList<>();
     boolean full = false;
-    for (Map.Entry<String, Known> member : members.entrySet()) {
-      Known known = member.getValue();
-      if (!known.stat.takesChunks()) {
+    for (Map.Entry<String, Health> member : members.entrySet()) {
+      Health health = member.getValue();
+      if (!health.stat.takesChunks()) {
         full = true;
-        why.add(member.getKey() + ": " + known.stat.problem());
-      } else if (!known.answers) {
-        why.add(member.getKey() + " does not respond");
+        reasons.add(member.getKey() + ": " + health.stat.problem());
+      } else if (!health.answers) {
+        reasons.add(member.getKey() + " does not respond");
       }
     }
-    int able = members.size() - why.size();
-    return full && able < quorum
+    int available = members.size() - reasons.size();
+    return full && available < quorum
         ? Optional.of(
             "%d of %d members have free space, a chunk needs %d (%s)"
-                .formatted(able, members.size(), quorum, String.join("; ", why)))
+                .formatted(available, members.size(), quorum, String.join("; ", reasons)))
         : Optional.empty();
   }
 
@@ -127,12 +127,12 @@ public final class MemberStats implements Holders, AutoCloseable {
 
   @Override
   public Collection<Member> taking() {
-    return holders.get().stream().filter(member -> of(member).stat.takesChunks()).toList();
+    return holders.get().stream().filter(member -> healthOf(member).stat.takesChunks()).toList();
   }
 
   @Override
   public boolean answers(Member member) {
-    return of(member).answers;
+    return healthOf(member).answers;
   }
 
   @Override

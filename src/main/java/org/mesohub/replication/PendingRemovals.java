@@ -8,15 +8,15 @@ import org.mesohub.segment.ChunkId;
 /**
  * Tracks the removals from this node's database that are in flight or were abandoned. Thread-safe.
  *
- * <p>While one is under way its chunks cannot be put; the database might take the old document
- * right after the put found it. One that was given up may still be carried out: its chunks must be
- * put as new documents, which it does not know.
+ * <p>A chunk cannot be put while its removal is in flight: the database might delete the old
+ * document just after the put found it. An abandoned removal may still execute, so its chunks must
+ * be written as new documents, which it does not match.
  */
 final class PendingRemovals {
   private final Set<ChunkId> running = new HashSet<>();
-  private final Set<ChunkId> doubtful = new HashSet<>();
+  private final Set<ChunkId> indeterminate = new HashSet<>();
 
-  /** Begins a removal; gives those of the ids that no other removal has under way. */
+  /** Registers a removal; returns the ids that no other removal has in flight. */
   synchronized Set<ChunkId> begin(Collection<ChunkId> ids) {
     Set<ChunkId> begun = new HashSet<>(ids);
     begun.removeAll(running);
@@ -27,19 +27,19 @@ final class PendingRemovals {
   /**
    * Ends a removal.
    *
-   * @param done whether the database said so
+   * @param acknowledged whether the database confirmed the removal
    */
-  synchronized void end(Set<ChunkId> begun, boolean done) {
+  synchronized void end(Set<ChunkId> begun, boolean acknowledged) {
     running.removeAll(begun);
-    if (done) {
-      doubtful.removeAll(begun);
+    if (acknowledged) {
+      indeterminate.removeAll(begun);
     } else {
-      doubtful.addAll(begun);
+      indeterminate.addAll(begun);
     }
   }
 
-  /** Ends a removal of chunks that the database has not been asked to take. */
-  synchronized void spare(Set<ChunkId> begun) {
+  /** Unregisters a removal that was never sent to the database. */
+  synchronized void cancel(Set<ChunkId> begun) {
     running.removeAll(begun);
   }
 
@@ -47,17 +47,17 @@ final class PendingRemovals {
     return running.contains(id);
   }
 
-  synchronized boolean isDoubtful(ChunkId id) {
-    return doubtful.contains(id);
+  synchronized boolean isIndeterminate(ChunkId id) {
+    return indeterminate.contains(id);
   }
 
-  /** Whether a chunk that is stored may be gone soon, by a removal that runs or was given up. */
-  synchronized boolean isUncertain(ChunkId id) {
-    return running.contains(id) || doubtful.contains(id);
+  /** Whether an in-flight or abandoned removal may still delete a chunk. */
+  synchronized boolean mayBeRemoved(ChunkId id) {
+    return running.contains(id) || indeterminate.contains(id);
   }
 
-  /** The chunk has a document that no removal from before knows. */
+  /** Records that a chunk was rewritten as a document that no earlier removal matches. */
   synchronized void replaced(ChunkId id) {
-    doubtful.remove(id);
+    indeterminate.remove(id);
   }
 }

@@ -39,14 +39,14 @@ import org.slf4j.LoggerFactory;
 /**
  * A client of another member's chunk store, over one HTTP/2 connection to its internal port.
  *
- * <p>A member that does not answer is asked again after a pause only, and over a new connection: an
- * old one may take a minute to find out that a partition has healed. Meanwhile calls fail at once.
+ * <p>An unresponsive member is retried only after a backoff, and over a new connection: an old one
+ * may take a minute to find out that a partition has healed. Meanwhile calls fail at once.
  * Everything runs on one event loop.
  */
 final class RemoteReplica implements Replica {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteReplica.class);
 
-  /** First pause after a call without an answer, and the longest. */
+  /** Initial backoff after a call without a response. */
   private static final long PAUSE_MIN_NANOS = 250_000_000L;
 
   private static final long PAUSE_MAX_NANOS = 4_000_000_000L;
@@ -59,7 +59,7 @@ final class RemoteReplica implements Replica {
   private final SocketAddress address;
   private final Breaker breaker = new Breaker(1, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
   private @Nullable GrpcClient client;
-  private long answeredNanos = System.nanoTime();
+  private long lastResponseNanos = System.nanoTime();
   private String lastFailure = "";
   private volatile boolean closed;
 
@@ -141,22 +141,22 @@ final class RemoteReplica implements Replica {
                     stat.getProblem()));
   }
 
-  /** Closes the connection; calls under way fail. */
+  /** Closes the connection; calls in flight fail. */
   void close() {
     closed = true;
-    loop.runOnContext(turn -> disconnect());
+    loop.runOnContext(unused -> disconnect());
   }
 
   private <Q, R> Future<R> call(ServiceMethod<R, Q> method, Q message) {
-    Promise<R> answer = Promise.promise();
-    loop.runOnContext(turn -> begin(method, message, answer));
-    return answer.future();
+    Promise<R> result = Promise.promise();
+    loop.runOnContext(unused -> begin(method, message, result));
+    return result.future();
   }
 
-  private <Q, R> void begin(ServiceMethod<R, Q> method, Q message, Promise<R> answer) {
-    long begun = System.nanoTime();
-    if (closed || !breaker.tryCall(begun)) {
-      answer.fail(unreachable(closed ? "this node is shutting down" : lastFailure));
+  private <Q, R> void begin(ServiceMethod<R, Q> method, Q message, Promise<R> result) {
+    long startNanos = System.nanoTime();
+    if (closed || !breaker.tryCall(startNanos)) {
+      result.fail(unreachable(closed ? "this node is shutting down" : lastFailure));
       return;
     }
     var sent =
@@ -171,46 +171,46 @@ final class RemoteReplica implements Replica {
               if (request != null) {
                 request.cancel();
               }
-              String why =
+              String reason =
                   "no response to " + method.methodName() + " in " + limits.callMs() + " ms";
-              answer.tryFail(unreachable(why));
-              silent(begun, why);
+              result.tryFail(unreachable(reason));
+              onNoResponse(startNanos, reason);
             });
-    answer.future().onComplete(done -> vertx.cancelTimer(timer));
+    result.future().onComplete(done -> vertx.cancelTimer(timer));
     connected()
         .request(address, method)
         .compose(
             request -> {
-              if (answer.future().isComplete()) {
+              if (result.future().isComplete()) {
                 request.cancel();
                 return Future.failedFuture("timed out");
               }
               sent.request = request;
               request.timeout(limits.callMs(), TimeUnit.MILLISECONDS);
-              Future<R> received = request.response().compose(this::only);
+              Future<R> received = request.response().compose(this::singleMessage);
               request.end(message);
               return received;
             })
         .onComplete(
             done -> {
-              if (answer.future().isComplete()) {
+              if (result.future().isComplete()) {
                 return;
               }
               if (done.succeeded()) {
-                answered();
-                answer.complete(done.result());
-              } else if (done.cause() instanceof StoreException told) {
-                answered();
-                answer.fail(told);
+                onResponse();
+                result.complete(done.result());
+              } else if (done.cause() instanceof StoreException remoteError) {
+                onResponse();
+                result.fail(remoteError);
               } else {
-                String why = String.valueOf(done.cause().getMessage());
-                answer.fail(unreachable(breaker.isOpen() ? lastFailure : why));
-                silent(begun, why);
+                String reason = String.valueOf(done.cause().getMessage());
+                result.fail(unreachable(breaker.isOpen() ? lastFailure : reason));
+                onNoResponse(startNanos, reason);
               }
             });
   }
 
-  private <Q, R> Future<R> only(GrpcClientResponse<Q, R> response) {
+  private <Q, R> Future<R> singleMessage(GrpcClientResponse<Q, R> response) {
     Promise<R> promise = Promise.promise();
     var last =
         new Object() {
@@ -227,14 +227,14 @@ final class RemoteReplica implements Replica {
           } else if (status == GrpcStatus.OK && message != null) {
             promise.tryComplete(message);
           } else {
-            promise.tryFail(ReplicaErrors.told(member.id(), status, text(response)));
+            promise.tryFail(ReplicaErrors.fromStatus(member.id(), status, statusMessage(response)));
           }
         });
     return promise.future();
   }
 
-  /** In the headers when nothing else came, else in the trailers, which stay encoded. */
-  private static @Nullable String text(GrpcClientResponse<?, ?> response) {
+  /** The status message, from a trailers-only response or the still percent-encoded trailers. */
+  private static @Nullable String statusMessage(GrpcClientResponse<?, ?> response) {
     String text = response.statusMessage();
     String encoded = response.trailers().get(GrpcHeaderNames.GRPC_MESSAGE);
     return text != null || encoded == null
@@ -242,30 +242,30 @@ final class RemoteReplica implements Replica {
         : URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
-  private void answered() {
-    answeredNanos = System.nanoTime();
+  private void onResponse() {
+    lastResponseNanos = System.nanoTime();
     if (breaker.isOpen()) {
       LOG.info("member {} responds again", member.id());
     }
     breaker.succeeded();
   }
 
-  /** Gives the member up for a while, unless it has answered another call meanwhile. */
-  private void silent(long begunNanos, String why) {
-    if (answeredNanos - begunNanos > 0) {
+  /** Opens the circuit and disconnects, unless another call got a response since this one began. */
+  private void onNoResponse(long begunNanos, String reason) {
+    if (lastResponseNanos - begunNanos > 0) {
       return;
     }
     if (!breaker.isOpen()) {
-      lastFailure = why; // of what fails afterwards, this is the cause
-      LOG.warn("member {} does not respond at {}: {}", member.id(), address, why);
+      lastFailure = reason; // the root cause, which later failures report
+      LOG.warn("member {} does not respond at {}: {}", member.id(), address, reason);
     }
     breaker.failed(System.nanoTime());
     disconnect();
   }
 
-  private StoreException unreachable(String why) {
+  private StoreException unreachable(String reason) {
     return ReplicaErrors.unavailable(
-        "member " + member.id() + " does not respond at " + address + ": " + why);
+        "member " + member.id() + " does not respond at " + address + ": " + reason);
   }
 
   private GrpcClient connected() {

@@ -25,21 +25,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings every chunk that the catalogue names to the members that should have it: the leader's
- * background work.
+ * Anti-entropy repair, which the leader runs in the background: copies every chunk that the
+ * catalogue references to the members that should store it.
  *
- * <p>Members that answer get what they lack. What belongs to a member that has not answered for a
- * while goes to the next in the chunk's ranking, if there is one. Blocks; for one thread.
+ * <p>Responsive members receive their missing replicas. The replicas of a member that stays
+ * unreachable go to the next member in each chunk's ranking, if any. Blocks; not thread-safe.
  */
 public final class Repair {
   private static final Logger LOG = LoggerFactory.getLogger(Repair.class);
 
-  /** Ids asked for at once. */
+  /** Number of ids in one presence check. */
   private static final int PAGE = 4_096;
 
   /**
-   * What a question costs, as bytes of copies: it takes each member some 15 µs, and may take it a
-   * tenth of a core.
+   * Throttle cost of checking one id, in bytes. A check takes each member about 15 µs, and checks
+   * may use a tenth of a core.
    */
   private static final long CHECK_BYTES = 2_048;
 
@@ -47,61 +47,62 @@ public final class Repair {
   private final Settings settings;
   private final LongSupplier clockNanos;
   private final Throttle throttle;
-  private final Map<String, Long> silentSince = new HashMap<>();
+  private final Map<String, Long> unreachableSinceNanos = new HashMap<>();
   private final LongAdder copies = new LongAdder();
 
-  /** Copies that chunks of the page under way lack. */
-  private final Map<ChunkId, Integer> wanting = new HashMap<>();
+  /** The number of missing replicas of each under-replicated chunk in the current page. */
+  private final Map<ChunkId, Integer> replicaDeficits = new HashMap<>();
 
-  /** Members that were found to lack chunks, until a round has seen to it. */
+  /** Members found to lack replicas or to be unreachable, until a round has repaired them. */
   private final Set<String> incomplete = ConcurrentHashMap.newKeySet();
 
-  /** Those of them that this round could not give what they lack. */
-  private final Set<String> left = new HashSet<>();
+  /** Members that the current round could not reach, or could not supply with a replica. */
+  private final Set<String> unrepaired = new HashSet<>();
 
   private volatile Progress progress = Progress.NONE;
-  private volatile long lackingBefore;
+  private volatile long previousUnderReplicated;
 
   /**
-   * How repair works.
+   * The settings of repair.
    *
-   * @param patience how long a member may be silent until its chunks go to others
-   * @param bytesPerSecond rate of copies
+   * @param patience how long a member may be unreachable before its chunks are replicated elsewhere
+   * @param bytesPerSecond rate limit of copying
    */
   public record Settings(Duration patience, long bytesPerSecond) {}
 
   /**
-   * How far a round is or was.
+   * The counters of a running or finished round.
    *
-   * @param checked chunks looked at
-   * @param missing copies that lacked on members that should have them
-   * @param copied copies made
-   * @param lost chunks that no member could give
-   * @param unheard copies of members that did not answer
-   * @param lacking chunks of which fewer copies answer than are wanted, and could not be made
+   * @param checked chunks checked
+   * @param missing replicas missing from members that should store them
+   * @param copied replicas created
+   * @param lost chunks that no member could supply
+   * @param unheard replicas assigned to unreachable members
+   * @param lacking chunks that still have too few reachable replicas
    */
   public record Progress(
       long checked, long missing, long copied, long lost, long unheard, long lacking) {
     static final Progress NONE = new Progress(0, 0, 0, 0, 0, 0);
 
-    /** Whether every chunk is now where it should be. */
+    /** Whether every checked chunk is fully replicated. */
     public boolean isWhole() {
       return missing == copied && lost == 0 && unheard == 0;
     }
 
-    private Progress looked(long absent, long silent) {
-      return new Progress(checked + 1, missing + absent, copied, lost, unheard + silent, lacking);
+    private Progress plusChecked(long absent, long unreachable) {
+      return new Progress(
+          checked + 1, missing + absent, copied, lost, unheard + unreachable, lacking);
     }
 
-    private Progress gave(int copies) {
+    private Progress plusCopied(int copies) {
       return new Progress(checked, missing, copied + copies, lost, unheard, lacking);
     }
 
-    private Progress failed() {
+    private Progress plusLost() {
       return new Progress(checked, missing, copied, lost + 1, unheard, lacking);
     }
 
-    private Progress left(int chunks) {
+    private Progress plusUnderReplicated(int chunks) {
       return new Progress(checked, missing, copied, lost, unheard, lacking + chunks);
     }
   }
@@ -122,112 +123,114 @@ public final class Repair {
     return copies.sum();
   }
 
-  /** The round under way, or the last one. */
+  /** The progress of the current round, or of the last one if none is running. */
   public Progress progress() {
     return progress;
   }
 
   /**
-   * Chunks of which fewer copies answer than are wanted. While a round is under way it may be what
-   * the one before found: it does not start from nothing each time.
+   * The number of under-replicated chunks. During a round it is at least the previous round's
+   * result, so that the gauge does not drop to zero at each start.
    */
   public long lacking() {
-    return Math.max(lackingBefore, progress.lacking);
+    return Math.max(previousUnderReplicated, progress.lacking);
   }
 
-  /** Ids of members that lack chunks as far as is known, and have to fetch them to read. */
+  /** Ids of the members that may lack replicas, and would have to read those remotely. */
   public Set<String> incomplete() {
     return Set.copyOf(incomplete);
   }
 
   /**
-   * One round. When it is whole, members that were on their way out when it began have nothing that
-   * others lack: neither what is named nor what puts in progress have stored and will name.
+   * Runs one round. If it ends fully replicated, members that were leaving when it began hold
+   * nothing that the others lack: neither referenced chunks nor those of uncommitted puts.
    *
-   * @param leased gives ids that puts in progress rely on; asked for first, as a commit may make
-   *     them named ones meanwhile
-   * @param referenced gives ids that the catalogue names
+   * @param leased supplies the ids of uncommitted chunks; called first, because a concurrent commit
+   *     may turn them into referenced ones
+   * @param referenced supplies the ids that the catalogue references
    */
   public Progress run(Supplier<Set<ChunkId>> leased, Supplier<Set<ChunkId>> referenced) {
-    // What is sent from now on goes to members that stay.
+    // Drain the puts in flight; later ones go only to members that are not leaving.
     StoreFutures.await(store.settled(), timeoutMs());
-    SortedSet<ChunkId> ahead = new TreeSet<>(leased.get());
-    Set<ChunkId> named = referenced.get();
-    ahead.addAll(named);
+    SortedSet<ChunkId> remaining = new TreeSet<>(leased.get());
+    Set<ChunkId> referencedIds = referenced.get();
+    remaining.addAll(referencedIds);
     progress = Progress.NONE;
-    left.clear();
-    while (!ahead.isEmpty()) {
-      List<ChunkId> page = ahead.stream().limit(PAGE).toList();
-      repair(page, named);
-      page.forEach(ahead::remove);
+    unrepaired.clear();
+    while (!remaining.isEmpty()) {
+      List<ChunkId> page = remaining.stream().limit(PAGE).toList();
+      repair(page, referencedIds);
+      page.forEach(remaining::remove);
       throttle.done(CHECK_BYTES * page.size());
     }
-    incomplete.retainAll(left);
-    lackingBefore = progress.lacking;
+    incomplete.retainAll(unrepaired);
+    previousUnderReplicated = progress.lacking;
     return progress;
   }
 
-  private void repair(List<ChunkId> page, Set<ChunkId> named) {
+  private void repair(List<ChunkId> page, Set<ChunkId> referencedIds) {
     Map<String, Set<ChunkId>> present = present(page);
-    wanting.clear();
-    List<Member> holding = List.copyOf(store.holding());
-    List<Member> here = holding.stream().filter(m -> !isGone(m, present)).toList();
-    Set<Member> takers = new HashSet<>(store.takers());
-    int copiesWanted = Math.min(store.limits().factor(), holding.size());
+    replicaDeficits.clear();
+    List<Member> holders = List.copyOf(store.holders());
+    List<Member> live = holders.stream().filter(m -> !isPresumedDead(m, present)).toList();
+    Set<Member> writable = new HashSet<>(store.writableMembers());
+    int copiesWanted = Math.min(store.limits().factor(), holders.size());
     Map<Member, Batch> batches = new HashMap<>();
-    long unheard =
+    long unreachableMembers =
         store.replicas().stream()
             .map(Replica::member)
-            .filter(m -> !present.containsKey(m.id()) && !isGone(m, present))
+            .filter(m -> !present.containsKey(m.id()) && !isPresumedDead(m, present))
             .count();
     for (ChunkId id : page) {
-      if (!named.contains(id) && present.values().stream().noneMatch(has -> has.contains(id))) {
-        progress = progress.looked(0, unheard); // on its way, or on members that are silent
+      if (!referencedIds.contains(id)
+          && present.values().stream().noneMatch(storedIds -> storedIds.contains(id))) {
+        progress =
+            progress.plusChecked(0, unreachableMembers); // in flight, or on unreachable members
         continue;
       }
-      int copiesThere = copies(id, holding, present);
-      if (copiesThere < copiesWanted) {
-        wanting.put(id, copiesWanted - copiesThere);
+      int copiesPresent = copies(id, holders, present);
+      if (copiesPresent < copiesWanted) {
+        replicaDeficits.put(id, copiesWanted - copiesPresent);
       }
-      // What a full member has already, it keeps.
-      List<Member> able =
-          here.stream()
+      // A full member remains eligible for the replicas that it already stores.
+      List<Member> eligible =
+          live.stream()
               .filter(
-                  m -> takers.contains(m) || present.getOrDefault(m.id(), Set.of()).contains(id))
+                  m -> writable.contains(m) || present.getOrDefault(m.id(), Set.of()).contains(id))
               .toList();
-      List<Member> lacking = new ArrayList<>();
-      int silent = 0;
-      for (Member member : Placement.replicas(id, able, store.limits().factor())) {
-        Set<ChunkId> has = present.get(member.id());
-        if (has == null) {
-          silent++;
-          left.add(member.id());
-        } else if (!has.contains(id)) {
-          lacking.add(member);
+      List<Member> targets = new ArrayList<>();
+      int unreachable = 0;
+      for (Member member : Placement.replicas(id, eligible, store.limits().factor())) {
+        Set<ChunkId> storedIds = present.get(member.id());
+        if (storedIds == null) {
+          unreachable++;
+          unrepaired.add(member.id());
+        } else if (!storedIds.contains(id)) {
+          targets.add(member);
         } else {
           continue;
         }
         incomplete.add(member.id());
       }
-      progress = progress.looked(lacking.size(), silent);
-      if (!lacking.isEmpty()) {
-        copy(id, lacking, batches);
+      progress = progress.plusChecked(targets.size(), unreachable);
+      if (!targets.isEmpty()) {
+        copy(id, targets, batches);
       }
     }
     batches.forEach(this::send);
-    batches.forEach(this::settle);
-    progress = progress.left(wanting.size());
+    batches.forEach(this::awaitSent);
+    progress = progress.plusUnderReplicated(replicaDeficits.size());
   }
 
-  private static int copies(ChunkId id, List<Member> holding, Map<String, Set<ChunkId>> present) {
+  private static int copies(ChunkId id, List<Member> holders, Map<String, Set<ChunkId>> present) {
     int copies = 0;
-    for (Member member : holding) {
+    for (Member member : holders) {
       copies += present.getOrDefault(member.id(), Set.of()).contains(id) ? 1 : 0;
     }
     return copies;
   }
 
-  /** What the members that answer have; notes since when the others do not. */
+  /** By responsive member, the ids that it stores. Records when the others became unreachable. */
   private Map<String, Set<ChunkId>> present(List<ChunkId> page) {
     Map<String, Set<ChunkId>> present = new HashMap<>();
     for (Replica replica : store.replicas()) {
@@ -235,51 +238,46 @@ public final class Repair {
       try {
         present.put(
             id, StoreFutures.await(Futures.attempt(() -> replica.present(page)), timeoutMs()));
-        silentSince.remove(id);
+        unreachableSinceNanos.remove(id);
       } catch (StoreException e) {
         stopIfInterrupted(e);
-        silentSince.putIfAbsent(id, clockNanos.getAsLong());
+        unreachableSinceNanos.putIfAbsent(id, clockNanos.getAsLong());
       }
     }
     return present;
   }
 
-  private boolean isGone(Member member, Map<String, Set<ChunkId>> present) {
-    Long since = silentSince.get(member.id());
+  private boolean isPresumedDead(Member member, Map<String, Set<ChunkId>> present) {
+    Long since = unreachableSinceNanos.get(member.id());
     return !present.containsKey(member.id())
         && since != null
         && clockNanos.getAsLong() - since >= settings.patience.toNanos();
   }
 
-  /**
-   * Reads a chunk that some members lack, and sends it with others before it when that is enough.
-   */
-  private void copy(ChunkId id, List<Member> lacking, Map<Member, Batch> batches) {
+  /** Reads a chunk and adds it to each target's batch, sending a full batch first. */
+  private void copy(ChunkId id, List<Member> targets, Map<Member, Batch> batches) {
     byte[] bytes;
     try {
       bytes = StoreFutures.await(store.get(id), timeoutMs());
     } catch (StoreException e) {
       stopIfInterrupted(e);
-      lacking.forEach(member -> left.add(member.id()));
+      targets.forEach(member -> unrepaired.add(member.id()));
       LOG.warn("chunk {} cannot be copied: {}", id, e.getMessage());
-      progress = progress.failed();
+      progress = progress.plusLost();
       return;
     }
-    for (Member member : lacking) {
+    for (Member member : targets) {
       Batch batch = batches.computeIfAbsent(member, added -> new Batch());
-      if (!batch.takes(bytes.length)) {
+      if (!batch.fits(bytes.length)) {
         send(member, batch);
       }
       batch.add(new Blob(id, bytes));
     }
   }
 
-  /**
-   * Gives a member what was read for it: one sync there for all of it. The next batch is read
-   * meanwhile.
-   */
+  /** Sends a batch, which costs the member one sync. The next batch is read meanwhile. */
   private void send(Member member, Batch batch) {
-    settle(member, batch);
+    awaitSent(member, batch);
     List<Blob> chunks = List.copyOf(batch.chunks);
     batch.sent = chunks.stream().map(Blob::id).toList();
     batch.stored = Futures.attempt(() -> store.copy(member, chunks));
@@ -287,8 +285,8 @@ public final class Repair {
     batch.clear();
   }
 
-  /** Waits for what was sent to a member last. */
-  private void settle(Member member, Batch batch) {
+  /** Waits for the batch in flight to a member, and records its outcome. */
+  private void awaitSent(Member member, Batch batch) {
     List<ChunkId> sent = batch.sent;
     if (sent.isEmpty()) {
       return;
@@ -296,25 +294,26 @@ public final class Repair {
     batch.sent = List.of();
     try {
       StoreFutures.await(batch.stored, timeoutMs());
-      progress = progress.gave(sent.size());
+      progress = progress.plusCopied(sent.size());
       copies.add(sent.size());
-      sent.forEach(chunk -> wanting.computeIfPresent(chunk, (id, n) -> n == 1 ? null : n - 1));
+      sent.forEach(
+          chunk -> replicaDeficits.computeIfPresent(chunk, (id, n) -> n == 1 ? null : n - 1));
     } catch (StoreException e) {
       stopIfInterrupted(e);
-      left.add(member.id());
+      unrepaired.add(member.id());
       LOG.warn("{} chunks could not be copied to {}: {}", sent.size(), member.id(), e.getMessage());
     }
   }
 
-  /** Chunks for one member, as many as a message takes, and those that are on their way to it. */
+  /** The chunks buffered for the next message to one member, and the message in flight. */
   private static final class Batch {
     private final List<Blob> chunks = new ArrayList<>();
     private long bytes;
     private List<ChunkId> sent = List.of();
     private Future<Void> stored = Future.succeededFuture();
 
-    boolean takes(int more) {
-      return bytes + more <= ReplicationLimits.BATCH_BYTES_MAX
+    boolean fits(int chunkBytes) {
+      return bytes + chunkBytes <= ReplicationLimits.BATCH_BYTES_MAX
           && chunks.size() < ReplicationLimits.BATCH_COUNT_MAX;
     }
 

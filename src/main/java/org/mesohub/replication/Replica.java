@@ -10,7 +10,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 
 /**
- * What one member stores: this node's own store, or another's over the network.
+ * The chunk store of one member: this node's own store, or another's over the network.
  *
  * <p>Callable from any thread; futures complete on any. Every future completes, with failure after
  * a deadline at the latest; failures are {@code StoreException}s.
@@ -21,25 +21,25 @@ interface Replica {
   /**
    * Stores chunks durably.
    *
-   * @param condemnEpoch condemnations the sender knows of: the member waits until it knows as many
+   * @param condemnEpoch the sender's garbage collection epoch, which the member waits to reach
    * @param chunks at most {@link ReplicationLimits#BATCH_BYTES_MAX} together
    */
   Future<Void> put(long condemnEpoch, List<Blob> chunks);
 
-  /** The same for one chunk, in place of what may be stored under its name. */
+  /** Stores one chunk like {@link #put}, overwriting any replica with its id. */
   Future<Void> replace(long condemnEpoch, Blob chunk);
 
   /**
-   * The bytes of a chunk, not verified by the caller yet.
+   * Reads a chunk; the caller must verify its hash.
    *
-   * @param healing whether they are to heal another member: one that finds its own corrupt must not
-   *     ask back
+   * @param healing whether the read is to repair the caller's replica; a member whose own is
+   *     corrupt must then not start a repair in return
    */
   Future<byte[]> get(ChunkId id, boolean healing);
 
   Future<Set<ChunkId>> present(Collection<ChunkId> ids);
 
-  /** Removes those of some chunks that the member itself knows as condemned. */
+  /** Removes the given chunks if the member's own catalogue marks them as garbage. */
   Future<Void> delete(long condemnEpoch, Collection<ChunkId> ids);
 
   Future<List<ChunkId>> list(@Nullable ChunkId after, int limit);

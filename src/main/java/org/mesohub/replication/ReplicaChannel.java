@@ -5,12 +5,12 @@ import org.mesohub.concurrent.AsyncSemaphore;
 /**
  * The channel to one member: its {@code Replica}, with the limits on bytes in flight.
  *
- * @param replica what it stores
- * @param puts bytes of puts that may be under way
- * @param reads bytes of reads that may be under way
+ * @param replica the member's store
+ * @param puts limits the bytes of puts in flight
+ * @param reads limits the bytes of reads in flight
  */
 record ReplicaChannel(Replica replica, AsyncSemaphore puts, AsyncSemaphore reads) {
-  /** Reads under way to one member, each of which may bring a chunk of any size. */
+  /** Maximum concurrent reads from one member; each is charged as a chunk of maximum size. */
   private static final int READS_MAX = 16;
 
   static ReplicaChannel to(Replica replica, ReplicationLimits limits) {

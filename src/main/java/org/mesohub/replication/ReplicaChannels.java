@@ -25,13 +25,14 @@ final class ReplicaChannels {
   private final LocalChunks local;
   private final Supplier<? extends List<? extends Replica>> others;
   private final ReplicationLimits limits;
-  private volatile Known known = new Known(null, Map.of());
+  private volatile Snapshot snapshot = new Snapshot(null, Map.of());
 
-  /** Members and the ways to them, which change together. */
-  private record Known(@Nullable Members members, Map<String, ReplicaChannel> lanes) {}
+  /** The members and their channels, which are replaced atomically. */
+  private record Snapshot(@Nullable Members members, Map<String, ReplicaChannel> channels) {}
 
   /**
-   * @param others what the other members of now store; told of a change before this is
+   * @param others supplies the other members' stores; must see a membership change before this
+   *     object does
    */
   ReplicaChannels(
       Membership membership,
@@ -41,50 +42,50 @@ final class ReplicaChannels {
     this.local = local;
     this.others = others;
     this.limits = limits;
-    membership.onChange(this::become);
+    membership.onChange(this::onMembershipChange);
   }
 
-  private void become(Members members) {
-    Map<String, ReplicaChannel> before = known.lanes;
-    Map<String, ReplicaChannel> now = new LinkedHashMap<>();
+  private void onMembershipChange(Members members) {
+    Map<String, ReplicaChannel> before = snapshot.channels;
+    Map<String, ReplicaChannel> updated = new LinkedHashMap<>();
     List<Replica> replicas = new ArrayList<>();
     replicas.add(local);
     replicas.addAll(others.get());
     for (Replica replica : replicas) {
       ReplicaChannel old = before.get(replica.member().id());
-      now.put(
+      updated.put(
           replica.member().id(),
           old != null && old.replica().equals(replica) ? old : ReplicaChannel.to(replica, limits));
     }
-    known = new Known(members, now);
+    snapshot = new Snapshot(members, updated);
   }
 
-  /** The members that the ways lead to. */
+  /** The membership for which the current channels were built. */
   Members members() {
-    Members members = known.members;
+    Members members = snapshot.members;
     if (members == null) {
-      throw new IllegalStateException("the members are told when this is made");
+      throw new IllegalStateException("the membership listener has not run yet");
     }
     return members;
   }
 
   List<ReplicaChannel> all() {
-    return List.copyOf(known.lanes.values());
+    return List.copyOf(snapshot.channels.values());
   }
 
   @Nullable ReplicaChannel find(String id) {
-    return known.lanes.get(id);
+    return snapshot.channels.get(id);
   }
 
-  /** The way to a member; one that has gone meanwhile does not answer. */
+  /** The channel to a member; if the member was removed, every call on it fails. */
   ReplicaChannel to(Member member) {
-    ReplicaChannel lane = find(member.id());
-    return lane == null ? ReplicaChannel.to(new Gone(member), limits) : lane;
+    ReplicaChannel channel = find(member.id());
+    return channel == null ? ReplicaChannel.to(new RemovedMember(member), limits) : channel;
   }
 
-  /** A member that is none any more. */
-  private record Gone(Member member) implements Replica {
-    private <T> Future<T> gone() {
+  /** The store of a former member, which fails every call as UNAVAILABLE. */
+  private record RemovedMember(Member member) implements Replica {
+    private <T> Future<T> unavailable() {
       return Future.failedFuture(
           new StoreException(
               Reason.UNAVAILABLE, member.id() + " is no longer a member of this cluster", null));
@@ -92,37 +93,37 @@ final class ReplicaChannels {
 
     @Override
     public Future<Void> put(long condemnEpoch, List<Blob> chunks) {
-      return gone();
+      return unavailable();
     }
 
     @Override
     public Future<Void> replace(long condemnEpoch, Blob chunk) {
-      return gone();
+      return unavailable();
     }
 
     @Override
     public Future<byte[]> get(ChunkId id, boolean healing) {
-      return gone();
+      return unavailable();
     }
 
     @Override
     public Future<Set<ChunkId>> present(Collection<ChunkId> ids) {
-      return gone();
+      return unavailable();
     }
 
     @Override
     public Future<Void> delete(long condemnEpoch, Collection<ChunkId> ids) {
-      return gone();
+      return unavailable();
     }
 
     @Override
     public Future<List<ChunkId>> list(@Nullable ChunkId after, int limit) {
-      return gone();
+      return unavailable();
     }
 
     @Override
     public Future<ReplicaStat> stat() {
-      return gone();
+      return unavailable();
     }
   }
 }

@@ -14,17 +14,17 @@ final class ReplicaErrors {
     return new StoreException(Reason.UNAVAILABLE, message, null);
   }
 
-  /** A failure as one of a store; what is none means that the store does not work. */
+  /** Converts any failure to a {@code StoreException}; other types become UNAVAILABLE. */
   static StoreException of(Throwable cause) {
-    return cause instanceof StoreException known
-        ? known
+    return cause instanceof StoreException storeError
+        ? storeError
         : new StoreException(Reason.UNAVAILABLE, String.valueOf(cause.getMessage()), cause);
   }
 
-  /** What the peer is told. */
+  /** The gRPC status with which a failure is returned to the calling member. */
   static StatusException status(Throwable cause) {
-    if (cause instanceof StatusException told) {
-      return told;
+    if (cause instanceof StatusException statusError) {
+      return statusError;
     }
     if (cause instanceof IllegalArgumentException) {
       return new StatusException(GrpcStatus.INVALID_ARGUMENT, String.valueOf(cause.getMessage()));
@@ -41,8 +41,8 @@ final class ReplicaErrors {
     return new StatusException(status, String.valueOf(failure.getMessage()));
   }
 
-  /** What a peer told. */
-  static StoreException told(String member, GrpcStatus status, @Nullable String text) {
+  /** Converts the error status that a member returned. */
+  static StoreException fromStatus(String member, GrpcStatus status, @Nullable String text) {
     Reason reason =
         switch (status) {
           case NOT_FOUND -> Reason.NOT_FOUND;
@@ -51,7 +51,7 @@ final class ReplicaErrors {
           case FAILED_PRECONDITION -> Reason.FOREIGN;
           default -> Reason.UNAVAILABLE;
         };
-    String words = text == null || text.isEmpty() ? status.name() : text;
-    return new StoreException(reason, "member " + member + ": " + words, null);
+    String message = text == null || text.isEmpty() ? status.name() : text;
+    return new StoreException(reason, "member " + member + ": " + message, null);
   }
 }

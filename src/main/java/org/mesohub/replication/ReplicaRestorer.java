@@ -17,39 +17,39 @@ final class ReplicaRestorer {
 
   private final LocalChunks local;
   private final ReplicationCounters counters;
-  private final Map<ChunkId, Future<Boolean>> underWay = new ConcurrentHashMap<>();
+  private final Map<ChunkId, Future<Boolean>> inFlight = new ConcurrentHashMap<>();
 
   ReplicaRestorer(LocalChunks local, ReplicationCounters counters) {
     this.local = local;
     this.counters = counters;
   }
 
-  /** See {@link ReplicatedChunkStore#heal}; all who ask meanwhile share one fetch. */
+  /** Implements {@link ReplicatedChunkStore#heal}; concurrent calls for an id share one fetch. */
   Future<Boolean> heal(ChunkId id, Supplier<Future<HedgedChunkRead.Found>> fetch) {
     Promise<Boolean> healed = Promise.promise();
-    Future<Boolean> before = underWay.putIfAbsent(id, healed.future());
-    if (before != null) {
-      return before;
+    Future<Boolean> existing = inFlight.putIfAbsent(id, healed.future());
+    if (existing != null) {
+      return existing;
     }
     Futures.attempt(fetch)
         .compose(found -> restore(new Blob(id, found.bytes()), true))
         .map(true)
-        .recover(failure -> unhealed(id, failure))
-        .andThen(done -> underWay.remove(id))
+        .recover(failure -> onHealFailure(id, failure))
+        .andThen(done -> inFlight.remove(id))
         .onComplete(healed);
     return healed.future();
   }
 
-  /** Others may have removed a chunk that is to go before this node does. */
-  private Future<Boolean> unhealed(ChunkId id, Throwable failure) {
-    if (local.isToGo(id)) {
+  /** Ignores the failure if the chunk is pending removal: others may have removed it first. */
+  private Future<Boolean> onHealFailure(ChunkId id, Throwable failure) {
+    if (local.isPendingRemoval(id)) {
       return Future.succeededFuture(true);
     }
     LOG.warn("corrupt chunk {} could not be repaired: {}", id, failure.getMessage());
     return Future.failedFuture(failure);
   }
 
-  /** As {@link LocalChunks#restore}, counted and told. */
+  /** Calls {@link LocalChunks#restore}, and counts and logs a restored replica. */
   Future<Boolean> restore(Blob chunk, boolean corrupt) {
     return Futures.attempt(() -> local.restore(chunk, corrupt))
         .onSuccess(

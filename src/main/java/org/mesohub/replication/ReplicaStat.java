@@ -1,13 +1,13 @@
 package org.mesohub.replication;
 
 /**
- * How the store of a member does.
+ * The capacity and health of a member's store.
  *
- * @param freeBytes bytes its disk can still take; -1 when nobody can tell
- * @param capacityBytes bytes it may store in all; -1 without a limit
- * @param usedBytes bytes in use of the capacity
- * @param takesChunks whether new chunks may be put there
- * @param problem why the store does not work, in words for the operator; empty while it does
+ * @param freeBytes free disk space; -1 if unknown
+ * @param capacityBytes the store's size limit; -1 for none
+ * @param usedBytes bytes that count against the limit
+ * @param takesChunks whether the store accepts new chunks
+ * @param problem the store's fault, worded for the operator; empty if it is healthy
  */
 public record ReplicaStat(
     long freeBytes, long capacityBytes, long usedBytes, boolean takesChunks, String problem) {}

@@ -33,35 +33,36 @@ import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
 
 /**
- * Chunks of a cluster: each on several members, chosen by {@link Placement}.
+ * The cluster's chunk store, which replicates each chunk to the members chosen by {@link
+ * Placement}.
  *
  * <ul>
- *   <li>A put succeeds when a majority of the replicas of each chunk are durable. The others get
- *       theirs in the background, or from repair. Where too few of its members answer, the next
- *       ones take it.
- *   <li>A read takes this node's own replica or that of any other member, verified, and stores here
- *       again what was missing or corrupt.
- *   <li>A removal reaches the members that answer; what others keep is found again later.
- *   <li>{@link #count}, {@link #compact} and {@link #probe} are about this node.
+ *   <li>A put succeeds when a majority of each chunk's replicas is durable. The rest are written in
+ *       the background or by repair. If too few of a chunk's members respond, the next in its
+ *       ranking substitute.
+ *   <li>A read returns a verified replica, preferably the local one, and restores a missing or
+ *       corrupt local replica (read repair).
+ *   <li>A delete reaches the responsive members; garbage left on others is found again later.
+ *   <li>{@link #count}, {@link #compact} and {@link #probe} apply to this node only.
  * </ul>
  */
 public final class ReplicatedChunkStore implements ChunkStore {
 
-  /** Chunks being stored here again at once; a read that finds more leaves them to repair. */
+  /** Maximum concurrent read repairs; further ones are left to background repair. */
   private static final int RESTORES_MAX = 4;
 
   private final Vertx vertx;
   private final LocalChunks local;
-  private final ReplicaChannels lanes;
+  private final ReplicaChannels channels;
   private final Holders holders;
   private final ReplicationLimits limits;
   private final ReplicationCounters counters;
-  private final ReplicaRestorer healing;
+  private final ReplicaRestorer restorer;
   private final Semaphore restores = new Semaphore(RESTORES_MAX);
   private final InFlightOperations puts;
 
   /**
-   * @param holders members that are to hold chunks
+   * @param holders the members that should hold replicas
    */
   public ReplicatedChunkStore(
       Vertx vertx,
@@ -83,28 +84,27 @@ public final class ReplicatedChunkStore implements ChunkStore {
   private ReplicatedChunkStore(
       Vertx vertx,
       LocalChunks local,
-      ReplicaChannels lanes,
+      ReplicaChannels channels,
       Holders holders,
       ReplicationLimits limits,
       ReplicationCounters counters,
       InFlightOperations puts) {
     this.vertx = vertx;
     this.local = local;
-    this.healing = new ReplicaRestorer(local, counters);
-    this.lanes = lanes;
+    this.restorer = new ReplicaRestorer(local, counters);
+    this.channels = channels;
     this.holders = holders;
     this.limits = limits;
     this.counters = counters;
     this.puts = puts;
   }
 
-  /** The same chunks, for work that has to write before it can free space: see {@link Reserve}. */
+  /** A view that may use reserved disk space, for work that must write before it frees space. */
   public ChunkStore inReserve() {
     return new ReplicatedChunkStore(
-        vertx, local, lanes, new Reserve(holders, limits), limits, counters, puts);
+        vertx, local, channels, new Reserve(holders, limits), limits, counters, puts);
   }
 
-  /** What was done so far. */
   public ReplicationCounters counters() {
     return counters;
   }
@@ -113,40 +113,39 @@ public final class ReplicatedChunkStore implements ChunkStore {
     return limits;
   }
 
-  /** Members as this node knows them now. */
+  /** This node's current view of the membership. */
   Members members() {
-    return lanes.members();
+    return channels.members();
   }
 
   /** Members that hold chunks, full ones included. */
-  Collection<Member> holding() {
+  Collection<Member> holders() {
     return holders.all();
   }
 
-  /** Members that take new chunks. */
-  Collection<Member> takers() {
+  Collection<Member> writableMembers() {
     return holders.taking();
   }
 
-  /** What each member stores, this one first. */
+  /** The stores of all members, the local one first. */
   List<Replica> replicas() {
-    return lanes.all().stream().map(ReplicaChannel::replica).toList();
+    return channels.all().stream().map(ReplicaChannel::replica).toList();
   }
 
-  /** Gives chunks to one member that lacks them. */
+  /** Writes chunks to a single member, without a quorum. */
   Future<Void> copy(Member to, List<Blob> chunks) {
-    return lanes.to(to).replica().put(local.condemnEpoch(), chunks);
+    return channels.to(to).replica().put(local.condemnEpoch(), chunks);
   }
 
-  /** Completes when all puts that are under way now have succeeded or failed. */
+  /** Completes when all puts now in flight have succeeded or failed. */
   Future<Void> settled() {
     return puts.settled();
   }
 
-  /** Bytes of puts that can be under way to a member beside those that are. */
-  long freeTo(String member) {
-    ReplicaChannel lane = lanes.find(member);
-    return lane == null ? 0 : lane.puts().free();
+  /** The unused part of a member's limit on put bytes in flight. */
+  long freePutBytes(String member) {
+    ReplicaChannel channel = channels.find(member);
+    return channel == null ? 0 : channel.puts().free();
   }
 
   @Override
@@ -162,7 +161,8 @@ public final class ReplicatedChunkStore implements ChunkStore {
         () -> send(List.of(chunk), (replica, one) -> replica.replace(epoch, one.get(0))));
   }
 
-  private Future<Void> send(List<Blob> chunks, BiFunction<Replica, List<Blob>, Future<Void>> way) {
+  private Future<Void> send(
+      List<Blob> chunks, BiFunction<Replica, List<Blob>, Future<Void>> write) {
     Map<ChunkId, Blob> distinct = new LinkedHashMap<>();
     for (Blob chunk : chunks) {
       if (chunk.bytes().length > ReplicationLimits.CHUNK_BYTES_MAX) {
@@ -173,124 +173,133 @@ public final class ReplicatedChunkStore implements ChunkStore {
       distinct.put(chunk.id(), chunk);
     }
     int quorum = limits.quorum(holders.all());
-    Collection<Member> taking = holders.taking();
+    Collection<Member> writable = holders.taking();
     Optional<String> shortage = holders.shortage(quorum);
-    if (shortage.isPresent() || taking.size() < quorum) {
-      String why = shortage.orElse("too few members accept chunks") + ": free space or add a node";
-      return Future.failedFuture(new StoreException(Reason.FULL, why, null));
+    if (shortage.isPresent() || writable.size() < quorum) {
+      String message =
+          shortage.orElse("too few members accept chunks") + ": free space or add a node";
+      return Future.failedFuture(new StoreException(Reason.FULL, message, null));
     }
     Map<ChunkId, Integer> replicas = new HashMap<>();
-    Map<ReplicaChannel, List<Blob>> wanted = new LinkedHashMap<>();
+    Map<ReplicaChannel, List<Blob>> chunksByChannel = new LinkedHashMap<>();
     for (Blob chunk : distinct.values()) {
       List<Member> chosen =
-          Placement.targets(chunk.id(), taking, limits.factor(), quorum, holders::answers);
+          Placement.targets(chunk.id(), writable, limits.factor(), quorum, holders::answers);
       replicas.put(chunk.id(), chosen.size());
       chosen.forEach(
-          member -> wanted.computeIfAbsent(lanes.to(member), l -> new ArrayList<>()).add(chunk));
+          member ->
+              chunksByChannel
+                  .computeIfAbsent(channels.to(member), l -> new ArrayList<>())
+                  .add(chunk));
     }
-    return onCaller(
-        new ReplicatedPut(new WriteQuorumTracker(quorum, replicas), way, counters)
-            .start(vertx, wanted, limits.putMs()));
+    return onCallerContext(
+        new ReplicatedPut(new WriteQuorumTracker(quorum, replicas), write, counters)
+            .start(vertx, chunksByChannel, limits.putMs()));
   }
 
   @Override
   public Future<byte[]> get(ChunkId id) {
     List<ReplicaChannel> order = new ArrayList<>();
-    order.add(lanes.to(lanes.members().self()));
+    order.add(channels.to(channels.members().self()));
     order.addAll(others(id));
-    return onCaller(
+    return onCallerContext(
         new HedgedChunkRead(vertx, id, order, false, limits.hedgeMs(), counters)
             .start()
             .map(
                 found -> {
-                  noteRead(id, found);
+                  repairAfterRead(id, found);
                   return found.bytes();
                 }));
   }
 
-  private void noteRead(ChunkId id, HedgedChunkRead.Found found) {
-    if (found.from().equals(lanes.members().selfId())) {
+  private void repairAfterRead(ChunkId id, HedgedChunkRead.Found found) {
+    if (found.from().equals(channels.members().selfId())) {
       return;
     }
     counters.remoteReads().increment();
-    StoreException own = found.failures().get(lanes.members().selfId());
-    if (own != null
-        && (own.reason() == Reason.CORRUPT || (own.reason() == Reason.NOT_FOUND && belongsHere(id)))
+    StoreException localFailure = found.failures().get(channels.members().selfId());
+    if (localFailure != null
+        && (localFailure.reason() == Reason.CORRUPT
+            || (localFailure.reason() == Reason.NOT_FOUND && belongsHere(id)))
         && restores.tryAcquire()) {
-      healing
-          .restore(new Blob(id, found.bytes()), own.reason() == Reason.CORRUPT)
+      restorer
+          .restore(new Blob(id, found.bytes()), localFailure.reason() == Reason.CORRUPT)
           .onComplete(done -> restores.release());
     }
   }
 
   private boolean belongsHere(ChunkId id) {
     return Placement.replicas(id, holders.taking(), limits.factor())
-        .contains(lanes.members().self());
+        .contains(channels.members().self());
   }
 
   /**
-   * Fetches a chunk that is corrupt here from another member; gives whether the damage is over: it
-   * is whole again, or is to go anyway. Fails for a chunk that no other member has, which stays as
-   * it is.
+   * Replaces a corrupt local replica with another member's. Returns true once it is restored, or if
+   * its removal is pending. Fails, changing nothing, if no other member can supply the chunk.
    */
   public Future<Boolean> heal(ChunkId id) {
-    return healing.heal(
+    return restorer.heal(
         id,
         () -> new HedgedChunkRead(vertx, id, others(id), true, limits.hedgeMs(), counters).start());
   }
 
-  /** Those of the ids that are known to be durable: a quorum of members has them. */
+  /** The given ids that are known to be durable on a quorum of members. */
   @Override
   public Future<Set<ChunkId>> present(Collection<ChunkId> ids) {
-    Set<String> holding = holders.all().stream().map(Member::id).collect(Collectors.toSet());
-    return present(ids, holding::contains, limits.quorum(holding));
+    Set<String> holderIds = holders.all().stream().map(Member::id).collect(Collectors.toSet());
+    return present(ids, holderIds::contains, limits.quorum(holderIds));
   }
 
-  /** Those of the ids that some member has which answers. */
+  /** The given ids that at least one responsive member stores. */
   public Future<Set<ChunkId>> presentAnywhere(Collection<ChunkId> ids) {
     return present(ids, member -> true, 1);
   }
 
   private Future<Set<ChunkId>> present(
-      Collection<ChunkId> ids, Predicate<String> asked, int quorum) {
+      Collection<ChunkId> ids, Predicate<String> targets, int quorum) {
     Map<ChunkId, Integer> counts = new HashMap<>();
-    return onCaller(
-        askAll(
-                lane ->
+    return onCallerContext(
+        broadcast(
+                channel ->
                     Futures.oneByOne(
-                        asked.test(lane.id()) ? messages(ids) : List.of(),
+                        targets.test(channel.id()) ? messages(ids) : List.of(),
                         part ->
-                            lane.replica()
+                            channel
+                                .replica()
                                 .present(part)
                                 .map(
-                                    here -> {
+                                    stored -> {
                                       synchronized (counts) {
-                                        here.forEach(id -> counts.merge(id, 1, Integer::sum));
+                                        stored.forEach(id -> counts.merge(id, 1, Integer::sum));
                                       }
                                       return null;
                                     })))
             .map(
-                answered ->
+                failures ->
                     counts.entrySet().stream()
                         .filter(entry -> entry.getValue() >= quorum)
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toSet())));
   }
 
-  /** Removes what is condemned on every member that answers; this one has to. */
+  /** Removes marked garbage on every responsive member; fails only if the local delete fails. */
   @Override
   public Future<Void> delete(Collection<ChunkId> ids) {
     long epoch = local.condemnEpoch();
-    return onCaller(
-        askAll(lane -> Futures.oneByOne(messages(ids), part -> lane.replica().delete(epoch, part)))
+    return onCallerContext(
+        broadcast(
+                channel ->
+                    Futures.oneByOne(messages(ids), part -> channel.replica().delete(epoch, part)))
             .compose(
                 failures -> {
-                  StoreException own = failures.get(lanes.members().selfId());
-                  return own == null ? Future.succeededFuture() : Future.failedFuture(own);
+                  StoreException localFailure = failures.get(channels.members().selfId());
+                  return localFailure == null
+                      ? Future.succeededFuture()
+                      : Future.failedFuture(localFailure);
                 }));
   }
 
-  /** The ids that members have which answer; fails when none does. */
+  /** Lists the union of the ids on responsive members; fails if every member fails. */
   @Override
   public Future<List<ChunkId>> list(@Nullable ChunkId after, int limit) {
     if (limit < 1 || limit > ReplicationLimits.IDS_MAX) {
@@ -298,10 +307,11 @@ public final class ReplicatedChunkStore implements ChunkStore {
           "limit " + limit + " is not in 1.." + ReplicationLimits.IDS_MAX);
     }
     TreeSet<ChunkId> union = new TreeSet<>();
-    return onCaller(
-        askAll(
-                lane ->
-                    lane.replica()
+    return onCallerContext(
+        broadcast(
+                channel ->
+                    channel
+                        .replica()
                         .list(after, limit)
                         .map(
                             ids -> {
@@ -312,9 +322,9 @@ public final class ReplicatedChunkStore implements ChunkStore {
                             }))
             .compose(
                 failures -> {
-                  StoreException own = failures.get(lanes.members().selfId());
-                  return own != null && failures.size() >= lanes.all().size()
-                      ? Future.failedFuture(own)
+                  StoreException localFailure = failures.get(channels.members().selfId());
+                  return localFailure != null && failures.size() >= channels.all().size()
+                      ? Future.failedFuture(localFailure)
                       : Future.succeededFuture(union.stream().limit(limit).toList());
                 }));
   }
@@ -334,32 +344,32 @@ public final class ReplicatedChunkStore implements ChunkStore {
     return local.store().probe();
   }
 
-  /** Asks every member at once; gives the failures of those that failed. */
-  private Future<Map<String, StoreException>> askAll(
-      Function<ReplicaChannel, Future<Void>> question) {
+  /** Sends a request to all members in parallel; returns the failures by member id. */
+  private Future<Map<String, StoreException>> broadcast(
+      Function<ReplicaChannel, Future<Void>> request) {
     Map<String, StoreException> failures = new ConcurrentHashMap<>();
-    List<ReplicaChannel> asked = lanes.all();
-    List<Future<Void>> answers =
-        asked.stream()
+    List<ReplicaChannel> targets = channels.all();
+    List<Future<Void>> responses =
+        targets.stream()
             .map(
-                lane ->
-                    Futures.attempt(() -> question.apply(lane))
+                channel ->
+                    Futures.attempt(() -> request.apply(channel))
                         .otherwise(
                             cause -> {
-                              counters.failed(lane.id());
-                              failures.put(lane.id(), ReplicaErrors.of(cause));
+                              counters.failed(channel.id());
+                              failures.put(channel.id(), ReplicaErrors.of(cause));
                               return null;
                             }))
             .toList();
-    return Future.all(answers).map(failures);
+    return Future.all(responses).map(failures);
   }
 
   private List<ReplicaChannel> others(ChunkId id) {
-    return Placement.ranked(id, lanes.members().others()).stream().map(lanes::to).toList();
+    return Placement.ranked(id, channels.members().others()).stream().map(channels::to).toList();
   }
 
   /** Completes on the Vert.x context of the caller when it has one. */
-  private static <T extends @Nullable Object> Future<T> onCaller(Future<T> future) {
+  private static <T extends @Nullable Object> Future<T> onCallerContext(Future<T> future) {
     Context caller = Vertx.currentContext();
     if (caller == null) {
       return future;
@@ -370,15 +380,15 @@ public final class ReplicatedChunkStore implements ChunkStore {
           if (caller == Vertx.currentContext()) {
             promise.handle(done);
           } else {
-            caller.runOnContext(turn -> promise.handle(done));
+            caller.runOnContext(unused -> promise.handle(done));
           }
         });
     return promise.future();
   }
 
   /**
-   * Members for work that has to write before it can free space. While too few have room for
-   * clients, all take its chunks: they go into what full members keep back.
+   * The holders for work that must write before it can free space. While too few members have space
+   * for clients, all are writable, and full ones use their reserved space.
    */
   private record Reserve(Holders holders, ReplicationLimits limits) implements Holders {
     @Override
@@ -389,9 +399,9 @@ public final class ReplicatedChunkStore implements ChunkStore {
     @Override
     public Collection<Member> taking() {
       Collection<Member> all = holders.all();
-      Collection<Member> taking = holders.taking();
+      Collection<Member> writable = holders.taking();
       int quorum = limits.quorum(all);
-      return taking.size() < quorum || holders.shortage(quorum).isPresent() ? all : taking;
+      return writable.size() < quorum || holders.shortage(quorum).isPresent() ? all : writable;
     }
 
     @Override

@@ -18,27 +18,27 @@ import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException;
 
 /**
- * Sends the chunks of one put to their members. What is under way when the quorum is reached goes
- * on; what still waits for its turn then is left to repair.
+ * A quorum write of the chunks of one put. Once the quorum is reached, batches in flight continue,
+ * and queued batches are left to repair.
  */
 final class ReplicatedPut {
-  /** What a small batch counts for, so that calls are bounded as well as bytes. */
+  /** Minimum charge for a batch, so that the byte limit also bounds the number of calls. */
   private static final int CALL_BYTES = 64 << 10;
 
   private final WriteQuorumTracker quorum;
   private final BiFunction<Replica, List<Blob>, Future<Void>> send;
   private final ReplicationCounters counters;
   private final Promise<Void> result = Promise.promise();
-  private final List<Batch> open = new ArrayList<>();
+  private final List<Batch> outstanding = new ArrayList<>();
 
-  /** Chunks on their way to one member in one message. */
+  /** The chunks of one message to one member. */
   private final class Batch {
-    private final ReplicaChannel lane;
+    private final ReplicaChannel channel;
     private final List<Blob> chunks;
-    private AsyncSemaphore.@Nullable Permit share;
+    private AsyncSemaphore.@Nullable Permit permit;
 
-    private Batch(ReplicaChannel lane, List<Blob> chunks) {
-      this.lane = lane;
+    private Batch(ReplicaChannel channel, List<Blob> chunks) {
+      this.channel = channel;
       this.chunks = chunks;
     }
 
@@ -52,7 +52,7 @@ final class ReplicatedPut {
   }
 
   /**
-   * @param send how a member is given a batch
+   * @param send writes a batch to a member
    */
   ReplicatedPut(
       WriteQuorumTracker quorum,
@@ -63,77 +63,77 @@ final class ReplicatedPut {
     this.counters = counters;
   }
 
-  /** Sends; the future succeeds at the quorum, and fails at the latest after {@code putMs}. */
-  Future<Void> start(Vertx vertx, Map<ReplicaChannel, List<Blob>> wanted, long putMs) {
+  /** Starts the write. It succeeds at the quorum, and fails at the latest after {@code putMs}. */
+  Future<Void> start(Vertx vertx, Map<ReplicaChannel, List<Blob>> chunksByChannel, long putMs) {
     List<Batch> batches = new ArrayList<>();
-    wanted.forEach(
-        (lane, chunks) ->
+    chunksByChannel.forEach(
+        (channel, chunks) ->
             Batching.bySize(
                     chunks,
                     chunk -> chunk.bytes().length,
                     ReplicationLimits.BATCH_BYTES_MAX,
                     ReplicationLimits.BATCH_COUNT_MAX)
-                .forEach(part -> batches.add(new Batch(lane, part))));
+                .forEach(part -> batches.add(new Batch(channel, part))));
     synchronized (this) {
-      open.addAll(batches);
+      outstanding.addAll(batches);
     }
-    long timer = vertx.setTimer(putMs, id -> settle(quorum.overdue()));
+    long timer = vertx.setTimer(putMs, id -> settle(quorum.timeOut()));
     result.future().onComplete(done -> vertx.cancelTimer(timer));
     for (Batch batch : batches) {
-      AsyncSemaphore.Permit share =
-          batch.lane.puts().acquire(batch.bytes(), granted -> begin(batch, granted));
+      AsyncSemaphore.Permit permit =
+          batch.channel.puts().acquire(batch.bytes(), granted -> begin(batch, granted));
       synchronized (this) {
-        batch.share = share;
+        batch.permit = permit;
       }
     }
     settle(quorum.state());
     return result.future();
   }
 
-  private void begin(Batch batch, AsyncSemaphore.Permit share) {
-    Futures.attempt(() -> send.apply(batch.lane.replica(), batch.chunks))
+  private void begin(Batch batch, AsyncSemaphore.Permit permit) {
+    Futures.attempt(() -> send.apply(batch.channel.replica(), batch.chunks))
         .onComplete(
             done -> {
-              share.release();
-              ended(batch, done.succeeded() ? null : ReplicaErrors.of(done.cause()));
+              permit.release();
+              onBatchComplete(batch, done.succeeded() ? null : ReplicaErrors.of(done.cause()));
             });
   }
 
-  private void ended(Batch batch, @Nullable StoreException failure) {
+  private void onBatchComplete(Batch batch, @Nullable StoreException failure) {
     if (failure != null) {
-      counters.failed(batch.lane.id());
+      counters.failed(batch.channel.id());
     }
     State state =
         failure == null
             ? quorum.durable(batch.ids())
-            : quorum.failed(batch.lane.id(), batch.ids(), failure);
+            : quorum.failed(batch.channel.id(), batch.ids(), failure);
     settle(state);
     close(batch);
   }
 
-  /** Answers once it is decided, and lets nothing wait any more. */
+  /** Once the outcome is decided, completes the result and cancels the queued batches. */
   private void settle(State state) {
     switch (state) {
       case OPEN -> {}
       case DURABLE -> {
         result.tryComplete();
-        withdraw();
+        cancelQueued();
       }
       case FAILED -> {
-        result.tryFail(quorum.failure(silent()));
-        withdraw();
+        result.tryFail(quorum.failure(outstandingMembers()));
+        cancelQueued();
       }
     }
   }
 
-  private void withdraw() {
+  private void cancelQueued() {
     List<Batch> waiting;
     synchronized (this) {
-      waiting = open.stream().filter(batch -> batch.share != null).toList();
+      waiting = outstanding.stream().filter(batch -> batch.permit != null).toList();
     }
     for (Batch batch : waiting) {
-      AsyncSemaphore.Permit share = batch.share;
-      if (share != null && share.withdraw()) {
+      AsyncSemaphore.Permit permit = batch.permit;
+      if (permit != null && permit.withdraw()) {
         close(batch);
       }
     }
@@ -141,8 +141,8 @@ final class ReplicatedPut {
 
   private void close(Batch batch) {
     synchronized (this) {
-      open.remove(batch);
-      if (!open.isEmpty()) {
+      outstanding.remove(batch);
+      if (!outstanding.isEmpty()) {
         return;
       }
     }
@@ -153,9 +153,9 @@ final class ReplicatedPut {
     }
   }
 
-  private synchronized TreeSet<String> silent() {
+  private synchronized TreeSet<String> outstandingMembers() {
     var members = new TreeSet<String>();
-    open.forEach(batch -> members.add(batch.lane.id()));
+    outstanding.forEach(batch -> members.add(batch.channel.id()));
     return members;
   }
 }

@@ -5,13 +5,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What replication has done since the node started.
+ * The counters of chunk replication since the node started.
  *
- * @param replicated chunks put that all their replicas have
- * @param underReplicated chunks put that some of their replicas lack, left to repair
- * @param readRepairs chunks stored here again because a read found them missing or corrupt
- * @param remoteReads chunks that another member had to give
- * @param failures calls that failed, by member; what a member rightly does not have is no failure
+ * @param replicated chunks written to all their replicas
+ * @param underReplicated chunks written to a quorum but not to all replicas, and left to repair
+ * @param readRepairs missing or corrupt local replicas that were restored
+ * @param remoteReads chunks read from another member
+ * @param failures failed calls by member, excluding reads of chunks that it does not store
  */
 public record ReplicationCounters(
     LongAdder replicated,

@@ -3,16 +3,16 @@ package org.mesohub.replication;
 import java.util.Collection;
 
 /**
- * How chunks are replicated, and how long and how much is waited for.
+ * The replication factor, timeouts and flow-control limits of chunk replication.
  *
- * @param factor replicas of a chunk; all members when they are fewer
- * @param callMs deadline of one call to another member, and of its way there
- * @param putMs deadline of a whole put, waiting for its turn included
- * @param connectMs longest wait for a connection
- * @param catalogueMs how long a member waits for its catalogue to know what a sender knows
- * @param hedgeMs a read that has no answer by then asks the next member as well
- * @param inFlightBytes bytes of puts under way to one member; a put that reached its quorum leaves
- *     the rest of its copies to repair when they do not fit
+ * @param factor replicas per chunk, capped at the number of members
+ * @param callMs timeout of one call to another member, including connecting
+ * @param putMs timeout of an entire put, including queueing
+ * @param connectMs connection timeout
+ * @param catalogueMs how long a member waits for its catalogue to catch up with a sender's
+ * @param hedgeMs delay after which a read is also sent to the next member
+ * @param inFlightBytes limit on put bytes in flight to one member; replicas that are still queued
+ *     when a put reaches its quorum are left to repair
  */
 public record ReplicationLimits(
     int factor,
@@ -22,22 +22,21 @@ public record ReplicationLimits(
     long catalogueMs,
     long hedgeMs,
     long inFlightBytes) {
-  /** Bytes of chunks in one message. */
+  /** Maximum total size of the chunks in one message. */
   static final int BATCH_BYTES_MAX = 4 << 20;
 
-  /** Chunks in one message. */
+  /** Maximum number of chunks in one message. */
   static final int BATCH_COUNT_MAX = 1_000;
 
-  /** Largest chunk. */
   static final int CHUNK_BYTES_MAX = 2 << 20;
 
-  /** A batch with its ids, or a page of the longest list of ids. */
+  /** Maximum message size; fits a full batch with its ids, or the longest list of ids. */
   public static final int MESSAGE_BYTES_MAX = 5 << 20;
 
-  /** Ids of one listing or question. */
+  /** Maximum number of ids in one request or response. */
   static final int IDS_MAX = 100_000;
 
-  /** What fits loopback and a campus network; four batches under way to each member. */
+  /** The defaults, for loopback or a campus network: four batches in flight per member. */
   public static final ReplicationLimits USUAL =
       new ReplicationLimits(3, 10_000, 15_000, 1_000, 5_000, 500, 16 << 20);
 
@@ -54,7 +53,7 @@ public record ReplicationLimits(
     }
   }
 
-  /** Replicas that must be durable before a put succeeds: a majority of those wanted. */
+  /** The write quorum: a majority of the effective replication factor. */
   public int quorum(Collection<?> members) {
     return Math.min(factor, members.size()) / 2 + 1;
   }

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads every chunk of this node again and again, hashes it, and has what is corrupt, or named
- * without being there, fetched from another member. A corrupt chunk that nobody else has stays, to
- * be told from one that never was. After a round, copies go that other members keep.
+ * Periodically verifies the hash of every local chunk, and restores corrupt or listed but missing
+ * ones from another member. A corrupt chunk without another replica stays, so that it can be
+ * distinguished from one that never existed. Excess replicas are removed after each round.
  */
 public final class Scrub implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scrub.class);
@@ -33,23 +33,23 @@ public final class Scrub implements AutoCloseable {
   /** Pause between two rounds. */
   private static final Duration PAUSE = Duration.ofDays(1);
 
-  /** Pause before the first one: a node that has just started has other things to do. */
+  /** Delay before the first round, so that it does not compete with start-up. */
   private static final Duration FIRST_PAUSE = Duration.ofMinutes(10);
 
-  /** So many chunks in a row that cannot be read are no damage: the database does not answer. */
-  private static final int UNREAD_MAX = 8;
+  /** This many consecutive read errors abort a round: they indicate an outage, not damage. */
+  private static final int CONSECUTIVE_FAILURES_MAX = 8;
 
-  /** Rate at which chunks are read, bytes a second. */
+  /** Rate limit of reading. */
   private static final long BYTES_PER_SECOND = 16L << 20;
 
-  /** Chunks that are being fetched at once: each waits for another node, and for a sync. */
+  /** Maximum concurrent repairs; each waits for another node and for a sync. */
   private static final int HEALING_MAX = 8;
 
   private static final int PAGE = 256;
   private static final long TIMEOUT_MS = 60_000;
 
-  /** What a chunk costs beside its bytes, so that small ones are throttled as well. */
-  private static final int CHUNK_BYTES = 1_024;
+  /** Fixed throttle cost per chunk, so that small chunks are throttled too. */
+  private static final int CHUNK_OVERHEAD_BYTES = 1_024;
 
   private final ChunkStore local;
   private final Function<ChunkId, Future<Boolean>> heal;
@@ -59,39 +59,40 @@ public final class Scrub implements AutoCloseable {
   private volatile Outcome outcome = new Outcome(0, 0, 0, 0);
   private Outcome total = outcome;
   private final Deque<Future<Boolean>> healing = new ArrayDeque<>();
-  private int unread;
-  private int unreadInRow;
+  private int readFailures;
+  private int consecutiveFailures;
   private volatile Rounds rounds = new Rounds(0, false, "");
 
   /**
-   * How far a round is or was.
+   * The counters of a running or finished round.
    *
    * @param chunks chunks read
-   * @param bytes their bytes, of those that were whole
-   * @param corrupt chunks that were not
-   * @param healed those of them that are again
+   * @param bytes total size of the intact chunks
+   * @param corrupt corrupt chunks found
+   * @param healed corrupt chunks repaired
    */
   public record Outcome(long chunks, long bytes, long corrupt, long healed) {
-    private Outcome plus(Outcome more) {
+    private Outcome plus(Outcome other) {
       return new Outcome(
-          chunks + more.chunks, bytes + more.bytes, corrupt + more.corrupt, healed + more.healed);
+          chunks + other.chunks,
+          bytes + other.bytes,
+          corrupt + other.corrupt,
+          healed + other.healed);
     }
   }
 
   /**
-   * The rounds so far.
+   * The status of the rounds since the node started.
    *
-   * @param begun their number, the one that runs included
-   * @param failure why the last one ended early or what it could not read; empty when it read all
+   * @param begun number of rounds started, including a running one
+   * @param failure why the last round was aborted or incomplete; empty if it read every chunk
    */
   public record Rounds(long begun, boolean running, String failure) {}
 
   /**
    * @param local the database of this node
-   * @param heal fetches a chunk that is corrupt here; {@link ReplicatedChunkStore#heal} in a
-   *     cluster
-   * @param afterRound what follows a round that came to its end; {@link Surplus#remove} in a
-   *     cluster
+   * @param heal repairs a corrupt local chunk; {@link ReplicatedChunkStore#heal} in a cluster
+   * @param afterRound runs after each completed round; {@link Surplus#remove} in a cluster
    */
   public Scrub(ChunkStore local, Function<ChunkId, Future<Boolean>> heal, Runnable afterRound) {
     this(local, heal, afterRound, BYTES_PER_SECOND);
@@ -108,12 +109,12 @@ public final class Scrub implements AutoCloseable {
     this.throttle = new Throttle(bytesPerSecond, System::nanoTime, StoreFutures::sleep);
   }
 
-  /** Scrubs by itself from now on, once a day. */
+  /** Schedules a daily round. */
   public void start() {
     thread.scheduleWithFixedDelay(
         () -> {
-          if (begun()) {
-            read();
+          if (tryBeginRound()) {
+            runRound();
           }
         },
         FIRST_PAUSE.toSeconds(),
@@ -121,20 +122,20 @@ public final class Scrub implements AutoCloseable {
         TimeUnit.SECONDS);
   }
 
-  private synchronized boolean begun() {
-    boolean mine = !rounds.running;
-    if (mine) {
+  private synchronized boolean tryBeginRound() {
+    boolean idle = !rounds.running;
+    if (idle) {
       outcome = new Outcome(0, 0, 0, 0);
       rounds = new Rounds(rounds.begun + 1, true, "");
     }
-    return mine;
+    return idle;
   }
 
-  /** Begins a round unless one is under way; gives the rounds as they are then. */
+  /** Starts a round unless one is running; returns the resulting status. */
   public synchronized Rounds begin() {
-    if (begun()) {
+    if (tryBeginRound()) {
       try {
-        thread.execute(this::read);
+        thread.execute(this::runRound);
       } catch (RejectedExecutionException e) {
         rounds = new Rounds(rounds.begun, false, "the node is shutting down");
       }
@@ -142,22 +143,21 @@ public final class Scrub implements AutoCloseable {
     return rounds;
   }
 
-  /** The rounds so far. */
   public Rounds rounds() {
     return rounds;
   }
 
-  /** All rounds together. */
+  /** The sum of the counters of all rounds, including a running one. */
   public synchronized Outcome total() {
     return rounds.running ? total.plus(outcome) : total;
   }
 
-  /** The round under way, or the last one. */
+  /** The counters of the current round, or of the last one if none is running. */
   public Outcome outcome() {
     return outcome;
   }
 
-  private void read() {
+  private void runRound() {
     String failure = "";
     try {
       failure = readAll();
@@ -173,12 +173,12 @@ public final class Scrub implements AutoCloseable {
   }
 
   /**
-   * Begins anywhere and comes round to there: a node that is often started anew would never read
-   * the last chunks. Gives what could not be read.
+   * Scans from a random id and wraps around, so that a node that restarts often still covers all
+   * chunks. Returns a message about unreadable chunks; empty if there were none.
    */
   private String readAll() {
-    unread = 0;
-    unreadInRow = 0;
+    readFailures = 0;
+    consecutiveFailures = 0;
     healing.clear();
     byte[] hash = new byte[ChunkId.BYTES];
     ThreadLocalRandom.current().nextBytes(hash);
@@ -186,7 +186,9 @@ public final class Scrub implements AutoCloseable {
     readBetween(first, null);
     readBetween(null, first);
     awaitHealing(0);
-    return unread == 0 ? "" : unread + " chunks could not be read: see the log, check the disk";
+    return readFailures == 0
+        ? ""
+        : readFailures + " chunks could not be read: see the log, check the disk";
   }
 
   private void readBetween(@Nullable ChunkId above, @Nullable ChunkId last) {
@@ -210,11 +212,11 @@ public final class Scrub implements AutoCloseable {
     Outcome before = outcome;
     try {
       byte[] bytes = StoreFutures.await(local.get(id), TIMEOUT_MS);
-      unreadInRow = 0;
+      consecutiveFailures = 0;
       outcome =
           new Outcome(
               before.chunks + 1, before.bytes + bytes.length, before.corrupt, before.healed);
-      throttle.done(CHUNK_BYTES + bytes.length);
+      throttle.done(CHUNK_OVERHEAD_BYTES + bytes.length);
     } catch (StoreException e) {
       if (e.reason() == Reason.CORRUPT) {
         LOG.warn("{}", e.getMessage());
@@ -222,40 +224,40 @@ public final class Scrub implements AutoCloseable {
         healing.add(Futures.attempt(() -> heal.apply(id)));
         awaitHealing(HEALING_MAX - 1);
       } else if (e.reason() != Reason.NOT_FOUND) {
-        passBy(id, e);
-      } else if (isHealed(() -> restored(id))) {
+        skipUnreadable(id, e);
+      } else if (isHealed(() -> restoreIfListed(id))) {
         outcome =
             new Outcome(before.chunks + 1, before.bytes, before.corrupt + 1, before.healed + 1);
       }
     }
   }
 
-  /** Waits until so many chunks at most are being healed, and counts those that are. */
-  private void awaitHealing(int left) {
-    while (healing.size() > left) {
+  /** Waits until at most {@code inFlightMax} repairs remain, and counts the successful ones. */
+  private void awaitHealing(int inFlightMax) {
+    while (healing.size() > inFlightMax) {
       if (isHealed(healing::remove)) {
         outcome = outcome.plus(new Outcome(0, 0, 0, 1));
       }
     }
   }
 
-  private void passBy(ChunkId id, StoreException failure) {
-    unread++;
-    unreadInRow++;
-    if (Thread.currentThread().isInterrupted() || unreadInRow == UNREAD_MAX) {
+  private void skipUnreadable(ChunkId id, StoreException failure) {
+    readFailures++;
+    consecutiveFailures++;
+    if (Thread.currentThread().isInterrupted() || consecutiveFailures == CONSECUTIVE_FAILURES_MAX) {
       throw failure;
     }
     LOG.warn("chunk {} cannot be read: {}", id, failure.getMessage());
   }
 
   /**
-   * Fetches a chunk that is named here and not there, for others count on it; one that was removed
-   * meanwhile is named no more.
+   * Restores a chunk that the store lists but cannot find, because other members rely on it. A
+   * chunk that was removed concurrently is no longer listed.
    */
-  private Future<Boolean> restored(ChunkId id) {
+  private Future<Boolean> restoreIfListed(ChunkId id) {
     return local
         .present(List.of(id))
-        .compose(named -> named.contains(id) ? heal.apply(id) : Future.succeededFuture(false));
+        .compose(listed -> listed.contains(id) ? heal.apply(id) : Future.succeededFuture(false));
   }
 
   private static boolean isHealed(Supplier<Future<Boolean>> healing) {

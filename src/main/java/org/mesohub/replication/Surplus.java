@@ -24,37 +24,36 @@ import org.slf4j.LoggerFactory;
  * not yet a member, once every member that should hold the chunk has it. Each node cleans up its
  * own.
  *
- * <p>No copy too many is removed, whatever members believe of each other: whoever removes one tells
- * nobody any more that it has it, and asks the others then. Of all that remove a chunk, the one
- * that began last was told of as many copies as are wanted, and nobody who told it so has removed
- * his.
+ * <p>Concurrent removals are safe even if members' views differ: a node first stops reporting its
+ * replica, and then checks the others. Of all nodes that remove a chunk, the last to begin has
+ * therefore seen a full set of replicas, none of which was being removed.
  *
- * <p>Nor is one removed that is needed because others leave: after it tells nobody any more, this
- * node finds out who the members are now. Of whoever is to leave later, repair looks for copies
- * only then, and does not count this one.
+ * <p>Membership changes are safe too: the node reads the current membership after it stops
+ * reporting the replica. The repair for a member that leaves later does not count that replica.
  *
- * <p>Whether a member is full does not count here: what belongs to it would go back and forth.
+ * <p>Placement here ignores whether a member is full, or its chunks would move back and forth.
  */
 public final class Surplus {
   private static final Logger LOG = LoggerFactory.getLogger(Surplus.class);
   private static final int PAGE = 1_024;
 
-  /** With fewer copies wanted, a member that goes for good could take the last one with it. */
+  /** Below this replication factor, the loss of one member could destroy the last replica. */
   private static final int FACTOR_MIN = 2;
 
   private final ReplicatedChunkStore store;
   private final LocalChunks local;
-  private final Supplier<Future<?>> upToDate;
+  private final Supplier<Future<?>> membershipBarrier;
   private final LongAdder removed = new LongAdder();
 
   /**
-   * @param upToDate completes when this node knows who the members were when it was called, or are
-   *     since
+   * @param membershipBarrier completes when this node's membership is at least as recent as the
+   *     call
    */
-  public Surplus(ReplicatedChunkStore store, LocalChunks local, Supplier<Future<?>> upToDate) {
+  public Surplus(
+      ReplicatedChunkStore store, LocalChunks local, Supplier<Future<?>> membershipBarrier) {
     this.store = store;
     this.local = local;
-    this.upToDate = upToDate;
+    this.membershipBarrier = membershipBarrier;
   }
 
   /** Copies removed since the node started. */
@@ -62,7 +61,7 @@ public final class Surplus {
     return removed.sum();
   }
 
-  /** Looks at every chunk of this node once. Blocks; for one thread. */
+  /** Scans all local chunks once and removes the excess replicas. Blocks; not thread-safe. */
   public void remove() {
     long before = removed.sum();
     @Nullable ChunkId after = null;
@@ -80,12 +79,13 @@ public final class Surplus {
   }
 
   private void remove(List<ChunkId> page) {
-    Set<ChunkId> elsewhere = elsewhere(page).keySet();
-    if (elsewhere.isEmpty()) {
+    Set<ChunkId> misplaced = misplaced(page).keySet();
+    if (misplaced.isEmpty()) {
       return;
     }
     try {
-      removed.add(StoreFutures.await(local.release(elsewhere, this::kept), 2 * timeoutMs()));
+      removed.add(
+          StoreFutures.await(local.release(misplaced, this::fullyReplicated), 2 * timeoutMs()));
     } catch (StoreException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw e;
@@ -94,66 +94,67 @@ public final class Surplus {
     }
   }
 
-  /** Those that do not belong here, with the members to which they do. */
-  private Map<ChunkId, List<Member>> elsewhere(Collection<ChunkId> ids) {
+  /** The given chunks that are not assigned to this node, each with its assigned members. */
+  private Map<ChunkId, List<Member>> misplaced(Collection<ChunkId> ids) {
     int factor = store.limits().factor();
     List<Member> staying = store.members().staying();
-    Map<ChunkId, List<Member>> elsewhere = new HashMap<>();
+    Map<ChunkId, List<Member>> misplaced = new HashMap<>();
     if (factor < FACTOR_MIN || staying.size() <= factor) {
-      return elsewhere;
+      return misplaced;
     }
     for (ChunkId id : ids) {
       List<Member> holders = Placement.replicas(id, staying, factor);
       if (holders.stream().noneMatch(member -> member.id().equals(local.member().id()))) {
-        elsewhere.put(id, holders);
+        misplaced.put(id, holders);
       }
     }
-    return elsewhere;
+    return misplaced;
   }
 
-  /** The ids that belong elsewhere by the latest that is agreed on, and are there. */
-  private Future<Set<ChunkId>> kept(Set<ChunkId> ids) {
-    return Futures.attempt(() -> upToDate.get().<Void>mapEmpty())
+  /** The ids that the latest committed membership assigns to other members, which all have them. */
+  private Future<Set<ChunkId>> fullyReplicated(Set<ChunkId> ids) {
+    return Futures.attempt(() -> membershipBarrier.get().<Void>mapEmpty())
         .compose(
-            known -> {
-              Map<ChunkId, List<Member>> now = elsewhere(ids);
-              return kept(now.keySet(), now);
+            passed -> {
+              Map<ChunkId, List<Member>> placement = misplaced(ids);
+              return fullyReplicated(placement.keySet(), placement);
             });
   }
 
-  /** The ids that each of their members has; one that does not answer has nothing. */
-  private Future<Set<ChunkId>> kept(Set<ChunkId> ids, Map<ChunkId, List<Member>> holders) {
-    Map<String, Set<ChunkId>> wanted = new HashMap<>();
+  /** The ids that all their assigned members store; an unresponsive member counts as empty. */
+  private Future<Set<ChunkId>> fullyReplicated(
+      Set<ChunkId> ids, Map<ChunkId, List<Member>> holders) {
+    Map<String, Set<ChunkId>> idsByMember = new HashMap<>();
     for (ChunkId id : ids) {
       for (Member member : holders.getOrDefault(id, List.of())) {
-        wanted.computeIfAbsent(member.id(), added -> new HashSet<>()).add(id);
+        idsByMember.computeIfAbsent(member.id(), added -> new HashSet<>()).add(id);
       }
     }
     Map<String, Set<ChunkId>> present = new ConcurrentHashMap<>();
-    List<Future<?>> answers =
+    List<Future<?>> responses =
         store.replicas().stream()
-            .filter(replica -> wanted.containsKey(replica.member().id()))
+            .filter(replica -> idsByMember.containsKey(replica.member().id()))
             .<Future<?>>map(
                 replica -> {
                   String id = replica.member().id();
-                  Set<ChunkId> asked = wanted.getOrDefault(id, Set.of());
-                  return Futures.attempt(() -> replica.present(asked))
-                      .map(has -> present.put(id, has));
+                  Set<ChunkId> expected = idsByMember.getOrDefault(id, Set.of());
+                  return Futures.attempt(() -> replica.present(expected))
+                      .map(stored -> present.put(id, stored));
                 })
             .toList();
-    return Future.join(answers)
+    return Future.join(responses)
         .transform(
             ended -> {
-              Set<ChunkId> kept = new HashSet<>();
+              Set<ChunkId> replicated = new HashSet<>();
               for (ChunkId id : ids) {
                 List<Member> all = holders.getOrDefault(id, List.of());
                 if (!all.isEmpty()
                     && all.stream()
                         .allMatch(m -> present.getOrDefault(m.id(), Set.of()).contains(id))) {
-                  kept.add(id);
+                  replicated.add(id);
                 }
               }
-              return Future.succeededFuture(kept);
+              return Future.succeededFuture(replicated);
             });
   }
 

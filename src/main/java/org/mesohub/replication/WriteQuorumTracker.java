@@ -18,17 +18,16 @@ import org.mesohub.store.StoreException.Reason;
  *     └──── some chunk can no longer reach it ───► failed
  * </pre>
  *
- * Answers that come later are still counted. Thread-safe.
+ * Responses after the decision are still counted. Thread-safe.
  */
 final class WriteQuorumTracker {
-  /** How far it is. */
   enum State {
     OPEN,
     DURABLE,
     FAILED
   }
 
-  /** Answers about one chunk. */
+  /** The response counts for one chunk. */
   private static final class Tally {
     private final int replicas;
     private int durable;
@@ -42,42 +41,42 @@ final class WriteQuorumTracker {
   private final int quorum;
   private final Map<ChunkId, Tally> tallies = new HashMap<>();
   private final Map<String, StoreException> failures = new LinkedHashMap<>();
-  private int lacking;
+  private int belowQuorum;
   private State state;
 
   /**
    * @param quorum replicas of a chunk that must be durable
-   * @param replicas members that each chunk is sent to, at least {@code quorum}
+   * @param replicas by chunk, the number of members that it is sent to; at least {@code quorum}
    */
   WriteQuorumTracker(int quorum, Map<ChunkId, Integer> replicas) {
     this.quorum = quorum;
     replicas.forEach((id, count) -> tallies.put(id, new Tally(count)));
-    this.lacking = tallies.size();
-    this.state = lacking == 0 ? State.DURABLE : State.OPEN;
+    this.belowQuorum = tallies.size();
+    this.state = belowQuorum == 0 ? State.DURABLE : State.OPEN;
   }
 
   synchronized State state() {
     return state;
   }
 
-  /** A member has some of the chunks. */
+  /** Records that one member has stored the given chunks. */
   synchronized State durable(Collection<ChunkId> ids) {
     for (ChunkId id : ids) {
       Tally tally = tally(id);
       tally.durable++;
       if (tally.durable == quorum) {
-        lacking--;
+        belowQuorum--;
       }
     }
-    if (state == State.OPEN && lacking == 0) {
+    if (state == State.OPEN && belowQuorum == 0) {
       state = State.DURABLE;
     }
     return state;
   }
 
-  /** A member did not take some of the chunks. */
-  synchronized State failed(String member, Collection<ChunkId> ids, StoreException why) {
-    failures.put(member, why);
+  /** Records that a member failed to store the given chunks. */
+  synchronized State failed(String member, Collection<ChunkId> ids, StoreException error) {
+    failures.put(member, error);
     for (ChunkId id : ids) {
       Tally tally = tally(id);
       tally.failed++;
@@ -88,15 +87,15 @@ final class WriteQuorumTracker {
     return state;
   }
 
-  /** Nobody waits for the rest; the put fails if it is open. */
-  synchronized State overdue() {
+  /** Fails the write if it is still undecided. */
+  synchronized State timeOut() {
     if (state == State.OPEN) {
       state = State.FAILED;
     }
     return state;
   }
 
-  /** Chunks that some of their members have not taken; all others have been by all. */
+  /** The number of chunks that at least one of their members has not acknowledged. */
   synchronized long incomplete() {
     return tallies.values().stream().filter(tally -> tally.durable < tally.replicas).count();
   }
@@ -106,27 +105,28 @@ final class WriteQuorumTracker {
   }
 
   /**
-   * Why it failed: no space, when that is what every failure was.
+   * The error of a failed write: FULL if every failure was, and UNAVAILABLE otherwise.
    *
-   * @param silent members whose answers were still open, with or without those that failed
+   * @param outstanding members with outstanding responses; may include members that failed
    */
-  synchronized StoreException failure(Collection<String> silent) {
-    var words = new StringBuilder();
-    failures.forEach((member, why) -> add(words, member, why.getMessage()));
-    List<String> open = silent.stream().filter(member -> !failures.containsKey(member)).toList();
-    open.forEach(member -> add(words, member, "no response yet"));
+  synchronized StoreException failure(Collection<String> outstanding) {
+    var details = new StringBuilder();
+    failures.forEach((member, error) -> add(details, member, error.getMessage()));
+    List<String> pending =
+        outstanding.stream().filter(member -> !failures.containsKey(member)).toList();
+    pending.forEach(member -> add(details, member, "no response yet"));
     boolean full =
         !failures.isEmpty() && failures.values().stream().allMatch(f -> f.reason() == Reason.FULL);
     @Nullable Throwable cause = failures.values().stream().findFirst().orElse(null);
     return new StoreException(
         full ? Reason.FULL : Reason.UNAVAILABLE,
         "chunks must be durable on %d members and are not (%s). Check these members, then try again."
-            .formatted(quorum, words),
+            .formatted(quorum, details),
         cause);
   }
 
-  private static void add(StringBuilder words, String member, @Nullable String why) {
-    words.append(words.isEmpty() ? "" : "; ").append(member).append(": ").append(why);
+  private static void add(StringBuilder details, String member, @Nullable String error) {
+    details.append(details.isEmpty() ? "" : "; ").append(member).append(": ").append(error);
   }
 
   private Tally tally(ChunkId id) {

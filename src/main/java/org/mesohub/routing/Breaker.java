@@ -1,13 +1,13 @@
 package org.mesohub.routing;
 
 /**
- * Whether somebody is worth calling: after some failures in a row not for a while, then by one call
- * at a time, until one succeeds. That call is a client's ({@link #tryCall}), or one that nobody
- * waits for ({@link #tryProbe}). Thread-safe; time is given by the caller, in nanoseconds.
+ * A circuit breaker. It opens after consecutive failures, and after a pause admits one trial call
+ * at a time until one succeeds: a client's call ({@link #tryCall}) or a background probe ({@link
+ * #tryProbe}). Thread-safe; the caller supplies the time, in nanoseconds.
  *
  * <pre>
  *            failures, or trip()          pause over: one call
- *   closed ──────────────────────► open ──────────────────────────► trying
+ *   closed ──────────────────────► open ──────────────────────────► half-open
  *     ▲                             ▲  fails, and the pause doubles   │
  *     │                             └─────────────────────────────────┤
  *     └──────────────────────────── succeeds ─────────────────────────┘
@@ -20,10 +20,10 @@ public final class Breaker {
   private int failures;
   private long pauseNanos;
   private long openUntilNanos;
-  private boolean trying;
+  private boolean halfOpen;
 
   /**
-   * @param failuresMax failures in a row that open it
+   * @param failuresMax consecutive failures that open the circuit
    * @param pauseMinNanos first pause
    * @param pauseMaxNanos longest pause
    */
@@ -33,48 +33,48 @@ public final class Breaker {
     this.pauseMaxNanos = pauseMaxNanos;
   }
 
-  /** Whether nobody should call: calls have failed, and none has succeeded since. */
+  /** Whether the circuit is open or half-open. */
   public synchronized boolean isOpen() {
     return failures >= failuresMax;
   }
 
-  /** Whether a call may go out now; if so, its outcome must be told. */
+  /** Whether a call is permitted now; if so, the caller must record its outcome. */
   public synchronized boolean tryCall(long nowNanos) {
     return !isOpen() || tryProbe(nowNanos);
   }
 
-  /** Whether one that is not called may be tried now; if so, the outcome must be told. */
+  /** Whether an open circuit permits a trial call now; if so, its outcome must be recorded. */
   public synchronized boolean tryProbe(long nowNanos) {
-    if (!isOpen() || trying || nowNanos - openUntilNanos < 0) {
+    if (!isOpen() || halfOpen || nowNanos - openUntilNanos < 0) {
       return false;
     }
-    trying = true;
+    halfOpen = true;
     return true;
   }
 
-  /** A call was answered. */
+  /** Records a successful call, which closes the circuit. */
   public synchronized void succeeded() {
     failures = 0;
-    trying = false;
+    halfOpen = false;
   }
 
-  /** A call ended, and nothing is known of the other by that. */
+  /** Records a call that ended without evidence of the target's health. */
   public synchronized void released() {
-    trying = false;
+    halfOpen = false;
   }
 
-  /** A call was not answered. */
+  /** Records a failed call. */
   public synchronized void failed(long nowNanos) {
-    if (isOpen() && !trying) {
-      return; // begun before it opened
+    if (isOpen() && !halfOpen) {
+      return; // the call began before the circuit opened
     }
-    pauseNanos = trying ? Math.min(2 * pauseNanos, pauseMaxNanos) : pauseMinNanos;
+    pauseNanos = halfOpen ? Math.min(2 * pauseNanos, pauseMaxNanos) : pauseMinNanos;
     failures = Math.min(failures + 1, failuresMax);
     openUntilNanos = nowNanos + pauseNanos;
-    trying = false;
+    halfOpen = false;
   }
 
-  /** It is known by other signs that nobody would answer; it may be tried at once. */
+  /** Opens the circuit on external evidence of failure; a trial call is permitted at once. */
   public synchronized void trip(long nowNanos) {
     if (!isOpen()) {
       failures = failuresMax;

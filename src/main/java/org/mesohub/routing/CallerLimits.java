@@ -4,40 +4,40 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How often each cluster may ask. Names that nobody has proved are as good as any, so that beyond
- * some all others share a limit. Thread-safe.
+ * A rate limiter per calling cluster. Unauthenticated callers can invent names, so all callers
+ * beyond the first {@link #CALLERS_MAX} share one limit. Thread-safe.
  */
 public final class CallerLimits {
-  /** Clusters with a limit of their own. */
+  /** Maximum number of clusters with their own token bucket. */
   static final int CALLERS_MAX = 1_000;
 
   private final int perSecond;
-  private final TokenBucket others;
+  private final TokenBucket sharedBucket;
   private final Map<String, TokenBucket> callers = new HashMap<>();
 
   /**
-   * @param perSecond queries of one cluster, at least 1
+   * @param perSecond queries per second that each cluster may send, at least 1
    */
   public CallerLimits(int perSecond) {
     this.perSecond = perSecond;
-    this.others = new TokenBucket(perSecond);
+    this.sharedBucket = new TokenBucket(perSecond);
   }
 
   public int perSecond() {
     return perSecond;
   }
 
-  /** 0: a query of a cluster may be answered; else after how many nanoseconds it may. */
+  /** Admits a query and returns 0, or returns the nanoseconds until the caller may retry. */
   public long tryTake(String caller, long nowNanos) {
-    return of(caller).tryTake(nowNanos);
+    return bucketOf(caller).tryTake(nowNanos);
   }
 
-  private synchronized TokenBucket of(String caller) {
-    TokenBucket own = callers.get(caller);
-    if (own == null && callers.size() < CALLERS_MAX) {
-      own = new TokenBucket(perSecond);
-      callers.put(caller, own);
+  private synchronized TokenBucket bucketOf(String caller) {
+    TokenBucket bucket = callers.get(caller);
+    if (bucket == null && callers.size() < CALLERS_MAX) {
+      bucket = new TokenBucket(perSecond);
+      callers.put(caller, bucket);
     }
-    return own == null ? others : own;
+    return bucket == null ? sharedBucket : bucket;
   }
 }

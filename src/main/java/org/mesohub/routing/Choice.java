@@ -7,14 +7,14 @@ import java.util.TreeSet;
 /**
  * A replication filter: the networks and days whose rows one cluster replicates to another.
  *
- * @param networks none: all
- * @param closed networks that the other may not be told, whatever is chosen
+ * @param networks networks to replicate; empty for all
+ * @param closed networks that the receiver may not read, even if {@code networks} lists them
  * @param firstDay first epoch day
  * @param lastDay last epoch day, included
  */
 public record Choice(
     SortedSet<String> networks, SortedSet<String> closed, int firstDay, int lastDay) {
-  /** Everything. */
+  /** Matches all networks and days. */
   public static final Choice ALL =
       new Choice(
           Collections.emptySortedSet(),
@@ -27,9 +27,9 @@ public record Choice(
     closed = Collections.unmodifiableSortedSet(new TreeSet<>(closed));
   }
 
-  /** The same but for some networks. */
-  public Choice without(SortedSet<String> others) {
-    return new Choice(networks, others, firstDay, lastDay);
+  /** Returns a copy whose {@link #closed} networks are replaced by {@code denied}. */
+  public Choice without(SortedSet<String> denied) {
+    return new Choice(networks, denied, firstDay, lastDay);
   }
 
   public boolean has(String network) {
@@ -40,8 +40,8 @@ public record Choice(
     return firstDay <= epochDay && epochDay <= lastDay && has(network);
   }
 
-  /** Whether a day with rows of some networks may have any that are passed on. */
-  public boolean has(int epochDay, SortedSet<String> some) {
-    return firstDay <= epochDay && epochDay <= lastDay && some.stream().anyMatch(this::has);
+  /** Whether the filter matches at least one of the given networks on a day. */
+  public boolean has(int epochDay, SortedSet<String> dayNetworks) {
+    return firstDay <= epochDay && epochDay <= lastDay && dayNetworks.stream().anyMatch(this::has);
   }
 }

@@ -15,69 +15,74 @@ public final class Contradictions {
   private Contradictions() {}
 
   /**
-   * What a cluster said of itself.
+   * The identity that a cluster has announced.
    *
-   * @param where it was met, such as {@code at 10.0.0.1:8080} or {@code behind hub}
+   * @param where where it was seen, such as {@code at 10.0.0.1:8080} or {@code behind hub}
    */
   public record Heard(About about, String where) {}
 
-  /** All there are, in an order that only depends on them. */
-  public static List<String> of(About self, List<Heard> heard) {
-    var found = new ArrayList<String>();
-    names(self, heard, found);
-    owners(self, heard, found);
-    return found;
+  /** Returns one message for each conflict, in a deterministic order. */
+  public static List<String> of(About self, List<Heard> announcements) {
+    var conflicts = new ArrayList<String>();
+    findNameConflicts(self, announcements, conflicts);
+    findOwnerConflicts(self, announcements, conflicts);
+    return conflicts;
   }
 
-  private static void names(About self, List<Heard> heard, List<String> found) {
-    Map<String, Map<String, SortedSet<String>>> whereByName = new TreeMap<>();
-    for (Heard one : heard) {
-      About about = one.about();
+  private static void findNameConflicts(
+      About self, List<Heard> announcements, List<String> conflicts) {
+    Map<String, Map<String, SortedSet<String>>> locationsByName = new TreeMap<>();
+    for (Heard announcement : announcements) {
+      About about = announcement.about();
       if (about.identity().isEmpty()) {
         continue;
       }
       boolean isSelf = about.identity().equals(self.identity());
-      if (isSelf && one.where().startsWith("at ")) {
-        found.add(
+      if (isSelf && announcement.where().startsWith("at ")) {
+        conflicts.add(
             "peer %s %s is this cluster itself: remove it from the list of peers"
-                .formatted(about.cluster(), one.where()));
+                .formatted(about.cluster(), announcement.where()));
       }
-      whereByName
+      locationsByName
           .computeIfAbsent(about.cluster(), name -> new TreeMap<>())
           .computeIfAbsent(isSelf ? "" : about.identity(), identity -> new TreeSet<>())
-          .add(isSelf ? "this one" : one.where());
+          .add(isSelf ? "this one" : announcement.where());
     }
     if (!self.identity().isEmpty()) {
-      whereByName.computeIfPresent(
+      locationsByName.computeIfPresent(
           self.cluster(),
-          (name, places) -> {
-            places.computeIfAbsent("", identity -> new TreeSet<>()).add("this one");
-            return places;
+          (name, byIdentity) -> {
+            byIdentity.computeIfAbsent("", identity -> new TreeSet<>()).add("this one");
+            return byIdentity;
           });
     }
-    whereByName.forEach(
-        (name, places) -> {
-          if (places.size() > 1) {
+    locationsByName.forEach(
+        (name, byIdentity) -> {
+          if (byIdentity.size() > 1) {
             var all = new TreeSet<String>();
-            places.values().forEach(where -> all.add(where.first()));
-            found.add(
+            byIdentity.values().forEach(where -> all.add(where.first()));
+            conflicts.add(
                 "%d clusters are named %s: %s. Rows of one may be mistaken for the other's; give each a"
-                        .formatted(places.size(), name, String.join(", ", all))
+                        .formatted(byIdentity.size(), name, String.join(", ", all))
                     + " unique name (cluster.id)");
           }
         });
   }
 
-  private static void owners(About self, List<Heard> heard, List<String> found) {
+  private static void findOwnerConflicts(
+      About self, List<Heard> announcements, List<String> conflicts) {
     Map<String, SortedSet<String>> claims = new TreeMap<>();
     self.owned().forEach(network -> claim(claims, network, self.cluster()));
-    for (Heard one : heard) {
-      one.about().owned().forEach(network -> claim(claims, network, one.about().cluster()));
+    for (Heard announcement : announcements) {
+      announcement
+          .about()
+          .owned()
+          .forEach(network -> claim(claims, network, announcement.about().cluster()));
     }
     claims.forEach(
         (network, clusters) -> {
           if (clusters.size() > 1) {
-            found.add(
+            conflicts.add(
                 "network %s is claimed by %s (owner in their configurations): each prefers its own"
                         .formatted(network, String.join(" and ", clusters))
                     + " rows; agree on one");

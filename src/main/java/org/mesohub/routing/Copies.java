@@ -14,20 +14,18 @@ import org.jspecify.annotations.Nullable;
  * The overlap of a query: the parts that more than one cluster may hold, where rows with the same
  * key may differ.
  *
- * @param shares the part of each peer's share that others may have as well; peers without any are
- *     absent
- * @param own days and networks of this cluster that peers may have as well; none: everything; null:
- *     there are none
+ * @param shares the overlapping part of each peer's sub-query; peers without overlap are omitted
+ * @param own local days and networks that peers may also hold; empty for all, null for none
  */
 public record Copies(List<Share> shares, @Nullable List<DaysPart> own) {
-  /** Everybody has something else. */
+  /** No two clusters overlap. */
   public static final Copies NONE = new Copies(List.of(), null);
 
   public boolean isEmpty() {
     return shares.isEmpty();
   }
 
-  /** The days and networks that several clusters may have; null: any. */
+  /** The days and networks that several clusters may hold; null if any may overlap. */
   public @Nullable List<DaysPart> parts() {
     var all = new ArrayList<DaysPart>();
     for (Share share : shares) {
@@ -62,8 +60,10 @@ public record Copies(List<Share> shares, @Nullable List<DaysPart> own) {
   }
 
   /**
-   * @param shares what peers are asked for
-   * @param own networks of each day that are answered here, though peers are asked for them
+   * Computes the overlap of a query.
+   *
+   * @param shares the sub-queries to peers
+   * @param own by epoch day, the networks that are read locally
    */
   public static Copies of(List<Share> shares, SortedMap<Integer, SortedSet<String>> own) {
     if (shares.size() + (own.isEmpty() ? 0 : 1) < 2) {
@@ -73,26 +73,27 @@ public record Copies(List<Share> shares, @Nullable List<DaysPart> own) {
       return new Copies(shares, own.isEmpty() ? null : List.of());
     }
     SortedMap<Integer, SortedSet<String>> seen = new TreeMap<>();
-    SortedMap<Integer, SortedSet<String>> several = new TreeMap<>();
-    see(own, seen, several);
+    SortedMap<Integer, SortedSet<String>> overlap = new TreeMap<>();
+    collectOverlap(own, seen, overlap);
     for (Share share : shares) {
-      see(share.networksByDay(), seen, several);
+      collectOverlap(share.networksByDay(), seen, overlap);
     }
     var parts = new ArrayList<Share>();
     for (Share share : shares) {
-      SortedMap<Integer, SortedSet<String>> common = common(share.networksByDay(), several);
+      SortedMap<Integer, SortedSet<String>> common = intersect(share.networksByDay(), overlap);
       if (!common.isEmpty()) {
         parts.add(new Share(share.peer(), common, share.notOf()));
       }
     }
-    SortedMap<Integer, SortedSet<String>> here = common(own, several);
-    return new Copies(List.copyOf(parts), here.isEmpty() ? null : DaysPart.of(here));
+    SortedMap<Integer, SortedSet<String>> localOverlap = intersect(own, overlap);
+    return new Copies(
+        List.copyOf(parts), localOverlap.isEmpty() ? null : DaysPart.of(localOverlap));
   }
 
-  private static void see(
+  private static void collectOverlap(
       @Nullable SortedMap<Integer, SortedSet<String>> pairs,
       SortedMap<Integer, SortedSet<String>> seen,
-      SortedMap<Integer, SortedSet<String>> several) {
+      SortedMap<Integer, SortedSet<String>> overlap) {
     if (pairs == null) {
       return;
     }
@@ -101,18 +102,18 @@ public record Copies(List<Share> shares, @Nullable List<DaysPart> own) {
           SortedSet<String> before = seen.computeIfAbsent(day, added -> new TreeSet<>());
           for (String network : networks) {
             if (!before.add(network)) {
-              several.computeIfAbsent(day, added -> new TreeSet<>()).add(network);
+              overlap.computeIfAbsent(day, added -> new TreeSet<>()).add(network);
             }
           }
         });
   }
 
-  private static SortedMap<Integer, SortedSet<String>> common(
+  private static SortedMap<Integer, SortedSet<String>> intersect(
       @Nullable SortedMap<Integer, SortedSet<String>> pairs,
-      SortedMap<Integer, SortedSet<String>> several) {
+      SortedMap<Integer, SortedSet<String>> overlap) {
     SortedMap<Integer, SortedSet<String>> common = new TreeMap<>();
     if (pairs != null) {
-      several.forEach(
+      overlap.forEach(
           (day, networks) -> {
             SortedSet<String> both = new TreeSet<>(networks);
             both.retainAll(pairs.getOrDefault(day, new TreeSet<>()));

@@ -10,27 +10,26 @@ import orestes.bloomfilter.memory.BloomFilterMemory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Bloom filter (Orestes) of UTC days, of (UTC day, network) pairs, and of days with objects: "no"
- * is certain, "maybe" is wrong for one key in a hundred while no more keys are in it than it was
- * made for. Two clusters read each other's filters, so bits and hashes are the same in every
- * release: key bytes are the epoch day as 4 bytes, big-endian, and the network in UTF-8 after it,
- * hashed by Murmur3 as Kirsch and Mitzenmacher combine it (2006). Not thread-safe while keys are
- * added.
+ * A Bloom filter (Orestes) of UTC days, of (UTC day, network) pairs, and of days with objects:
+ * there are no false negatives, and 1 % false positives at its design capacity. Two clusters read
+ * each other's filters, so bits and hashes are the same in every release: key bytes are the epoch
+ * day as 4 bytes, big-endian, and the network in UTF-8 after it, hashed by Murmur3 as Kirsch and
+ * Mitzenmacher combine it (2006). Not thread-safe while keys are added.
  */
 public final class DayFilter {
-  /** Share of absent keys that are taken for present in a filter as full as it may be. */
+  /** False-positive rate of a filter at its design capacity. */
   public static final double FALSE_POSITIVES = 0.01;
 
-  /** Share of bits set from which on a filter says nothing: everything may be there. */
+  /** Fraction of set bits above which a filter is treated as matching everything. */
   public static final double SATURATED = 0.65;
 
   /** Largest filter of a peer that is accepted: 60 million keys. */
   public static final int BITS_MAX = 1 << 29;
 
-  /** Most hashes of a key. */
+  /** Maximum number of hash functions. */
   public static final int HASHES_MAX = 32;
 
-  /** Stands for objects where others have a network; no network is named so. */
+  /** The pseudo-network under which days with objects are added; not a valid network name. */
   private static final String OBJECTS = "\0objects";
 
   private static final HashMethod HASH = HashMethod.Murmur3KirschMitzenmacher;
@@ -38,7 +37,7 @@ public final class DayFilter {
   private final BloomFilterMemory<String> bits;
   private int set;
 
-  /** What {@link #words} gave last, for all who are told of this filter at the same time. */
+  /** Caches the result of {@link #words} for subscribers that receive the filter together. */
   private WeakReference<byte[]> words = new WeakReference<>(null);
 
   private DayFilter(BloomFilterMemory<String> bits) {
@@ -49,7 +48,7 @@ public final class DayFilter {
   /**
    * An empty filter.
    *
-   * @param keys so many keys fill half of its bits
+   * @param keys design capacity: the number of keys that sets half of the bits
    */
   public static DayFilter empty(int keys) {
     if (keys < 1) {
@@ -60,18 +59,18 @@ public final class DayFilter {
   }
 
   private static DayFilter empty(int bits, int hashes) {
-    BloomFilter<String> made =
+    BloomFilter<String> filter =
         new FilterBuilder(bits, hashes).hashFunction(HASH).buildBloomFilter();
-    return new DayFilter((BloomFilterMemory<String>) made);
+    return new DayFilter((BloomFilterMemory<String>) filter);
   }
 
   /**
-   * A filter as another cluster sent it.
+   * Deserializes a filter received from another cluster.
    *
    * @param bits number of bits, 1 to {@link #BITS_MAX}
    * @param hashes hashes of each key, 1 to {@link #HASHES_MAX}
    * @param words the bits, eight to a byte, the lowest first; trailing zero bytes may be left out
-   * @throws IllegalArgumentException when the three do not fit together
+   * @throws IllegalArgumentException if an argument is out of range
    */
   public static DayFilter of(int bits, int hashes, byte[] words) {
     if (bits < 1 || bits > BITS_MAX || hashes < 1 || hashes > HASHES_MAX) {
@@ -89,17 +88,15 @@ public final class DayFilter {
     return new DayFilter(filter.bits);
   }
 
-  /** Adds a day, whatever the network. */
+  /** Adds a day that has rows of any network. */
   void add(int epochDay) {
     addRaw(key(epochDay, ""));
   }
 
-  /** Adds a network's day. */
   void add(int epochDay, String network) {
     addRaw(key(epochDay, network));
   }
 
-  /** Adds a day with objects. */
   void addObjects(int epochDay) {
     add(epochDay, OBJECTS);
   }
@@ -111,22 +108,22 @@ public final class DayFilter {
     }
   }
 
-  /** False: no row of this day is there. */
+  /** Whether the day may have rows; false is definite. */
   public boolean mayHold(int epochDay) {
     return bits.contains(key(epochDay, ""));
   }
 
-  /** False: no row of this network and day is there. */
+  /** Whether the network may have rows on the day; false is definite. */
   public boolean mayHold(int epochDay, String network) {
     return bits.contains(key(epochDay, network));
   }
 
-  /** False: no object of this day is there. */
+  /** Whether the day may have objects; false is definite. */
   public boolean mayHoldObjects(int epochDay) {
     return mayHold(epochDay, OBJECTS);
   }
 
-  /** Share of bits that are set. */
+  /** The fraction of bits that are set. */
   public double fill() {
     if (set < 0) {
       set = bits.getBitSet().cardinality();
@@ -134,7 +131,7 @@ public final class DayFilter {
     return set / (double) bits.getSize();
   }
 
-  /** Whether it is too full to say no. */
+  /** Whether the filter is too full to rule anything out. */
   public boolean isSaturated() {
     return fill() > SATURATED;
   }
@@ -144,64 +141,63 @@ public final class DayFilter {
     return bits.getSize();
   }
 
-  /** Hashes of each key. */
+  /** Number of hash functions. */
   public int hashes() {
     return bits.getHashes();
   }
 
-  /** The bits as {@link #of} takes them; not to be changed. */
+  /** The serialized bits, in the format of {@link #of}. The caller must not modify them. */
   public byte[] words() {
-    byte[] known = words.get();
-    if (known == null) {
-      known = bits.getBitSet().toByteArray();
-      words = new WeakReference<>(known);
+    byte[] cached = words.get();
+    if (cached == null) {
+      cached = bits.getBitSet().toByteArray();
+      words = new WeakReference<>(cached);
     }
-    return known;
+    return cached;
   }
 
   /**
-   * Bits that are set here and not in a filter from before, ascending; null when this is not that
-   * one with more in it.
+   * The delta from an earlier filter: the newly set bits, ascending. Null if the parameters differ
+   * or a bit was cleared.
    */
   public int @Nullable [] since(DayFilter before) {
     if (bits() != before.bits() || hashes() != before.hashes()) {
       return null;
     }
     BitSet old = before.bits.getBitSet();
-    BitSet now = bits.getBitSet();
-    BitSet gone = (BitSet) old.clone();
-    gone.andNot(now);
-    if (!gone.isEmpty()) {
+    BitSet current = bits.getBitSet();
+    BitSet cleared = (BitSet) old.clone();
+    cleared.andNot(current);
+    if (!cleared.isEmpty()) {
       return null;
     }
-    now.andNot(old);
-    return now.stream().toArray();
+    current.andNot(old);
+    return current.stream().toArray();
   }
 
   /**
-   * The same with more bits set.
+   * Returns a copy with additional bits set.
    *
-   * @throws IllegalArgumentException when it has no such bits
+   * @throws IllegalArgumentException if an index is outside the filter
    */
-  public DayFilter with(int[] more) {
-    BitSet now = bits.getBitSet();
-    for (int bit : more) {
+  public DayFilter with(int[] addedBits) {
+    BitSet current = bits.getBitSet();
+    for (int bit : addedBits) {
       if (bit < 0 || bit >= bits()) {
         throw new IllegalArgumentException("bit %d in a filter of %d bits".formatted(bit, bits()));
       }
-      now.set(bit);
+      current.set(bit);
     }
     DayFilter filter = empty(bits(), hashes());
-    filter.bits.setBitSet(now);
+    filter.bits.setBitSet(current);
     return new DayFilter(filter.bits);
   }
 
-  /** One that does not change with this. */
   DayFilter copy() {
     return of(bits(), hashes(), words());
   }
 
-  /** A day alone is the day of the network without a name, which no network is. */
+  /** Encodes a key. The empty network, which is not a valid name, denotes the day itself. */
   private static byte[] key(int epochDay, String network) {
     byte[] name = network.getBytes(StandardCharsets.UTF_8);
     var key = new byte[Integer.BYTES + name.length];

@@ -8,12 +8,11 @@ import java.util.TreeSet;
 import java.util.zip.CRC32C;
 
 /**
- * What a cluster says of its holdings.
+ * The summary of its holdings that a cluster publishes to peers.
  *
- * @param cluster id of the cluster whose holdings these are, which may be another than the one that
- *     passed the digest on
- * @param generation rises whenever the filter is made anew, so that bits may have gone
- * @param version of the catalogue: rises with every commit that changes a day
+ * @param cluster id of the cluster described, which need not be the one that forwarded the digest
+ * @param generation increases whenever the filter is rebuilt, which may clear bits
+ * @param version the catalogue version; increases with every commit that changes a day
  * @param completeToMicros rows that were acknowledged before this instant are in the filter,
  *     microseconds since 1970
  * @param firstDay first epoch day with rows
@@ -32,13 +31,13 @@ public record Digest(
     SortedSet<String> networks,
     DayFilter filter,
     boolean objects) {
-  /** Stands for all objects where policies name networks. */
+  /** The pseudo-network by which sharing policies refer to all objects. */
   public static final String OBJECTS = "objects";
 
-  /** Days looked at before a range of days may as well be all of them. */
+  /** A range of more days than this is assumed to match, without probing the filter. */
   private static final int DAYS_MAX = 4_096;
 
-  /** The same, still right at a later version. */
+  /** Returns a copy for a later catalogue version with unchanged holdings. */
   public Digest at(long laterVersion) {
     return new Digest(
         cluster,
@@ -52,20 +51,8 @@ public record Digest(
         objects);
   }
 
-  /** The same with a filter that says the same. */
-  public Digest with(DayFilter same) {
-    return new Digest(
-        cluster, generation, version, completeToMicros, firstDay, lastDay, networks, same, objects);
-  }
-
-  /** For somebody who must not know of some networks; of filters of others they cannot be taken. */
-  public Digest without(SortedSet<String> hidden) {
-    boolean told = objects && !hidden.contains(OBJECTS);
-    if (told == objects && Collections.disjoint(hidden, networks)) {
-      return this;
-    }
-    var left = new TreeSet<>(networks);
-    left.removeAll(hidden);
+  /** Returns a copy that uses an equivalent filter instance. */
+  public Digest with(DayFilter equivalent) {
     return new Digest(
         cluster,
         generation,
@@ -73,13 +60,33 @@ public record Digest(
         completeToMicros,
         firstDay,
         lastDay,
-        Collections.unmodifiableSortedSet(left),
+        networks,
+        equivalent,
+        objects);
+  }
+
+  /** Returns a copy that does not list the hidden networks. Their bits stay in the filter. */
+  public Digest without(SortedSet<String> hidden) {
+    boolean objectsVisible = objects && !hidden.contains(OBJECTS);
+    if (objectsVisible == objects && Collections.disjoint(hidden, networks)) {
+      return this;
+    }
+    var visible = new TreeSet<>(networks);
+    visible.removeAll(hidden);
+    return new Digest(
+        cluster,
+        generation,
+        version,
+        completeToMicros,
+        firstDay,
+        lastDay,
+        Collections.unmodifiableSortedSet(visible),
         filter,
-        told);
+        objectsVisible);
   }
 
   /**
-   * Tells whether two clusters have the same digest: CRC-32C of the filter, bits, hashes, first and
+   * The checksum by which clusters compare digests: CRC-32C of the filter, bits, hashes, first and
    * last day, the networks with a zero byte after each, and a byte 1 if there are objects.
    */
   public int sum() {
@@ -102,18 +109,18 @@ public record Digest(
     return (int) sum.getValue();
   }
 
-  /** Whether rows of a network's day may be there, if it is current. */
+  /** Whether the network may have rows on the day, as of this digest's version. */
   public boolean mayHold(int epochDay, String network) {
     return filter.isSaturated()
         || (networks.contains(network) && filter.mayHold(epochDay, network));
   }
 
-  /** Whether any rows of a day may be there, if it is current. */
+  /** Whether the day may have any rows, as of this digest's version. */
   public boolean mayHold(int epochDay) {
     return filter.isSaturated() || filter.mayHold(epochDay);
   }
 
-  /** Whether objects of some of these days may be there, if it is current; both included. */
+  /** Whether an inclusive range of days may have objects, as of this digest's version. */
   public boolean mayHoldObjects(int first, int last) {
     if (!objects || last < first) {
       return false;

@@ -7,15 +7,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The filter of what this cluster holds, kept current commit by commit. Bits can only be set, so
- * that after a delete, or once half of them are set, a new filter is made, of the next generation,
- * with room to double. Not thread-safe.
+ * Maintains the Bloom filter of the local holdings incrementally. Bits cannot be cleared, so after
+ * a removal, or once half of them are set, the filter is rebuilt as the next generation, sized for
+ * twice the keys. Not thread-safe.
  */
 public final class FilterKeeper {
-  /** From this share of bits set on a filter is made anew. */
+  /** Fraction of set bits at which the filter is rebuilt. */
   static final double FULL = 0.5;
 
-  /** Keys that the smallest filter is made for: a year of ten networks. */
+  /** Minimum capacity of a filter, in keys: a year of ten networks. */
   static final int KEYS_MIN = 4096;
 
   private final TreeMap<Integer, SortedSet<String>> days = new TreeMap<>();
@@ -24,19 +24,19 @@ public final class FilterKeeper {
   private DayFilter filter = DayFilter.empty(KEYS_MIN);
   private int keys;
   private long generation;
-  private boolean gone;
+  private boolean hasRemovals;
 
   /**
-   * @param firstGeneration above those of every keeper before it that others have heard of
+   * @param firstGeneration must exceed every generation that this cluster has published
    */
   public FilterKeeper(long firstGeneration) {
     this.generation = firstGeneration;
   }
 
   /**
-   * Takes the networks that a day has rows of from now on.
+   * Replaces the set of networks that have rows on a day.
    *
-   * @param networks none: the day is gone
+   * @param networks empty to remove the day
    */
   public void set(int epochDay, SortedSet<String> networks) {
     SortedSet<String> before =
@@ -47,7 +47,7 @@ public final class FilterKeeper {
     if (before == null) {
       before = Collections.emptySortedSet();
     }
-    keys += size(networks) - size(before);
+    keys += keyCount(networks) - keyCount(before);
     if (!networks.isEmpty()) {
       filter.add(epochDay);
     }
@@ -60,31 +60,31 @@ public final class FilterKeeper {
     for (String network : before) {
       if (!networks.contains(network)) {
         daysOfNetwork.computeIfPresent(network, (name, count) -> count == 1 ? null : count - 1);
-        gone = true;
+        hasRemovals = true;
       }
     }
   }
 
-  /** Takes the days that have objects from now on; whether they are others than before. */
-  public boolean setObjects(SortedSet<Integer> now) {
-    if (now.equals(objectDays)) {
+  /** Replaces the set of days that have objects; returns whether it changed. */
+  public boolean setObjects(SortedSet<Integer> epochDays) {
+    if (epochDays.equals(objectDays)) {
       return false;
     }
-    gone |= !now.containsAll(objectDays);
-    keys += now.size() - objectDays.size();
-    now.forEach(filter::addObjects);
-    objectDays = now;
+    hasRemovals |= !epochDays.containsAll(objectDays);
+    keys += epochDays.size() - objectDays.size();
+    epochDays.forEach(filter::addObjects);
+    objectDays = epochDays;
     return true;
   }
 
-  private static int size(SortedSet<String> networks) {
+  private static int keyCount(SortedSet<String> networks) {
     return networks.isEmpty() ? 0 : networks.size() + 1;
   }
 
-  /** What a digest says of all that was set until now. */
+  /** Returns a digest of the current holdings, rebuilding the filter first if necessary. */
   public Digest digest(String cluster, long version, long completeToMicros) {
-    if (gone || filter.fill() >= FULL) {
-      renew();
+    if (hasRemovals || filter.fill() >= FULL) {
+      rebuild();
     }
     return new Digest(
         cluster,
@@ -98,7 +98,7 @@ public final class FilterKeeper {
         !objectDays.isEmpty());
   }
 
-  private void renew() {
+  private void rebuild() {
     filter = DayFilter.empty(Math.max(KEYS_MIN, 2 * keys));
     days.forEach(
         (day, networks) -> {
@@ -107,10 +107,10 @@ public final class FilterKeeper {
         });
     objectDays.forEach(filter::addObjects);
     generation++;
-    gone = false;
+    hasRemovals = false;
   }
 
-  /** Days, (day, network) pairs and days with objects held. */
+  /** The number of keys: days, (day, network) pairs and days with objects. */
   public int keys() {
     return keys;
   }

@@ -12,43 +12,42 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans which peers are asked for what. The unit is a network's UTC day. Under {@link Scope#AUTO} a
- * peer is skipped for it only if its filter says no, if this cluster owns the network and holds
- * that day, or if this cluster mirrors it. A peer's "no" counts only while it is confirmed;
- * otherwise it may hold everything.
+ * A fan-out plan: which peers are queried for which (UTC day, network) pairs. Under {@link
+ * Scope#AUTO} a peer is skipped for a pair only if its filter excludes the pair, if this cluster
+ * owns the network and holds that day, or if this cluster mirrors it. A peer whose digest is stale
+ * is assumed to hold everything.
  *
- * @param shares what each peer is asked for, in order of peers; peers with nothing to ask are
- *     absent
- * @param avoided peers not asked, as their filters say no to all that is wanted
+ * @param shares the non-empty sub-queries, in the order of the peers
+ * @param avoided the number of peers that are skipped
  */
 public record Forwarding(List<Share> shares, int avoided) {
   /**
-   * A filter is not asked for more pairs than thirty years of four hundred networks have: its peer
-   * is, for everything.
+   * Maximum number of pairs probed in one filter: about thirty years of 400 networks. Beyond it,
+   * the peer is assumed to hold everything.
    */
   static final long PAIRS_MAX = 1 << 22;
 
-  /** Pairs looked at where an event loop may wait for it, a few milliseconds. */
+  /** Maximum number of pairs probed on an event loop; takes a few milliseconds. */
   static final long QUICK_MAX = 1 << 15;
 
   /**
-   * Makes the plan.
+   * Plans a query without regard to owners, mirrors or overflow.
    *
-   * @param held networks of each epoch day that have rows here, exactly
+   * @param held the exact local holdings
    */
   public static Forwarding plan(Wanted wanted, Held held, List<PeerView> peers, long nowNanos) {
     return plan(wanted, held, peers, HeldInPart.NOTHING, nowNanos);
   }
 
-  /** The same with owners, mirrors and overflow. */
+  /** Plans a query, taking owners, mirrors and overflow into account. */
   public static Forwarding plan(
-      Wanted wanted, Held held, List<PeerView> peers, HeldInPart elsewhere, long nowNanos) {
+      Wanted wanted, Held held, List<PeerView> peers, HeldInPart overlap, long nowNanos) {
     if (wanted.scope() == Scope.LOCAL) {
       return new Forwarding(List.of(), 0);
     }
-    HeldInPart skips = wanted.scope() == Scope.ALL ? HeldInPart.NOTHING : elsewhere;
+    HeldInPart skips = wanted.scope() == Scope.ALL ? HeldInPart.NOTHING : overlap;
     Held owned = owned(wanted, held, skips.ownNetworks());
-    List<Share> needed = shares(wanted, owned, peers, elsewhere, skips::mirrors, nowNanos);
+    List<Share> needed = shares(wanted, owned, peers, overlap, skips::mirrors, nowNanos);
     // A mirror lacks the versions that lost on arrival, and a deletion elsewhere may uncover them.
     List<Share> shares =
         needed.isEmpty() || skips.whole().isEmpty()
@@ -57,7 +56,7 @@ public record Forwarding(List<Share> shares, int avoided) {
                 wanted,
                 owned,
                 peers,
-                elsewhere,
+                overlap,
                 (peer, day, network) ->
                     skips.mirrors(peer, day, network)
                         && needed.stream().noneMatch(share -> share.has(day, network)),
@@ -74,36 +73,36 @@ public record Forwarding(List<Share> shares, int avoided) {
       Wanted wanted,
       Held owned,
       List<PeerView> peers,
-      HeldInPart elsewhere,
+      HeldInPart overlap,
       Mirror mirror,
       long nowNanos) {
     var shares = new ArrayList<Share>();
     for (PeerView peer : peers) {
-      NotedDays taken =
-          elsewhere.overflowed().getOrDefault(peer.peer(), NotedDays.NONE).within(wanted);
-      Held whole = owned.without(taken);
-      var byDay = byDay(wanted, whole, mirror, peer, nowNanos);
-      if (byDay != null && !taken.isEmpty()) {
-        byDay = new NotedDays(byDay).with(taken.days()).days();
+      NotedDays overflowed =
+          overlap.overflowed().getOrDefault(peer.peer(), NotedDays.NONE).within(wanted);
+      Held authoritative = owned.without(overflowed);
+      var byDay = byDay(wanted, authoritative, mirror, peer, nowNanos);
+      if (byDay != null && !overflowed.isEmpty()) {
+        byDay = new NotedDays(byDay).with(overflowed.days()).days();
       }
       if (byDay == null || !byDay.isEmpty()) {
-        shares.add(new Share(peer.peer(), byDay, whole.days()));
+        shares.add(new Share(peer.peer(), byDay, authoritative.days()));
       }
     }
     return shares;
   }
 
-  /** What is held here and asked of peers all the same. */
+  /** By epoch day, the networks that are held locally and also queried at a peer. */
   public SortedMap<Integer, SortedSet<String>> both(Held held) {
     var both = new TreeMap<Integer, SortedSet<String>>();
     held.days()
         .forEach(
             (day, networks) -> {
-              var asked = new TreeSet<>(networks);
-              asked.removeIf(
+              var queried = new TreeSet<>(networks);
+              queried.removeIf(
                   network -> shares.stream().noneMatch(share -> share.has(day, network)));
-              if (!asked.isEmpty()) {
-                both.put(day, asked);
+              if (!queried.isEmpty()) {
+                both.put(day, queried);
               }
             });
     return both;
@@ -111,18 +110,20 @@ public record Forwarding(List<Share> shares, int avoided) {
 
   private static Held owned(Wanted wanted, Held held, Set<String> networks) {
     var own = new TreeSet<>(networks);
-    var ofOwn = new Wanted(wanted.scope(), wanted.firstDay(), wanted.lastDay(), own);
+    var ownedCriteria = new Wanted(wanted.scope(), wanted.firstDay(), wanted.lastDay(), own);
     return new Held(
         held.filter(),
-        own.isEmpty() ? NotedDays.NONE.days() : new NotedDays(held.days()).within(ofOwn).days());
+        own.isEmpty()
+            ? NotedDays.NONE.days()
+            : new NotedDays(held.days()).within(ownedCriteria).days());
   }
 
   /**
-   * Whether somebody may hold something that is wanted, whatever is held here; true as well when
-   * that takes long to tell.
+   * Whether any peer may hold matching rows, regardless of the local holdings. Also true if
+   * deciding would take more than {@link #QUICK_MAX} probes.
    */
   public static boolean mayHold(Wanted wanted, List<PeerView> peers, long nowNanos) {
-    long looks = 0;
+    long probes = 0;
     for (PeerView peer : peers) {
       if (!peer.isCurrent(nowNanos)) {
         return true;
@@ -131,10 +132,10 @@ public record Forwarding(List<Share> shares, int avoided) {
         int first = Math.max(wanted.firstDay(), digest.firstDay());
         int last = Math.min(wanted.lastDay(), digest.lastDay());
         SortedSet<String> networks = networks(wanted, digest);
-        looks += pairs(first, last, networks);
+        probes += pairs(first, last, networks);
         if (digest.filter().isSaturated()
-            || looks > QUICK_MAX
-            || any(digest, first, last, networks)) {
+            || probes > QUICK_MAX
+            || matchesAny(digest, first, last, networks)) {
           return true;
         }
       }
@@ -142,7 +143,8 @@ public record Forwarding(List<Share> shares, int avoided) {
     return false;
   }
 
-  private static boolean any(Digest digest, int first, int last, SortedSet<String> networks) {
+  private static boolean matchesAny(
+      Digest digest, int first, int last, SortedSet<String> networks) {
     for (int day = first; day <= last; day++) {
       if (digest.mayHold(day)) {
         for (String network : networks) {
@@ -163,27 +165,28 @@ public record Forwarding(List<Share> shares, int avoided) {
     return last < first ? 0 : ((long) last - first + 1) * networks.size();
   }
 
-  /** The networks of each day that a peer is asked for; null: everything. */
+  /** By epoch day, the networks to query at a peer; null for everything. */
   private static @Nullable SortedMap<Integer, SortedSet<String>> byDay(
-      Wanted wanted, Held here, Mirror mirror, PeerView peer, long nowNanos) {
+      Wanted wanted, Held local, Mirror mirror, PeerView peer, long nowNanos) {
     if (!peer.isCurrent(nowNanos)) {
-      return missing(wanted, here);
+      return missing(wanted, local);
     }
     var byDay = new TreeMap<Integer, SortedSet<String>>();
     for (Digest digest : peer.digests()) {
       boolean direct = digest.cluster().equals(peer.peer());
       BiPredicate<Integer, String> skipped =
           (day, network) ->
-              here.has(day, network) || (direct && mirror.has(peer.peer(), day, network));
-      if (!add(wanted, skipped, digest, byDay)) {
-        return missing(wanted, here);
+              local.has(day, network) || (direct && mirror.has(peer.peer(), day, network));
+      if (!addMatches(wanted, skipped, digest, byDay)) {
+        return missing(wanted, local);
       }
     }
     return byDay;
   }
 
-  /** What is wanted and not here, where networks and days are named and few; else null. */
-  private static @Nullable SortedMap<Integer, SortedSet<String>> missing(Wanted wanted, Held here) {
+  /** The requested pairs that {@code local} lacks; null if they are unbounded or too many. */
+  private static @Nullable SortedMap<Integer, SortedSet<String>> missing(
+      Wanted wanted, Held local) {
     SortedSet<String> networks = wanted.networks();
     if (networks == null || pairs(wanted.firstDay(), wanted.lastDay(), networks) > QUICK_MAX) {
       return null;
@@ -191,7 +194,7 @@ public record Forwarding(List<Share> shares, int avoided) {
     var byDay = new TreeMap<Integer, SortedSet<String>>();
     for (int day = wanted.firstDay(); day <= wanted.lastDay(); day++) {
       for (String network : networks) {
-        if (!here.has(day, network)) {
+        if (!local.has(day, network)) {
           byDay.computeIfAbsent(day, added -> new TreeSet<>()).add(network);
         }
       }
@@ -199,8 +202,8 @@ public record Forwarding(List<Share> shares, int avoided) {
     return byDay;
   }
 
-  /** Adds what a digest may hold; false when that cannot be told. */
-  private static boolean add(
+  /** Adds the pairs that a digest may hold; false if it is saturated or they are too many. */
+  private static boolean addMatches(
       Wanted wanted,
       BiPredicate<Integer, String> skipped,
       Digest digest,

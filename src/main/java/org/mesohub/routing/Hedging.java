@@ -3,44 +3,44 @@ package org.mesohub.routing;
 import java.util.Arrays;
 
 /**
- * When the same is worth asking a second time (Dean and Barroso, The Tail at Scale, 2013): later
- * than 95 of the last 100 calls or so began to be answered, and for one call in twenty at most.
- * Thread-safe.
+ * The policy for hedged requests (Dean and Barroso, The Tail at Scale, 2013): a call is hedged
+ * after the 95th percentile of recent times to first response, and at most one call in twenty is
+ * hedged. Thread-safe.
  */
 public final class Hedging {
-  /** Calls that are looked back at, and how many there must be. */
+  /** Size of the sliding window of latency samples. */
   static final int CALLS = 128;
 
   static final int CALLS_MIN = 20;
 
-  /** Calls of which one may be doubled. */
+  /** Number of responses that earn the credit for one hedge. */
   static final int CALLS_PER_HEDGE = 20;
 
-  /** Doubles that may be saved up. */
-  private static final int SAVED_MAX = 3;
+  /** Maximum number of hedges for which credit accumulates. */
+  private static final int BURST_MAX = 3;
 
-  private final long[] nanos = new long[CALLS];
-  private long answered;
+  private final long[] latencyNanos = new long[CALLS];
+  private long responses;
   private int credit;
 
-  /** A call began to be answered after some time. */
+  /** Records a call's time to first response. */
   public synchronized void answered(long afterNanos) {
-    nanos[(int) (answered++ % CALLS)] = afterNanos;
-    credit = Math.min(credit + 1, SAVED_MAX * CALLS_PER_HEDGE);
+    latencyNanos[(int) (responses++ % CALLS)] = afterNanos;
+    credit = Math.min(credit + 1, BURST_MAX * CALLS_PER_HEDGE);
   }
 
-  /** How long to wait before a second call; Long.MAX_VALUE while too little is known. */
+  /** The delay before a hedge; Long.MAX_VALUE while there are too few samples. */
   public synchronized long delayNanos() {
-    int known = (int) Math.min(answered, CALLS);
-    if (known < CALLS_MIN) {
+    int samples = (int) Math.min(responses, CALLS);
+    if (samples < CALLS_MIN) {
       return Long.MAX_VALUE;
     }
-    long[] sorted = Arrays.copyOf(nanos, known);
+    long[] sorted = Arrays.copyOf(latencyNanos, samples);
     Arrays.sort(sorted);
-    return sorted[(known * 95 + 99) / 100 - 1];
+    return sorted[(samples * 95 + 99) / 100 - 1];
   }
 
-  /** Whether a second call may go out; it is counted. */
+  /** Consumes the credit for one hedge; false if there is not enough. */
   public synchronized boolean tryHedge() {
     if (credit < CALLS_PER_HEDGE) {
       return false;

@@ -7,38 +7,38 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The local holdings by day and network. The Bloom filter is consulted first: its "no" is certain,
- * and after a "maybe" the days decide.
+ * The local holdings by day and network. A lookup consults the Bloom filter first, and verifies a
+ * match against the exact map.
  *
- * @param filter null where it is not current: the days decide alone
+ * @param filter null if no current filter exists
  * @param days networks of each epoch day that has rows
  */
 public record Held(
     @org.jspecify.annotations.Nullable DayFilter filter,
     SortedMap<Integer, SortedSet<String>> days) {
-  /** Whether rows of a network's day are here. */
+  /** Whether this cluster has rows of the network on the day. */
   public boolean has(int epochDay, String network) {
     return (filter == null || filter.mayHold(epochDay, network))
         && days.getOrDefault(epochDay, Collections.emptySortedSet()).contains(network);
   }
 
-  /** The same but for what another cluster may have more rows of, which is not held as a whole. */
-  Held without(NotedDays others) {
-    if (others.isEmpty()) {
+  /** Returns a copy without the given pairs, of which another cluster may hold further rows. */
+  Held without(NotedDays excluded) {
+    if (excluded.isEmpty()) {
       return this;
     }
-    var whole = new TreeMap<>(days);
-    others
+    var complete = new TreeMap<>(days);
+    excluded
         .days()
         .forEach(
             (day, networks) ->
-                whole.computeIfPresent(
+                complete.computeIfPresent(
                     day,
-                    (same, here) -> {
-                      var left = new TreeSet<>(here);
-                      left.removeAll(networks);
-                      return left.isEmpty() ? null : left;
+                    (key, local) -> {
+                      var remaining = new TreeSet<>(local);
+                      remaining.removeAll(networks);
+                      return remaining.isEmpty() ? null : remaining;
                     }));
-    return new Held(filter, whole);
+    return new Held(filter, complete);
   }
 }

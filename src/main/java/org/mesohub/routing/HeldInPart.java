@@ -9,11 +9,11 @@ import java.util.Set;
  * How the local holdings overlap with those of peers: the days and networks that overflowed, were
  * replicated, or are mirrored or owned.
  *
- * @param overflowed by name of the peer: it has rows that there was no room for here, and is asked
- *     for them whatever its filter says
- * @param copied unused: peers are asked whether or not they gave rows to this cluster
- * @param whole by peer: the rows of it that were all copied here, up to its current version
- * @param gaps by peer: days on which those copies differ from it nevertheless, as after a deletion
+ * @param overflowed by peer, what it stored while this cluster was full; it is queried for these
+ *     pairs regardless of its filter
+ * @param copied ignored in planning: peers are queried whether or not they replicated rows here
+ * @param whole by peer, the rows that are fully mirrored here, up to its current version
+ * @param gaps by peer, the days on which the mirror differs nevertheless, as after a deletion
  * @param ownNetworks networks of which this cluster is the configured owner
  */
 public record HeldInPart(
@@ -22,7 +22,7 @@ public record HeldInPart(
     Map<String, Choice> whole,
     Map<String, List<DaysPart>> gaps,
     Set<String> ownNetworks) {
-  /** Without gaps, for a cluster that owns no network. */
+  /** Creates an overlap without gaps or owned networks. */
   public HeldInPart(
       Map<String, NotedDays> overflowed, NotedDays copied, Map<String, Choice> whole) {
     this(overflowed, copied, whole, Map.of(), Set.of());
@@ -36,11 +36,11 @@ public record HeldInPart(
   }
 
   /**
-   * Who counts as the authority of networks in an answer: where this cluster does, so does a peer
-   * that has taken rows for it.
+   * Extends network ownership for a query: a peer that stores overflow rows of a network that this
+   * cluster owns also counts as its owner.
    *
    * @param owned (network, cluster) pairs written {@code network + "\t" + cluster}
-   * @param cluster name of this one
+   * @param cluster the name of this cluster
    */
   public Set<String> owned(Set<String> owned, String cluster, Wanted wanted) {
     if (overflowed.isEmpty() || owned.isEmpty()) {
@@ -48,8 +48,8 @@ public record HeldInPart(
     }
     var all = new HashSet<>(owned);
     overflowed.forEach(
-        (peer, taken) ->
-            taken.within(wanted).days().values().stream()
+        (peer, days) ->
+            days.within(wanted).days().values().stream()
                 .flatMap(Set::stream)
                 .filter(network -> owned.contains(network + "\t" + cluster))
                 .forEach(network -> all.add(network + "\t" + peer)));

@@ -3,42 +3,41 @@ package org.mesohub.routing;
 import java.util.ArrayDeque;
 
 /**
- * The versions that a peer has named lately: tells whether somebody who has everything up to some
- * commit of it lacks nothing that was acknowledged there a while ago. Thread-safe; times are
- * nanoseconds on one clock.
+ * The versions that a peer has announced recently, which bound the staleness of a mirror.
+ * Thread-safe; times are nanoseconds on one clock.
  *
  * @deprecated a mirror is complete only at {@link PeerView#version}
  */
 @Deprecated
 public final class NamedVersions {
-  private record Named(long version, long confirmedNanos) {}
+  private record Announcement(long version, long confirmedNanos) {}
 
   /** Ascending by version and time. */
-  private final ArrayDeque<Named> named = new ArrayDeque<>();
+  private final ArrayDeque<Announcement> announcements = new ArrayDeque<>();
 
-  /** The peer has named its last commit. */
+  /** Records the latest commit that the peer has announced. */
   public synchronized void add(long version, long confirmedNanos) {
-    Named last = named.peekLast();
+    Announcement last = announcements.peekLast();
     if (last != null && version < last.version) {
-      named.clear(); // it has lost commits: what was said of them is void
+      announcements.clear(); // the peer has lost commits, so its earlier announcements are invalid
     }
-    named.add(new Named(version, confirmedNanos));
-    forget(confirmedNanos);
+    announcements.add(new Announcement(version, confirmedNanos));
+    expire(confirmedNanos);
   }
 
-  private void forget(long nowNanos) {
-    while (!named.isEmpty()
-        && nowNanos - named.getFirst().confirmedNanos > PeerView.CONFIRMED_NANOS) {
-      named.removeFirst();
+  private void expire(long nowNanos) {
+    while (!announcements.isEmpty()
+        && nowNanos - announcements.getFirst().confirmedNanos > PeerView.CONFIRMED_NANOS) {
+      announcements.removeFirst();
     }
   }
 
   /**
-   * Whether the commits up to this one are all that the peer had acknowledged {@link
+   * Whether {@code commit} covers everything that the peer had acknowledged {@link
    * PeerView#CONFIRMED_NANOS} ago.
    */
   public synchronized boolean areIn(long commit, long nowNanos) {
-    forget(nowNanos);
-    return !named.isEmpty() && named.getFirst().version <= commit;
+    expire(nowNanos);
+    return !announcements.isEmpty() && announcements.getFirst().version <= commit;
   }
 }

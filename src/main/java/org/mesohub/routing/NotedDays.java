@@ -24,21 +24,21 @@ import org.jspecify.annotations.Nullable;
  * @param days networks of each epoch day, none of them empty
  */
 public record NotedDays(SortedMap<Integer, SortedSet<String>> days) {
-  /** There are none. */
+  /** The empty set. */
   public static final NotedDays NONE = new NotedDays(Collections.emptySortedMap());
 
-  /** Registers of what was put elsewhere: this and the name of the cluster that has it. */
+  /** Prefix of the registers that locate overflow rows; the storing cluster's name follows. */
   public static final String OVERFLOW = "overflow/";
 
-  /** Register of what others have given to this cluster. */
+  /** Name of the register of the days and networks that were replicated to this cluster. */
   public static final String COPIES = "copies";
 
   private static final byte FORMAT = 1;
 
   /**
-   * What was noted.
+   * Deserializes the output of {@link #toBytes}.
    *
-   * @param bytes null: nothing was
+   * @param bytes null for the empty set
    */
   public static NotedDays read(byte @Nullable [] bytes) {
     if (bytes == null) {
@@ -51,11 +51,11 @@ public record NotedDays(SortedMap<Integer, SortedSet<String>> days) {
             "the record of row locations has format %d: start a newer release".formatted(format));
       }
       var names = new ArrayList<String>();
-      for (int left = in.readInt(); left > 0; left--) {
+      for (int remaining = in.readInt(); remaining > 0; remaining--) {
         names.add(in.readUTF());
       }
       var days = new TreeMap<Integer, SortedSet<String>>();
-      for (int left = in.readInt(); left > 0; left--) {
+      for (int remaining = in.readInt(); remaining > 0; remaining--) {
         int first = in.readInt();
         int last = in.readInt();
         var networks = new TreeSet<String>();
@@ -72,7 +72,7 @@ public record NotedDays(SortedMap<Integer, SortedSet<String>> days) {
     }
   }
 
-  /** To be noted. */
+  /** Serializes this set for a catalogue register. */
   public byte[] toBytes() {
     var names = new TreeSet<String>();
     days.values().forEach(names::addAll);
@@ -95,7 +95,7 @@ public record NotedDays(SortedMap<Integer, SortedSet<String>> days) {
         out.write(networks.toByteArray());
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("memory cannot be written to", e);
+      throw new UncheckedIOException("cannot write to an in-memory buffer", e);
     }
     return bytes.toByteArray();
   }
@@ -104,58 +104,57 @@ public record NotedDays(SortedMap<Integer, SortedSet<String>> days) {
     return days.isEmpty();
   }
 
-  /** Whether a network's day is noted. */
   public boolean has(int epochDay, String network) {
     return days.getOrDefault(epochDay, Collections.emptySortedSet()).contains(network);
   }
 
-  /** With more days and networks; the same when all of them are noted already. */
-  public NotedDays with(SortedMap<Integer, SortedSet<String>> more) {
-    boolean known =
-        more.entrySet().stream()
+  /** Returns the union with further pairs; this instance if it already contains them all. */
+  public NotedDays with(SortedMap<Integer, SortedSet<String>> additions) {
+    boolean contained =
+        additions.entrySet().stream()
             .allMatch(
                 day ->
                     days.getOrDefault(day.getKey(), Collections.emptySortedSet())
                         .containsAll(day.getValue()));
-    if (known) {
+    if (contained) {
       return this;
     }
     var all = new TreeMap<>(days);
-    more.forEach(
+    additions.forEach(
         (day, networks) -> {
-          var both = new TreeSet<>(all.getOrDefault(day, Collections.emptySortedSet()));
-          both.addAll(networks);
-          all.put(day, both);
+          var union = new TreeSet<>(all.getOrDefault(day, Collections.emptySortedSet()));
+          union.addAll(networks);
+          all.put(day, union);
         });
     return new NotedDays(Collections.unmodifiableSortedMap(all));
   }
 
-  /** What of it a query asks for. */
+  /** Returns the subset within a query's days and networks. */
   public NotedDays within(Wanted wanted) {
     return isEmpty()
         ? this
-        : only(
+        : filter(
             (day, network) ->
                 wanted.firstDay() <= day
                     && day <= wanted.lastDay()
                     && (wanted.networks() == null || wanted.networks().contains(network)));
   }
 
-  /** What may still be there, by a digest of that cluster that is current. */
+  /** Returns the subset that a cluster may still hold, according to its current digest. */
   public NotedDays within(Digest digest) {
-    return only(digest::mayHold);
+    return filter(digest::mayHold);
   }
 
-  private NotedDays only(BiPredicate<Integer, String> chosen) {
-    var some = new TreeMap<Integer, SortedSet<String>>();
+  private NotedDays filter(BiPredicate<Integer, String> predicate) {
+    var matching = new TreeMap<Integer, SortedSet<String>>();
     days.forEach(
         (day, networks) -> {
-          var left = new TreeSet<>(networks);
-          left.removeIf(network -> !chosen.test(day, network));
-          if (!left.isEmpty()) {
-            some.put(day, left);
+          var remaining = new TreeSet<>(networks);
+          remaining.removeIf(network -> !predicate.test(day, network));
+          if (!remaining.isEmpty()) {
+            matching.put(day, remaining);
           }
         });
-    return new NotedDays(Collections.unmodifiableSortedMap(some));
+    return new NotedDays(Collections.unmodifiableSortedMap(matching));
   }
 }

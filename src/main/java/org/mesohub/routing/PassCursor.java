@@ -11,23 +11,23 @@ import org.mesohub.hash.Sha256;
  * previous one: {@link #begin} starts a round, {@link #passed} advances it day by day, and {@link
  * #ended} completes it.
  *
- * @param commit everything up to this commit is there
- * @param round last commit of the round under way; between rounds equal to {@code commit}
- * @param nextDay first epoch day of the round that may not be there yet
- * @param takerCommit last commit that the cluster that takes them has told: when it names a lower
- *     one it has lost rows
- * @param choice what is passed on, see {@link ChoiceId}; when that is changed everything goes anew
+ * @param commit the receiver has all rows up to this commit of the source
+ * @param round last commit of the round in progress; equals {@code commit} between rounds
+ * @param nextDay first epoch day of the round that is not yet acknowledged
+ * @param takerCommit the highest commit of its own that the receiver has reported; a lower one
+ *     later means that it has lost rows
+ * @param choice identifies the replication filter; if it changes, replication restarts
  */
 public record PassCursor(long commit, long round, int nextDay, long takerCommit, ChoiceId choice) {
   private static final byte FORMAT = 1;
   private static final int BYTES = 1 + 5 * Long.BYTES + Integer.BYTES;
 
-  /** Nothing is there. */
+  /** The initial cursor, before anything is replicated. */
   public static PassCursor start(ChoiceId choice) {
     return new PassCursor(0, 0, Integer.MIN_VALUE, 0, choice);
   }
 
-  /** Names a choice, and changes with it. */
+  /** A 128-bit hash of a replication filter. */
   public record ChoiceId(long high, long low) {
     public static ChoiceId of(Choice choice) {
       byte[] text = choice.toString().getBytes(StandardCharsets.UTF_8);
@@ -37,11 +37,10 @@ public record PassCursor(long commit, long round, int nextDay, long takerCommit,
   }
 
   /**
-   * The cursor that was remembered, where it still holds.
+   * Deserializes a checkpoint; returns the initial cursor if the checkpoint is no longer valid.
    *
-   * @param bytes null: none was
-   * @param lastCommit of the cluster whose rows are passed on; below the cursor when it has another
-   *     catalogue now
+   * @param bytes null if there is no checkpoint
+   * @param lastCommit the source's latest commit; below the cursor if its catalogue was replaced
    */
   public static PassCursor read(byte @Nullable [] bytes, ChoiceId choice, long lastCommit) {
     if (bytes == null) {
@@ -52,14 +51,14 @@ public record PassCursor(long commit, long round, int nextDay, long takerCommit,
           "the replication cursor has format %d and %d bytes: start a newer release"
               .formatted(bytes.length == 0 ? 0 : bytes[0], bytes.length));
     }
-    ByteBuffer from = ByteBuffer.wrap(bytes, 1, bytes.length - 1);
+    ByteBuffer buffer = ByteBuffer.wrap(bytes, 1, bytes.length - 1);
     var cursor =
         new PassCursor(
-            from.getLong(),
-            from.getLong(),
-            from.getInt(),
-            from.getLong(),
-            new ChoiceId(from.getLong(), from.getLong()));
+            buffer.getLong(),
+            buffer.getLong(),
+            buffer.getInt(),
+            buffer.getLong(),
+            new ChoiceId(buffer.getLong(), buffer.getLong()));
     return cursor.choice.equals(choice) && cursor.round <= lastCommit ? cursor : start(choice);
   }
 
@@ -75,7 +74,7 @@ public record PassCursor(long commit, long round, int nextDay, long takerCommit,
         .array();
   }
 
-  /** Whether any rows may have gone. */
+  /** Whether any rows may have been replicated. */
   public boolean isBegun() {
     return round > 0;
   }
@@ -92,12 +91,13 @@ public record PassCursor(long commit, long round, int nextDay, long takerCommit,
     return new PassCursor(commit, lastCommit, Integer.MIN_VALUE, takerCommit, choice);
   }
 
-  /** All rows of the round up to a day were acknowledged. */
-  public PassCursor passed(int epochDay, long toldCommit) {
-    return new PassCursor(commit, round, epochDay + 1, Math.max(takerCommit, toldCommit), choice);
+  /** Advances past a day, once the round's rows up to that day are acknowledged. */
+  public PassCursor passed(int epochDay, long receiverCommit) {
+    return new PassCursor(
+        commit, round, epochDay + 1, Math.max(takerCommit, receiverCommit), choice);
   }
 
-  /** All days of the round were acknowledged. */
+  /** Completes the round, once all its days are acknowledged. */
   public PassCursor ended() {
     return new PassCursor(round, round, Integer.MIN_VALUE, takerCommit, choice);
   }

@@ -7,34 +7,34 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a peer's holdings.
+ * An immutable snapshot of this node's knowledge of a peer's holdings.
  *
  * @param peer id of the cluster
- * @param digest the last one that came; null: none yet
- * @param version the highest version that the peer has named
- * @param confirmedNanos when the peer last named that version, on the clock that the plan uses
- * @param behind clusters that it passes queries on to
+ * @param digest the latest digest received; null before the first
+ * @param version the highest version that the peer has announced
+ * @param confirmedNanos when the peer last confirmed that version, on the planner's clock
+ * @param behind the downstream clusters, to which the peer forwards queries
  */
 public record PeerView(
     String peer, @Nullable Digest digest, long version, long confirmedNanos, List<Behind> behind) {
-  /** Nobody is behind it. */
+  /** Creates the view of a peer without downstream clusters. */
   public PeerView(String peer, @Nullable Digest digest, long version, long confirmedNanos) {
     this(peer, digest, version, confirmedNanos, List.of());
   }
 
   /**
-   * A cluster that the peer passes queries on to.
+   * A downstream cluster, to which the peer forwards queries.
    *
-   * @param hops from the peer on
+   * @param hops its distance from the peer
    */
   public record Behind(int hops, PeerView view) {}
 
-  /** A "no" is believed so long after the peer has confirmed the version it is of. */
+  /** How long a digest stays fresh after the peer has confirmed its version. */
   public static final long CONFIRMED_NANOS = 2_000_000_000L;
 
   /**
-   * Whether the digest's "no" counts: it is of the version that the peer named last, and the peer
-   * named it lately. So must it be of all clusters behind it.
+   * Whether the digests of the peer and of all downstream clusters are fresh: each has the latest
+   * announced version, which was confirmed recently. Only then may the peer be skipped.
    */
   public boolean isCurrent(long nowNanos) {
     return digest != null
@@ -43,7 +43,7 @@ public record PeerView(
         && behind.stream().allMatch(other -> other.view().isCurrent(nowNanos));
   }
 
-  /** The same without some of the clusters behind it. */
+  /** Returns a copy without the given downstream clusters. */
   public PeerView without(Set<String> clusters) {
     return new PeerView(
         peer,
@@ -53,13 +53,13 @@ public record PeerView(
         behind.stream().filter(other -> !clusters.contains(other.view().peer())).toList());
   }
 
-  /** Whether objects of some of these days may be there or behind; both included. */
+  /** Whether the peer or a downstream cluster may have objects in an inclusive range of days. */
   public boolean mayHoldObjects(int firstDay, int lastDay, long nowNanos) {
     return !isCurrent(nowNanos)
         || digests().stream().anyMatch(one -> one.mayHoldObjects(firstDay, lastDay));
   }
 
-  /** The digests of the peer and of all behind it that have one. */
+  /** The known digests of the peer and of its downstream clusters. */
   public List<Digest> digests() {
     var digests = new ArrayList<Digest>();
     if (digest != null) {
@@ -69,13 +69,10 @@ public record PeerView(
     return digests;
   }
 
-  /**
-   * Whether its digest and those behind it have reached some versions, by cluster, where one is
-   * given.
-   */
+  /** Whether each cluster of this view that {@code versions} lists has a digest that recent. */
   public boolean hasReached(Map<String, Long> versions) {
-    Long wanted = versions.get(peer);
-    return (wanted == null || (digest != null && digest.version() >= wanted))
+    Long required = versions.get(peer);
+    return (required == null || (digest != null && digest.version() >= required))
         && behind.stream().allMatch(other -> other.view().hasReached(versions));
   }
 }

@@ -1,4 +1,4 @@
 package org.mesohub.routing;
 
-/** Names one query among all clusters; 128 random bits. */
+/** The federation-wide id of a query: 128 random bits. */
 public record RequestId(long high, long low) {}

@@ -1,16 +1,16 @@
 package org.mesohub.routing;
 
-/** Whom a query may ask beyond this cluster. */
+/** The set of clusters that a query may read. */
 public enum Scope {
-  /** Nobody. */
+  /** Only this cluster. */
   LOCAL,
 
   /**
-   * Peers that may hold any of it, except for days that this cluster holds as their owner or
-   * mirrors completely.
+   * Also the peers that may hold matching rows, except for days that this cluster holds as their
+   * owner or mirrors completely.
    */
   AUTO,
 
-  /** Peers that may hold pairs asked for, without exception. */
+  /** Also every peer that may hold matching rows, without exception. */
   ALL
 }

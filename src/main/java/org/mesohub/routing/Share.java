@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  * The part of a query that is assigned to one peer: its sub-query.
  *
  * @param peer id of the cluster
- * @param networksByDay the networks wanted of each epoch day; null: everything that the query asks
- *     for but what is in {@code notOf}, as nobody knows what the peer has
- * @param notOf networks that are answered here, of each epoch day that has any
- * @param parts the share as parts, which may hold more than it; none: everything
+ * @param networksByDay the networks to query on each epoch day; null if the peer's holdings are
+ *     unknown, which selects the entire query except {@code notOf}
+ * @param notOf by epoch day, the networks that are served locally instead
+ * @param parts the sub-query as ranges of days, possibly a superset; empty for everything
  */
 public record Share(
     String peer,
     @Nullable SortedMap<Integer, SortedSet<String>> networksByDay,
     SortedMap<Integer, SortedSet<String>> notOf,
     List<DaysPart> parts) {
-  /** Takes time by the day and network, as does {@link #name}. */
+  /** Derives the parts. Like {@link #name}, takes time proportional to days and networks. */
   public Share(
       String peer,
       @Nullable SortedMap<Integer, SortedSet<String>> networksByDay,
@@ -29,7 +29,7 @@ public record Share(
         peer, networksByDay, notOf, networksByDay == null ? List.of() : DaysPart.of(networksByDay));
   }
 
-  /** Tells it from all others, in few words while networks are the same day after day. */
+  /** A key that identifies this sub-query; short if consecutive days have the same networks. */
   public String name() {
     return "%s %s but %s"
         .formatted(
@@ -38,14 +38,15 @@ public record Share(
             DaysPart.runs(notOf));
   }
 
-  /** Whether rows of a network's day are asked for. */
+  /** Whether the sub-query includes the network on the day. */
   public boolean has(int epochDay, String network) {
     return networksByDay == null
-        ? !of(notOf, epochDay).contains(network)
-        : of(networksByDay, epochDay).contains(network);
+        ? !networksOn(notOf, epochDay).contains(network)
+        : networksOn(networksByDay, epochDay).contains(network);
   }
 
-  private static SortedSet<String> of(SortedMap<Integer, SortedSet<String>> days, int epochDay) {
+  private static SortedSet<String> networksOn(
+      SortedMap<Integer, SortedSet<String>> days, int epochDay) {
     return days.getOrDefault(epochDay, Collections.emptySortedSet());
   }
 }

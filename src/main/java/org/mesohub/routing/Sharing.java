@@ -10,65 +10,65 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Which networks other clusters are told. What a query has come through counts as much as who asked
- * first: all of them see the rows.
+ * The access policy that determines which networks other clusters may read. It applies to every
+ * cluster on a query's path, because all of them see the rows.
  *
- * @param closed networks that not everybody is told, each with the clusters that are; none: nobody
+ * @param closed the restricted networks, each with the clusters that may read it, possibly none
  */
 public record Sharing(Map<String, ? extends Collection<String>> closed) {
-  /** Everybody is told everything. */
+  /** The policy without restrictions. */
   public static final Sharing OPEN = new Sharing(Map.of());
 
-  /** Stands for all clusters that are peers at the time; no cluster can be named so. */
+  /** The wildcard for all current peers; not a valid cluster name. */
   public static final String PEERS = "*";
 
-  /** Registers of what others allow: this and the name of the cluster that gives copies. */
+  /** Prefix of the registers with a replication source's policy; the source's name follows. */
   public static final String CLOSED = "closed/";
 
-  /** Registers of the networks that they have given rows of, a line each. */
+  /** Prefix of the registers that list the networks replicated from a source, one per line. */
   public static final String GIVEN = "given/";
 
-  /** Where files of observations are kept, whose networks are not known. */
+  /** Id prefix of archived input files, whose networks are unknown. */
   private static final String SOURCES = "sources/";
 
   public Sharing {
     closed = Map.copyOf(closed);
   }
 
-  /** The same with these peers. */
+  /** Returns this policy with {@link #PEERS} expanded to the given clusters. */
   public Sharing among(Collection<String> peers) {
     if (closed.values().stream().noneMatch(clusters -> clusters.contains(PEERS))) {
       return this;
     }
-    var named = new HashMap<String, Collection<String>>();
+    var expanded = new HashMap<String, Collection<String>>();
     closed.forEach(
         (network, clusters) -> {
           var all = new TreeSet<String>(clusters);
           if (all.remove(PEERS)) {
             all.addAll(peers);
           }
-          named.put(network, all);
+          expanded.put(network, all);
         });
-    return new Sharing(named);
+    return new Sharing(expanded);
   }
 
-  /** What both allow. */
+  /** Returns the policy that allows only what both policies allow. */
   public Sharing and(Sharing other) {
     if (closed.isEmpty() || other.closed.isEmpty()) {
       return closed.isEmpty() ? other : this;
     }
-    Map<String, Collection<String>> both = new HashMap<>(closed);
+    Map<String, Collection<String>> intersection = new HashMap<>(closed);
     other.closed.forEach(
         (network, clusters) ->
-            both.merge(
+            intersection.merge(
                 network,
                 clusters,
                 (a, b) ->
                     a.stream().filter(b::contains).collect(Collectors.toCollection(TreeSet::new))));
-    return new Sharing(both);
+    return new Sharing(intersection);
   }
 
-  /** The same, but of some networks what another one says of them. */
+  /** Returns a copy that takes the rules for the given networks from {@code other}. */
   public Sharing with(Collection<String> networks, Sharing other) {
     Map<String, Collection<String>> all = new HashMap<>(closed);
     for (String network : networks) {
@@ -82,7 +82,7 @@ public record Sharing(Map<String, ? extends Collection<String>> closed) {
     return new Sharing(all);
   }
 
-  /** To be noted: a line for each network, with names of clusters between tabs. */
+  /** Serializes this policy: a line per network, followed by its readers, separated by tabs. */
   public String toText() {
     return new TreeMap<>(closed)
         .entrySet().stream()
@@ -90,19 +90,19 @@ public record Sharing(Map<String, ? extends Collection<String>> closed) {
             .collect(Collectors.joining("\n"));
   }
 
-  /** What was noted. */
+  /** Parses the output of {@link #toText}. */
   public static Sharing of(String text) {
     Map<String, Collection<String>> closed = new HashMap<>();
     for (String line : text.isEmpty() ? new String[0] : text.split("\n")) {
       List<String> names = List.of(line.split("\t", -1));
       var clusters = new TreeSet<>(names.subList(1, names.size()));
-      clusters.remove(""); // of a network that nobody is told
+      clusters.remove(""); // a network without readers ends with a tab
       closed.put(names.get(0), clusters);
     }
     return new Sharing(closed);
   }
 
-  /** Networks that some cluster of a path may not be told. */
+  /** The networks that at least one cluster on a path may not read. */
   public SortedSet<String> denied(Collection<String> path) {
     var denied = new TreeSet<String>();
     closed.forEach(
@@ -114,9 +114,7 @@ public record Sharing(Map<String, ? extends Collection<String>> closed) {
     return denied;
   }
 
-  /**
-   * Networks of which nobody but one cluster is told, if that one is: it passes none of them on.
-   */
+  /** The networks that a cluster cannot forward: it may not read them, or is their only reader. */
   public SortedSet<String> deniedBeyond(String cluster) {
     var denied = new TreeSet<String>();
     closed.forEach(
@@ -129,8 +127,8 @@ public record Sharing(Map<String, ? extends Collection<String>> closed) {
   }
 
   /**
-   * Whether an object is kept from who is denied some networks; a file of observations may have
-   * rows of any.
+   * Whether an object is hidden from a caller that is denied the given networks. Any denial hides
+   * archived input files, because they may contain rows of any network.
    */
   public static boolean hides(Collection<String> denied, String id) {
     return denied.contains(Digest.OBJECTS) || (!denied.isEmpty() && id.startsWith(SOURCES));

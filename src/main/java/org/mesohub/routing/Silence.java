@@ -6,30 +6,30 @@ package org.mesohub.routing;
  * nanoseconds.
  */
 public final class Silence {
-  private int waiting;
+  private int waiters;
 
-  /** When somebody began to wait while nobody did, or something was answered last. */
+  /** The time of the last response or of the first waiter's arrival, whichever is later. */
   private long sinceNanos;
 
-  /** One more waits; {@link #waited} follows. */
+  /** Registers a waiter; must be paired with {@link #waited}. */
   public synchronized void waits(long nowNanos) {
-    if (waiting++ == 0) {
+    if (waiters++ == 0) {
       sinceNanos = nowNanos;
     }
   }
 
-  /** One that waited does not any more. */
+  /** Unregisters a waiter. */
   public synchronized void waited() {
-    waiting--;
+    waiters--;
   }
 
-  /** Something was answered. */
+  /** Records a response, which restarts the measurement. */
   public synchronized void broken(long nowNanos) {
     sinceNanos = nowNanos;
   }
 
-  /** How long it has lasted; 0 while nobody waits. */
+  /** How long the peer has been unresponsive; 0 while there are no waiters. */
   public synchronized long nanos(long nowNanos) {
-    return waiting == 0 ? 0 : nowNanos - sinceNanos;
+    return waiters == 0 ? 0 : nowNanos - sinceNanos;
   }
 }

@@ -10,13 +10,12 @@ import java.util.Set;
  * The routing header of a forwarded query: its id, path, hop limit and call budget. It ensures that
  * the query reaches each cluster at most once.
  *
- * @param requestId random
- * @param origin cluster that a client asked
- * @param path clusters that it has come through: the first is the origin, the last the one that
- *     calls
- * @param asked clusters that those on the path ask themselves
- * @param hopsLeft clusters that it may still be passed on to, one after the other
- * @param callsLeft calls to other clusters that it may still cause, all together
+ * @param requestId the key by which clusters deduplicate the query
+ * @param origin the cluster that received the query from a client
+ * @param path the clusters traversed, from the origin to the caller
+ * @param asked the clusters that a cluster on the path queries directly
+ * @param hopsLeft how many more times in sequence the query may be forwarded
+ * @param callsLeft how many more calls between clusters the query may cause in total
  */
 public record Ticket(
     RequestId requestId,
@@ -25,10 +24,10 @@ public record Ticket(
     Set<String> asked,
     int hopsLeft,
     int callsLeft) {
-  /** Longest path that is believed. */
+  /** Maximum length of a path. */
   public static final int PATH_MAX = 16;
 
-  /** Most calls that one query may cause. */
+  /** Maximum number of calls that one query may cause. */
   public static final int CALLS_MAX = 1_000;
 
   /**
@@ -52,12 +51,12 @@ public record Ticket(
     }
   }
 
-  /** That of a query that a client asks here. */
+  /** Creates the header for the query of a client of this cluster. */
   public static Ticket issue(RequestId requestId, String cluster, int hops) {
     return new Ticket(requestId, cluster, List.of(cluster), Set.of(), hops, CALLS_MAX);
   }
 
-  /** The same, marked if the client is anonymous. */
+  /** Creates the header for a client's query, marked if the client is anonymous. */
   public static Ticket issue(RequestId requestId, String cluster, int hops, boolean anonymous) {
     return anonymous
         ? new Ticket(
@@ -75,45 +74,50 @@ public record Ticket(
     return Math.max(1, path.size() - (origin.equals(ANONYMOUS) ? 1 : 0));
   }
 
-  /** The cluster that calls. */
+  /** The last cluster on the path, which sends the query. */
   public String caller() {
     return path.get(path.size() - 1);
   }
 
-  /** Whether it has been at a cluster. */
+  /** Whether a cluster is on the path. */
   public boolean hasVisited(String cluster) {
     return path.contains(cluster);
   }
 
-  /** Whether somebody need ask a cluster: it has not been there, and nobody asks it already. */
+  /** Whether a cluster is neither on the path nor already queried by another route. */
   public boolean mayAsk(String cluster) {
     return !hasVisited(cluster) && !asked.contains(cluster);
   }
 
-  /** With other bounds, where those are lower. */
+  /** Returns this header with its hop limit capped at {@code hops}. */
   public Ticket within(int hops) {
     return hops >= hopsLeft ? this : new Ticket(requestId, origin, path, asked, hops, callsLeft);
   }
 
-  /** The same as another query. */
-  public Ticket renamed(RequestId other) {
-    return new Ticket(other, origin, path, asked, hopsLeft, callsLeft);
+  /** Returns a copy with another request id. */
+  public Ticket renamed(RequestId newId) {
+    return new Ticket(newId, origin, path, asked, hopsLeft, callsLeft);
   }
 
-  /** As this cluster passes it on to others. */
-  public Ticket passedOn(String cluster, Collection<String> others) {
-    var longer = new ArrayList<>(path);
+  /** The header that {@code cluster} forwards to the targets, which divide the call budget. */
+  public Ticket passedOn(String cluster, Collection<String> targets) {
+    var extendedPath = new ArrayList<>(path);
     if (!caller().equals(cluster)) {
-      longer.add(cluster);
+      extendedPath.add(cluster);
     }
-    var all = new HashSet<>(asked);
-    all.addAll(others);
-    int count = others.size();
+    var queried = new HashSet<>(asked);
+    queried.addAll(targets);
+    int count = targets.size();
     return new Ticket(
-        requestId, origin, longer, all, hopsLeft - 1, Math.max(0, callsLeft - count) / count);
+        requestId,
+        origin,
+        extendedPath,
+        queried,
+        hopsLeft - 1,
+        Math.max(0, callsLeft - count) / count);
   }
 
-  /** How many others it may be passed on to. */
+  /** The maximum number of peers to which the query may be forwarded. */
   public int fanOutMax() {
     return hopsLeft == 0 ? 0 : callsLeft;
   }

@@ -12,47 +12,46 @@ import org.mesohub.hash.Sha256;
  * once, by whatever routes it arrives. Thread-safe.
  */
 public final class Visits {
-  /** Queries remembered at most; then the oldest are forgotten first. */
+  /** Maximum number of entries; beyond it, the oldest are evicted. */
   static final int REMEMBERED_MAX = 100_000;
 
   private static final ByteBuffer EVERYTHING = hash(List.of());
 
   private final LinkedHashMap<RequestId, Visit> visits = new LinkedHashMap<>();
 
-  /** What came of a visit. */
+  /** The result of deduplicating a query. */
   public enum Verdict {
-    /** The query comes for the first time. */
+    /** The request id is new. */
     FIRST,
-    /** It came before and asked for other parts: rows of both may be wanted. */
+    /** The request id was seen with other parts; the rows of both requests may be needed. */
     OTHER_PARTS,
-    /** It came before and asked for all of this. */
+    /** A duplicate: an earlier request with this id covered the same parts, or everything. */
     REPEATED
   }
 
   /**
-   * @param direct whether it came from the cluster that a client asked
-   * @param parts hash of those that it asked for at first
+   * @param direct whether the query came directly from its origin
+   * @param parts hash of the parts in the first request
    */
   private record Visit(long untilNanos, boolean direct, ByteBuffer parts) {
-    boolean asksFor(ByteBuffer others) {
-      return parts.equals(EVERYTHING) || parts.equals(others);
+    boolean covers(ByteBuffer otherParts) {
+      return parts.equals(EVERYTHING) || parts.equals(otherParts);
     }
   }
 
   /**
-   * Whether a query comes for the first time; it is remembered. Who has only heard of a query
-   * cannot use it up: what comes from its origin itself counts as first, though others were here
-   * with it before.
+   * Records and classifies a query. A request directly from the origin counts as the first even
+   * after forwarded ones, so that a third cluster that knows the id cannot suppress it.
    *
-   * @param parts what it asks for; none: everything
-   * @param untilNanos when it is over, on the clock of {@code nowNanos}
+   * @param parts the requested parts; empty for everything
+   * @param untilNanos when the entry expires, on the clock of {@code nowNanos}
    */
   public Verdict visit(Ticket ticket, List<DaysPart> parts, long nowNanos, long untilNanos) {
     return visit(
         ticket.requestId(), new Visit(untilNanos, ticket.clusters() == 1, hash(parts)), nowNanos);
   }
 
-  private synchronized Verdict visit(RequestId requestId, Visit now, long nowNanos) {
+  private synchronized Verdict visit(RequestId requestId, Visit incoming, long nowNanos) {
     var oldest = visits.entrySet().iterator();
     while (oldest.hasNext()) {
       Visit visit = oldest.next().getValue();
@@ -61,15 +60,17 @@ public final class Visits {
       }
       oldest.remove();
     }
-    Visit known = visits.get(requestId);
-    if (known != null && known.untilNanos() - nowNanos > 0 && (known.direct() || !now.direct())) {
-      return known.asksFor(now.parts()) ? Verdict.REPEATED : Verdict.OTHER_PARTS;
+    Visit previous = visits.get(requestId);
+    if (previous != null
+        && previous.untilNanos() - nowNanos > 0
+        && (previous.direct() || !incoming.direct())) {
+      return previous.covers(incoming.parts()) ? Verdict.REPEATED : Verdict.OTHER_PARTS;
     }
-    visits.put(requestId, now);
+    visits.put(requestId, incoming);
     return Verdict.FIRST;
   }
 
-  /** Parts of a long query name thousands of networks: remembered is what tells them apart. */
+  /** Hashes parts to bound an entry's size: a query may name thousands of networks. */
   private static ByteBuffer hash(List<DaysPart> parts) {
     MessageDigest digest = Sha256.newDigest();
     ByteBuffer days = ByteBuffer.allocate(3 * Integer.BYTES);

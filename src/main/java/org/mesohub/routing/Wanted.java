@@ -6,13 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The routing criteria of a query: its scope, days and networks.
  *
- * @param scope whom it may ask
+ * @param scope the clusters that the query may read
  * @param firstDay first epoch day
  * @param lastDay last epoch day, included; not before {@code firstDay}
- * @param networks networks; null: any
+ * @param networks the selected networks; null for all
  */
 public record Wanted(Scope scope, int firstDay, int lastDay, @Nullable SortedSet<String> networks) {
-  /** Checks the order of days. */
   public Wanted {
     if (lastDay < firstDay) {
       throw new IllegalArgumentException(

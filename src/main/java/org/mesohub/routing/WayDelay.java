@@ -6,36 +6,36 @@ package org.mesohub.routing;
  * are nanoseconds on each end's monotonic clock.
  */
 public final class WayDelay {
-  /** Clocks drift apart by so little, one part in so many. */
-  private static final long DRIFT = 2_000;
+  /** The two clocks drift apart by at most the elapsed time divided by this. */
+  private static final long DRIFT_DIVISOR = 2_000;
 
-  private final long askedNanos;
-  private boolean any;
-  private long apartNanos;
-  private long apartSinceNanos;
+  private final long requestNanos;
+  private boolean hasOffset;
+  private long offsetNanos;
+  private long offsetMeasuredNanos;
 
   /**
-   * @param askedNanos when the call was made: nothing was sent before
+   * @param requestNanos when the call began, which precedes the sending of every message
    */
-  public WayDelay(long askedNanos) {
-    this.askedNanos = askedNanos;
+  public WayDelay(long requestNanos) {
+    this.requestNanos = requestNanos;
   }
 
   /**
-   * Takes a message, and tells how much longer than the fastest it took; of the first one, how long
-   * it may have taken at most.
+   * Records a message and returns its delay relative to the fastest one. For the first message,
+   * returns an upper bound of its delay.
    *
-   * @param sentNanos by the clock of the other end
+   * @param sentNanos the send time on the sender's clock
    */
   public long arrived(long sentNanos, long nowNanos) {
-    long apart = nowNanos - sentNanos;
-    boolean first = !any;
-    long drifted = (nowNanos - apartSinceNanos) / DRIFT;
-    if (first || apart - apartNanos < drifted) {
-      any = true;
-      apartNanos = apart;
-      apartSinceNanos = nowNanos;
+    long offset = nowNanos - sentNanos;
+    boolean first = !hasOffset;
+    long driftNanos = (nowNanos - offsetMeasuredNanos) / DRIFT_DIVISOR;
+    if (first || offset - offsetNanos < driftNanos) {
+      hasOffset = true;
+      offsetNanos = offset;
+      offsetMeasuredNanos = nowNanos;
     }
-    return first ? nowNanos - askedNanos : Math.max(0, apart - apartNanos);
+    return first ? nowNanos - requestNanos : Math.max(0, offset - offsetNanos);
   }
 }

@@ -58,7 +58,7 @@ class BusEndpointTest {
         new int[] {0, 1, Frame.PAYLOAD_BYTES_MAX, Frame.PAYLOAD_BYTES_MAX + 1, 1 << 20}) {
       byte[] message = new byte[bytes];
       new Random(bytes).nextBytes(message);
-      assertThat(a.ask("b", FrameKind.APPEND, 1, message).get(60, TimeUnit.SECONDS))
+      assertThat(a.call("b", FrameKind.APPEND, 1, message).get(60, TimeUnit.SECONDS))
           .as("%d bytes", bytes)
           .isEqualTo(sum(message));
     }
@@ -76,21 +76,21 @@ class BusEndpointTest {
           }
           return CompletableFuture.completedFuture(message);
         });
-    CompletableFuture<byte[]> append = a.ask("b", FrameKind.APPEND, 1, new byte[1]);
+    CompletableFuture<byte[]> append = a.call("b", FrameKind.APPEND, 1, new byte[1]);
     assertThat(blocked.await(60, TimeUnit.SECONDS)).isTrue();
-    assertThat(a.ask("b", FrameKind.HEARTBEAT, 1, new byte[2]).get(60, TimeUnit.SECONDS))
+    assertThat(a.call("b", FrameKind.HEARTBEAT, 1, new byte[2]).get(60, TimeUnit.SECONDS))
         .hasSize(2);
-    assertThat(a.ask("b", FrameKind.VOTE, 1, new byte[3]).get(60, TimeUnit.SECONDS)).hasSize(3);
+    assertThat(a.call("b", FrameKind.VOTE, 1, new byte[3]).get(60, TimeUnit.SECONDS)).hasSize(3);
     release.countDown();
     append.handle((answer, failure) -> "done").get(60, TimeUnit.SECONDS);
   }
 
   @Test
   void aPeerThatFailsSaysWhyAndOneThatIsNotOpenToo() {
-    assertThatThrownBy(() -> a.ask("b", FrameKind.VOTE, 1, new byte[0]).get(60, TimeUnit.SECONDS))
+    assertThatThrownBy(() -> a.call("b", FrameKind.VOTE, 1, new byte[0]).get(60, TimeUnit.SECONDS))
         .hasRootCauseMessage("the log of node b is not open");
     b.serve((kind, message) -> CompletableFuture.failedFuture(new IllegalStateException("oops")));
-    assertThatThrownBy(() -> a.ask("b", FrameKind.VOTE, 1, new byte[0]).get(60, TimeUnit.SECONDS))
+    assertThatThrownBy(() -> a.call("b", FrameKind.VOTE, 1, new byte[0]).get(60, TimeUnit.SECONDS))
         .hasMessageContaining("oops");
   }
 
@@ -100,7 +100,7 @@ class BusEndpointTest {
     await(stranger.start());
     b.serve((kind, message) -> CompletableFuture.completedFuture(message));
     assertThatThrownBy(
-            () -> stranger.ask("b", FrameKind.VOTE, 1, new byte[0]).get(60, TimeUnit.SECONDS))
+            () -> stranger.call("b", FrameKind.VOTE, 1, new byte[0]).get(60, TimeUnit.SECONDS))
         .hasMessageContaining("not a member of this cluster");
     await(stranger.close());
   }
@@ -119,7 +119,7 @@ class BusEndpointTest {
                 vertx.runOnContext(
                     turn -> {
                       for (int i = 0; i < 3; i++) {
-                        sent.add(a.ask("b", FrameKind.APPEND, 1, new byte[4 << 20]));
+                        sent.add(a.call("b", FrameKind.APPEND, 1, new byte[4 << 20]));
                       }
                       done.complete();
                     })));
@@ -130,7 +130,7 @@ class BusEndpointTest {
     }
     vertx.eventBus().removeOutboundInterceptor(swallow);
     timingOut = false;
-    assertThat(a.ask("b", FrameKind.APPEND, 1, new byte[4 << 20])).isNotCompletedExceptionally();
+    assertThat(a.call("b", FrameKind.APPEND, 1, new byte[4 << 20])).isNotCompletedExceptionally();
   }
 
   /** As after a healed partition: what was held up comes long after its sender has given up. */
@@ -145,7 +145,7 @@ class BusEndpointTest {
           }
           return CompletableFuture.completedFuture(message);
         });
-    a.ask("b", FrameKind.VOTE, 1, new byte[1]).get(60, TimeUnit.SECONDS);
+    a.call("b", FrameKind.VOTE, 1, new byte[1]).get(60, TimeUnit.SECONDS);
     vertx
         .eventBus()
         .addOutboundInterceptor(
@@ -157,12 +157,12 @@ class BusEndpointTest {
               }
             });
     timingOut = true;
-    CompletableFuture<byte[]> vote = a.ask("b", FrameKind.VOTE, 1, new byte[2]);
+    CompletableFuture<byte[]> vote = a.call("b", FrameKind.VOTE, 1, new byte[2]);
     assertThatThrownBy(() -> vote.get(60, TimeUnit.SECONDS)).hasMessageContaining("Timed out");
     timingOut = false;
     clockNanos.addAndGet(FrameKind.VOTE.timeout().plusMillis(10).toNanos());
     held.forEach(DeliveryContext::next);
-    a.ask("b", FrameKind.HEARTBEAT, 1, new byte[3]).get(60, TimeUnit.SECONDS);
+    a.call("b", FrameKind.HEARTBEAT, 1, new byte[3]).get(60, TimeUnit.SECONDS);
     assertThat(b.lateFrames("a")).isEqualTo(1);
     synchronized (handled) {
       assertThat(handled).extracting(message -> message.length).containsExactly(1, 3);

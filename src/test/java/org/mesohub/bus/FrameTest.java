@@ -59,7 +59,7 @@ class FrameTest {
       byte[] message = new byte[random.nextInt(1 << 20)];
       random.nextBytes(message);
       List<Frame> frames =
-          Frame.cut(FrameKind.APPEND, "n1", 7, 1 + random.nextInt(9), 0, 1, message);
+          Frame.split(FrameKind.APPEND, "n1", 7, 1 + random.nextInt(9), 0, 1, message);
       List<Frame> sent = new ArrayList<>(frames);
       sent.addAll(frames.subList(0, random.nextInt(frames.size())));
       if (frames.size() > 1) {
@@ -80,8 +80,8 @@ class FrameTest {
     byte[] first = new byte[600_000];
     byte[] second = new byte[600_000];
     second[599_999] = 1;
-    List<Frame> old = Frame.cut(FrameKind.APPEND, "n1", 7, 1, 0, 1, first);
-    List<Frame> next = Frame.cut(FrameKind.APPEND, "n1", 7, 2, 0, 1, second);
+    List<Frame> old = Frame.split(FrameKind.APPEND, "n1", 7, 1, 0, 1, first);
+    List<Frame> next = Frame.split(FrameKind.APPEND, "n1", 7, 2, 0, 1, second);
     FrameReassembler assembly = new FrameReassembler();
     assertThat(assembly.add(old.get(0))).isEmpty();
     assertThat(assembly.add(next.get(0))).isEmpty();
@@ -94,7 +94,7 @@ class FrameTest {
   private static List<Frame> frames(Random random, int bytes) {
     byte[] message = new byte[bytes];
     random.nextBytes(message);
-    return Frame.cut(
+    return Frame.split(
         FrameKind.values()[random.nextInt(FrameKind.values().length)],
         "knoten-ü" + random.nextInt(100),
         random.nextLong(),

@@ -15,12 +15,14 @@ class PeerClockTest {
   @Test
   void aBootThatHasNotAnsweredIsNotJudged() {
     PeerClock clock = new PeerClock();
-    assertThat(clock.judge(frame(1, 0, 1), 0)).isEqualTo(Verdict.NOT_MET);
-    clock.answered(1, 0, 0, 10);
-    assertThat(clock.judge(frame(1, 0, 1), 20)).isEqualTo(Verdict.FRESH);
-    assertThat(clock.judge(frame(2, 0, 1), 20)).isEqualTo(Verdict.NOT_MET);
-    clock.answered(2, 0, 0, 10);
-    assertThat(clock.judge(frame(1, 0, 1), 20)).as("the dead process").isEqualTo(Verdict.NOT_MET);
+    assertThat(clock.classify(frame(1, 0, 1), 0)).isEqualTo(Verdict.UNKNOWN_BOOT);
+    clock.onRoundTrip(1, 0, 0, 10);
+    assertThat(clock.classify(frame(1, 0, 1), 20)).isEqualTo(Verdict.FRESH);
+    assertThat(clock.classify(frame(2, 0, 1), 20)).isEqualTo(Verdict.UNKNOWN_BOOT);
+    clock.onRoundTrip(2, 0, 0, 10);
+    assertThat(clock.classify(frame(1, 0, 1), 20))
+        .as("the dead process")
+        .isEqualTo(Verdict.UNKNOWN_BOOT);
   }
 
   /** The oracle knows when a frame was sent by our own clock. */
@@ -38,7 +40,7 @@ class PeerClockTest {
         if (i == 0 || random.nextInt(3) == 0) {
           long there = random.nextInt(20_000);
           long back = random.nextInt(random.nextInt(8) == 0 ? 900_000 : 20_000);
-          clock.answered(1, peerTime(now + there, offset, drift), now, now + there + back);
+          clock.onRoundTrip(1, peerTime(now + there, offset, drift), now, now + there + back);
           now += there + back;
           fastest = Math.min(fastest, back);
         }
@@ -46,11 +48,11 @@ class PeerClockTest {
         // faster. What is well beyond the limits must be judged right.
         String where = "seed %d step %d".formatted(seed, i);
         long fresh = random.nextInt(TTL_MILLIS * 500);
-        assertThat(clock.judge(frame(1, peerTime(now - fresh, offset, drift), 0), now))
+        assertThat(clock.classify(frame(1, peerTime(now - fresh, offset, drift), 0), now))
             .as(where)
             .isEqualTo(Verdict.FRESH);
         long late = TTL_MILLIS * 1_000L + fastest + SECOND + random.nextInt(57) * SECOND;
-        assertThat(clock.judge(frame(1, peerTime(now - late, offset, drift), 0), now))
+        assertThat(clock.classify(frame(1, peerTime(now - late, offset, drift), 0), now))
             .as(where)
             .isEqualTo(Verdict.LATE);
       }
@@ -60,21 +62,21 @@ class PeerClockTest {
   @Test
   void aPeerWhoseMachineWasSuspendedIsBelievedAgainAfterARoundTrip() {
     PeerClock clock = new PeerClock();
-    clock.answered(1, 1_000, 1_000, 1_100);
+    clock.onRoundTrip(1, 1_000, 1_000, 1_100);
     long hour = 3_600 * SECOND;
     long sent = 5_000; // its clock stood still
-    assertThat(clock.judge(frame(1, sent, 0), hour)).isEqualTo(Verdict.LATE);
-    clock.answered(1, sent, hour, hour + 200);
-    assertThat(clock.judge(frame(1, sent + 300, 0), hour + 600)).isEqualTo(Verdict.FRESH);
+    assertThat(clock.classify(frame(1, sent, 0), hour)).isEqualTo(Verdict.LATE);
+    clock.onRoundTrip(1, sent, hour, hour + 200);
+    assertThat(clock.classify(frame(1, sent + 300, 0), hour + 600)).isEqualTo(Verdict.FRESH);
   }
 
   @Test
   void whatAPeerSentInALowerTermThanBeforeIsLate() {
     PeerClock clock = new PeerClock();
-    clock.answered(1, 0, 0, 10);
-    assertThat(clock.judge(frame(1, 0, 4), 20)).isEqualTo(Verdict.FRESH);
-    assertThat(clock.judge(frame(1, 0, 3), 20)).isEqualTo(Verdict.LATE);
-    assertThat(clock.judge(frame(1, 0, 0), 20)).as("tells no term").isEqualTo(Verdict.FRESH);
+    clock.onRoundTrip(1, 0, 0, 10);
+    assertThat(clock.classify(frame(1, 0, 4), 20)).isEqualTo(Verdict.FRESH);
+    assertThat(clock.classify(frame(1, 0, 3), 20)).isEqualTo(Verdict.LATE);
+    assertThat(clock.classify(frame(1, 0, 0), 20)).as("tells no term").isEqualTo(Verdict.FRESH);
   }
 
   private static long peerTime(long ours, long offset, double drift) {

@@ -19,12 +19,12 @@ class SendWindowTest {
           int size = random.nextInt(400);
           int bytes = underWay.stream().mapToInt(Integer::intValue).sum();
           boolean fits = underWay.size() < 5 && bytes + size <= 1_000;
-          assertThat(credit.take(size)).as("seed %d step %d", seed, i).isEqualTo(fits);
+          assertThat(credit.tryAcquire(size)).as("seed %d step %d", seed, i).isEqualTo(fits);
           if (fits) {
             underWay.add(size);
           }
         } else if (!underWay.isEmpty()) {
-          credit.giveBack(underWay.remove());
+          credit.release(underWay.remove());
         }
         assertThat(credit.messages()).as("seed %d step %d", seed, i).isEqualTo(underWay.size());
       }
@@ -33,7 +33,7 @@ class SendWindowTest {
 
   @Test
   void whatWasNotTakenCannotBeGivenBack() {
-    assertThatThrownBy(() -> new SendWindow(1, 1).giveBack(0))
+    assertThatThrownBy(() -> new SendWindow(1, 1).release(0))
         .isInstanceOf(IllegalStateException.class);
   }
 }

@@ -164,7 +164,7 @@ final class ChunkCluster implements AutoCloseable {
       for (Node node : nodes) {
         eventually(
             "the end of the puts to " + node.member.id(),
-            () -> store.freeTo(node.member.id()) == limits.inFlightBytes());
+            () -> store.freePutBytes(node.member.id()) == limits.inFlightBytes());
       }
     }
 

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.mesohub.replication.MemberStats.Known;
+import org.mesohub.replication.MemberStats.Health;
 
 class MemberStatsTest {
-  private static final Known ROOM = new Known(new ReplicaStat(100, -1, 0, true, ""), true);
-  private static final Known FULL = new Known(new ReplicaStat(0, -1, 9, false, "no room"), true);
-  private static final Known AWAY = new Known(ROOM.stat(), false);
+  private static final Health ROOM = new Health(new ReplicaStat(100, -1, 0, true, ""), true);
+  private static final Health FULL = new Health(new ReplicaStat(0, -1, 9, false, "no room"), true);
+  private static final Health AWAY = new Health(ROOM.stat(), false);
 
-  private static String shortage(Known n1, Known n2, Known n3) {
-    var members = new TreeMap<String, Known>();
+  private static String shortage(Health n1, Health n2, Health n3) {
+    var members = new TreeMap<String, Health>();
     members.put("n1", n1);
     members.put("n2", n2);
     members.put("n3", n3);

@@ -209,7 +209,7 @@ class ReplicaLossIT {
           });
       leader.awaitCopies();
       assertThat(underReplicated(leader)).isEqualTo(32);
-      assertThat(leader.store.freeTo("n3")).isEqualTo(LIMITS.inFlightBytes());
+      assertThat(leader.store.freePutBytes("n3")).isEqualTo(LIMITS.inFlightBytes());
       await(silent.close());
     }
   }

@@ -30,8 +30,8 @@ import org.mesohub.routing.Ticket;
 
 /**
  * A read barrier over the digests of peers. Once it has passed, each digest either includes what
- * its cluster acknowledged before the barrier began, or does not count, so that the peer is asked.
- * Callers share rounds: one is in flight at a time. Callable from any context.
+ * its cluster acknowledged before the barrier began, or is marked stale, so that the peer is
+ * queried. Callers share rounds: one is in flight at a time. Callable from any context.
  */
 public final class DigestBarrier {
   private static final long POLL_MS = 1;
@@ -62,11 +62,11 @@ public final class DigestBarrier {
     this.peers = peers;
   }
 
-  /** For a client's read; never fails, and completes before the client's deadline. */
+  /** Passes the barrier for a client's read. Never fails, and completes before the deadline. */
   public Future<Void> await(long deadlineNanos) {
     var passed = new CompletableFuture<Void>();
     loop.runOnContext(
-        turn -> {
+        unused -> {
           waiting.add(passed);
           nextRound();
         });
@@ -75,8 +75,8 @@ public final class DigestBarrier {
             Future.fromCompletionStage(passed, vertx.getOrCreateContext()),
             "digests were not confirmed")
         .recover(
-            late -> {
-              pending.forEach(PeerTracker::distrustDigest);
+            timeoutId -> {
+              pending.forEach(PeerTracker::markDigestStale);
               return Future.succeededFuture();
             });
   }
@@ -99,7 +99,7 @@ public final class DigestBarrier {
             });
   }
 
-  /** For another cluster's barrier: the confirmed versions of the clusters behind this one. */
+  /** Serves another cluster's barrier: returns the confirmed versions of downstream clusters. */
   public Future<Map<String, Long>> relay(RelayedList request) {
     return settings.transit()
         ? round(
@@ -108,25 +108,28 @@ public final class DigestBarrier {
   }
 
   private Future<Map<String, Long>> round(Ticket ticket, Duration timeout) {
-    List<PeerTracker> books =
-        peers.books().stream().filter(book -> ticket.mayAsk(book.cluster())).toList();
+    List<PeerTracker> trackers =
+        peers.trackers().stream().filter(tracker -> ticket.mayAsk(tracker.cluster())).toList();
     List<String> direct =
-        books.stream().filter(book -> !book.breaker().isOpen()).map(PeerTracker::cluster).toList();
-    if (books.isEmpty() || ticket.fanOutMax() < books.size()) {
+        trackers.stream()
+            .filter(tracker -> !tracker.breaker().isOpen())
+            .map(PeerTracker::cluster)
+            .toList();
+    if (trackers.isEmpty() || ticket.fanOutMax() < trackers.size()) {
       return Future.succeededFuture(Map.of());
     }
     var versions = new ConcurrentHashMap<String, Long>();
     var calls = new ArrayList<Future<?>>();
-    for (PeerTracker book : books) {
-      // A digest that does not count needs no confirmation.
-      if (book.view().digest() != null
-          && System.nanoTime() - book.view().confirmedNanos() <= PeerView.CONFIRMED_NANOS) {
+    for (PeerTracker tracker : trackers) {
+      // A stale digest rules nothing out, so it needs no confirmation.
+      if (tracker.view().digest() != null
+          && System.nanoTime() - tracker.view().confirmedNanos() <= PeerView.CONFIRMED_NANOS) {
         Ticket passed =
             ticket.passedOn(
-                settings.cluster(), direct.isEmpty() ? List.of(book.cluster()) : direct);
-        pending.add(book);
+                settings.cluster(), direct.isEmpty() ? List.of(tracker.cluster()) : direct);
+        pending.add(tracker);
         calls.add(
-            confirm(book, passed, timeout)
+            confirm(tracker, passed, timeout)
                 .transform(
                     confirmed -> {
                       if (confirmed.succeeded()) {
@@ -135,30 +138,30 @@ public final class DigestBarrier {
                             .forEach(
                                 (cluster, version) -> versions.merge(cluster, version, Math::min));
                       } else {
-                        book.distrustDigest();
+                        tracker.markDigestStale();
                       }
-                      pending.remove(book);
+                      pending.remove(tracker);
                       return Future.succeededFuture();
                     }));
       }
     }
-    var elsewhere = new HashSet<>(direct);
-    elsewhere.addAll(ticket.asked());
-    elsewhere.addAll(ticket.path());
+    var covered = new HashSet<>(direct);
+    covered.addAll(ticket.asked());
+    covered.addAll(ticket.path());
     return Future.all(calls)
         .map(
             all -> {
               // One route to a cluster is enough.
-              elsewhere.addAll(versions.keySet());
-              books.stream()
-                  .filter(book -> !book.view().without(elsewhere).behind().isEmpty())
-                  .forEach(PeerTracker::distrustDigest);
+              covered.addAll(versions.keySet());
+              trackers.stream()
+                  .filter(tracker -> !tracker.view().without(covered).behind().isEmpty())
+                  .forEach(PeerTracker::markDigestStale);
               return versions;
             });
   }
 
-  private Future<Map<String, Long>> confirm(PeerTracker book, Ticket ticket, Duration timeout) {
-    PeerClient client = peers.clients().get(book.cluster());
+  private Future<Map<String, Long>> confirm(PeerTracker tracker, Ticket ticket, Duration timeout) {
+    PeerClient client = peers.clients().get(tracker.cluster());
     if (client == null) {
       return Future.failedFuture("no longer a peer");
     }
@@ -167,28 +170,28 @@ public final class DigestBarrier {
         .map(ConfirmedVersions::getVersionsMap)
         .compose(
             versions -> {
-              if (!versions.containsKey(book.cluster())) {
+              if (!versions.containsKey(tracker.cluster())) {
                 return Future.failedFuture("not confirmed");
               }
               Promise<Map<String, Long>> reached = Promise.promise();
-              awaitDigest(book, versions, System.nanoTime() + timeout.toNanos(), reached);
+              awaitDigest(tracker, versions, System.nanoTime() + timeout.toNanos(), reached);
               return reached.future();
             });
   }
 
   private void awaitDigest(
-      PeerTracker book,
+      PeerTracker tracker,
       Map<String, Long> versions,
       long untilNanos,
       Promise<Map<String, Long>> reached) {
-    if (!book.isStreaming()) {
+    if (!tracker.isStreaming()) {
       reached.fail("the digest stream is closed");
-    } else if (book.view().hasReached(versions)) {
+    } else if (tracker.view().hasReached(versions)) {
       reached.complete(versions);
     } else if (System.nanoTime() - untilNanos > 0) {
       reached.fail("the digest is stale");
     } else {
-      vertx.setTimer(POLL_MS, later -> awaitDigest(book, versions, untilNanos, reached));
+      vertx.setTimer(POLL_MS, later -> awaitDigest(tracker, versions, untilNanos, reached));
     }
   }
 }

@@ -32,70 +32,71 @@ import org.mesohub.routing.Sharing;
  * {@link #filter}.
  */
 public final class DigestPublisher {
-  /** Pause between two looks at the catalogue: changes within it are told together. */
-  static final long LOOK_MS = 50;
+  /** Interval of polling the catalogue; changes within it are published together. */
+  static final long POLL_MS = 50;
 
-  /** A listener hears something at least so often. */
-  static final long SIGN_OF_LIFE_NANOS = 500_000_000L;
+  /** Interval of heartbeats to a subscriber while nothing changes. */
+  static final long HEARTBEAT_NANOS = 500_000_000L;
 
   private final Vertx vertx;
   private final String cluster;
-  private final Supplier<CatalogueState> now;
+  private final Supplier<CatalogueState> applied;
   private final Supplier<Future<CatalogueState>> confirmed;
   private final LongSupplier clockMicros;
   private final long firstGeneration;
   private final Supplier<Sharing> sharing;
 
-  /** By networks that are left out; none: all that there is, for this cluster as well. */
+  /** The digests by their hidden networks. The empty key has the full one, also used locally. */
   private final Map<SortedSet<String>, LocalDigest> holdings = new HashMap<>();
 
   private final List<Listener> listeners = new ArrayList<>();
-  private final Behind behind;
+  private final Downstream downstream;
   private boolean confirming;
-  private long filtersBehind;
+  private long downstreamFilters;
 
-  /** Number of the confirmation under way or the last one. */
+  /** Sequence number of the current or last quorum confirmation. */
   private long round;
 
   private long timer = -1;
-  private volatile boolean heard;
-  private Sharing shared;
+  private volatile boolean hasListeners;
+  private Sharing appliedPolicy;
   private volatile @Nullable Digest last;
 
-  /** Clusters behind this one. */
-  interface Behind {
-    /** As they are told to one that asks, with the digests there are. */
-    List<Reachable> at(String asker, long nowNanos);
+  /** The clusters to which this one forwards queries. */
+  interface Downstream {
+    /** The routes to advertise to a subscriber, with their digests where known. */
+    List<Reachable> at(String subscriber, long nowNanos);
 
-    /** A number that changes when one of their filters does. */
+    /** A number that changes when the filter of a downstream cluster does. */
     default long filters() {
       return 0;
     }
 
-    /** What one that asks has copies of; null: nothing is passed on to it. */
-    default @Nullable Copied copied(String asker) {
+    /** The progress of push replication to a subscriber; null if nothing is pushed to it. */
+    default @Nullable Copied copied(String subscriber) {
       return null;
     }
   }
 
   private static final class Listener implements Subscription {
-    final Consumer<Told> told;
-    final Consumer<Throwable> end;
-    final String asker;
+    final Consumer<Told> onUpdate;
+    final Consumer<Throwable> onEnd;
+    final String subscriber;
     final SortedSet<String> hidden;
-    final SortedSet<String> hiddenBeyond;
+    final SortedSet<String> hiddenFromThirdParties;
 
     long version = -1;
-    Map<String, Long> versionsBehind = Map.of();
-    long toldNanos;
+    Map<String, Long> downstreamVersions = Map.of();
+    long lastSentNanos;
     boolean cancelled;
 
-    Listener(String asker, Sharing sharing, Consumer<Told> told, Consumer<Throwable> end) {
-      this.asker = asker;
-      this.hidden = sharing.denied(List.of(asker));
-      this.hiddenBeyond = sharing.deniedBeyond(asker);
-      this.told = told;
-      this.end = end;
+    Listener(
+        String subscriber, Sharing sharing, Consumer<Told> onUpdate, Consumer<Throwable> onEnd) {
+      this.subscriber = subscriber;
+      this.hidden = sharing.denied(List.of(subscriber));
+      this.hiddenFromThirdParties = sharing.deniedBeyond(subscriber);
+      this.onUpdate = onUpdate;
+      this.onEnd = onEnd;
     }
 
     @Override
@@ -105,75 +106,79 @@ public final class DigestPublisher {
   }
 
   /**
-   * @param now the catalogue as it is here
+   * @param applied supplies the catalogue state that this node has applied
    * @param confirmed the catalogue with everything that was acknowledged before the call
-   * @param firstGeneration of the filter: above those of earlier nodes that told of this cluster
-   * @param sharing which networks others may know of
-   * @param behind clusters that this one passes queries on to
+   * @param firstGeneration must exceed every filter generation that this cluster has published
+   * @param sharing supplies the current access policy
+   * @param downstream the clusters to which this one forwards queries
    */
   public DigestPublisher(
       Vertx vertx,
       String cluster,
-      Supplier<CatalogueState> now,
+      Supplier<CatalogueState> applied,
       Supplier<Future<CatalogueState>> confirmed,
       LongSupplier clockMicros,
       long firstGeneration,
       Supplier<Sharing> sharing,
-      Behind behind) {
-    this.behind = behind;
+      Downstream downstream) {
+    this.downstream = downstream;
     this.vertx = vertx;
     this.cluster = cluster;
-    this.now = now;
+    this.applied = applied;
     this.confirmed = confirmed;
     this.clockMicros = clockMicros;
     this.firstGeneration = firstGeneration;
     this.sharing = sharing;
-    this.shared = sharing.get();
+    this.appliedPolicy = sharing.get();
   }
 
   public void start() {
-    timer = vertx.setPeriodic(LOOK_MS, look -> look());
+    timer = vertx.setPeriodic(POLL_MS, tick -> poll());
   }
 
-  /** The filter, for this cluster's own plans; null when it is of an earlier version. */
+  /** The local filter, for query planning; null if there is none as recent as {@code version}. */
   public @Nullable DayFilter filter(long version) {
     Digest digest = last;
     return digest != null && digest.version() >= version ? digest.filter() : null;
   }
 
-  Subscription listen(String asker, Consumer<Told> told, Consumer<Throwable> end) {
-    var listener = new Listener(asker, sharing.get(), told, end);
+  Subscription listen(String subscriber, Consumer<Told> onUpdate, Consumer<Throwable> onEnd) {
+    var listener = new Listener(subscriber, sharing.get(), onUpdate, onEnd);
     listeners.add(listener);
-    look();
+    poll();
     return listener;
   }
 
   /**
-   * Listens for somebody on another context. Callable from any thread.
+   * Subscribes with callbacks that run on the caller's context. Callable from any thread.
    *
-   * @param own context of this feed
+   * @param loop the context of this publisher
    */
   public Subscription listenFrom(
-      Context caller, Context own, String asker, Consumer<Told> told, Consumer<Throwable> end) {
+      Context caller,
+      Context loop,
+      String subscriber,
+      Consumer<Told> onUpdate,
+      Consumer<Throwable> onEnd) {
     var cancelled = new AtomicBoolean();
     var inner = new AtomicReference<@Nullable Subscription>();
-    own.runOnContext(
+    loop.runOnContext(
         begin -> {
           if (!cancelled.get()) {
             inner.set(
                 listen(
-                    asker,
-                    some -> caller.runOnContext(turn -> told.accept(some)),
-                    failure -> caller.runOnContext(turn -> end.accept(failure))));
+                    subscriber,
+                    update -> caller.runOnContext(unused -> onUpdate.accept(update)),
+                    failure -> caller.runOnContext(unused -> onEnd.accept(failure))));
           }
         });
     return () -> {
       cancelled.set(true);
-      own.runOnContext(
+      loop.runOnContext(
           done -> {
-            Subscription begun = inner.get();
-            if (begun != null) {
-              begun.cancel();
+            Subscription started = inner.get();
+            if (started != null) {
+              started.cancel();
             }
           });
     };
@@ -182,87 +187,91 @@ public final class DigestPublisher {
   /**
    * Sends a listener its next update without delay if it lacks one of these versions, by cluster.
    */
-  public void flush(String asker, Map<String, Long> versionsBehind) {
+  public void flush(String subscriber, Map<String, Long> downstreamVersions) {
     for (Listener listener : listeners) {
-      if (listener.asker.equals(asker) && !listener.versionsBehind.equals(versionsBehind)) {
-        listener.versionsBehind = versionsBehind;
+      if (listener.subscriber.equals(subscriber)
+          && !listener.downstreamVersions.equals(downstreamVersions)) {
+        listener.downstreamVersions = downstreamVersions;
         listener.version = -1;
       }
     }
-    look();
+    poll();
   }
 
-  /** Callable from any thread. */
+  /** Whether there is any subscriber. Callable from any thread. */
   public boolean hasListeners() {
-    return heard;
+    return hasListeners;
   }
 
-  private void look() {
+  private void poll() {
     Sharing allowed = sharing.get();
-    if (!allowed.equals(shared)) {
-      shared = allowed;
-      // Filters are made for who asks, when it begins to.
+    if (!allowed.equals(appliedPolicy)) {
+      appliedPolicy = allowed;
+      // A subscription fixes its hidden networks when it begins, so all must resubscribe.
       end(new ApiException(Reason.UNAVAILABLE, "policies have changed"));
     }
     listeners.removeIf(listener -> listener.cancelled);
-    heard = !listeners.isEmpty();
+    hasListeners = !listeners.isEmpty();
     if (listeners.isEmpty() || confirming) {
       return;
     }
     long nanos = System.nanoTime();
-    long commit = now.get().commit();
-    long filters = behind.filters();
-    if (filters != filtersBehind) {
-      filtersBehind = filters;
+    long commit = applied.get().commit();
+    long filters = downstream.filters();
+    if (filters != downstreamFilters) {
+      downstreamFilters = filters;
       listeners.forEach(listener -> listener.version = -1);
     }
     if (listeners.stream().noneMatch(listener -> isDue(listener, commit, nanos))) {
       return;
     }
     confirming = true;
-    long of = ++round;
+    long roundNumber = ++round;
     long before = clockMicros.getAsLong();
-    Context own = vertx.getOrCreateContext();
+    Context loop = vertx.getOrCreateContext();
     Future.<Void>succeededFuture()
-        .compose(begun -> confirmed.get())
+        .compose(started -> confirmed.get())
         .onComplete(
-            state -> own.runOnContext(turn -> confirmed(of, state, before, nanos)),
-            failure -> own.runOnContext(turn -> unconfirmed(of, failure)));
+            state -> loop.runOnContext(unused -> onConfirmed(roundNumber, state, before, nanos)),
+            failure -> loop.runOnContext(unused -> onConfirmFailure(roundNumber, failure)));
   }
 
-  /** One that was ended meanwhile is late. */
-  private void confirmed(long of, CatalogueState state, long completeToMicros, long sinceNanos) {
-    if (of == round) {
+  /** Publishes a confirmed state, unless {@link #end} has invalidated its round. */
+  private void onConfirmed(
+      long roundNumber, CatalogueState state, long completeToMicros, long sinceNanos) {
+    if (roundNumber == round) {
       confirming = false;
-      tell(state, completeToMicros, sinceNanos);
+      publish(state, completeToMicros, sinceNanos);
     }
   }
 
-  private void unconfirmed(long of, Throwable failure) {
-    if (of == round) {
+  private void onConfirmFailure(long roundNumber, Throwable failure) {
+    if (roundNumber == round) {
       end(failure);
     }
   }
 
   /**
-   * @param sinceNanos when the confirmation was asked for
+   * @param sinceNanos when the confirmation was requested
    */
-  private void tell(CatalogueState state, long completeToMicros, long sinceNanos) {
+  private void publish(CatalogueState state, long completeToMicros, long sinceNanos) {
     last = digest(Collections.emptySortedSet(), state, completeToMicros);
     long nanos = System.nanoTime();
     long age = (nanos - sinceNanos) / 1_000_000;
     for (Listener listener : List.copyOf(listeners)) {
       if (!listener.cancelled && isDue(listener, state.commit(), nanos)) {
         listener.version = state.commit();
-        listener.toldNanos = nanos;
-        boolean less = !listener.hidden.equals(listener.hiddenBeyond);
-        listener.told.accept(
+        listener.lastSentNanos = nanos;
+        boolean restricted = !listener.hidden.equals(listener.hiddenFromThirdParties);
+        listener.onUpdate.accept(
             new Told(
                 state.commit(),
                 age,
                 digest(listener.hidden, state, completeToMicros),
-                less ? digest(listener.hiddenBeyond, state, completeToMicros) : null,
-                behind.at(listener.asker, nanos).stream()
+                restricted
+                    ? digest(listener.hiddenFromThirdParties, state, completeToMicros)
+                    : null,
+                downstream.at(listener.subscriber, nanos).stream()
                     .map(
                         other ->
                             new Reachable(
@@ -273,7 +282,7 @@ public final class DigestPublisher {
                                 visible(other.digest(), listener.hidden),
                                 other.about()))
                     .toList(),
-                behind.copied(listener.asker)));
+                downstream.copied(listener.subscriber)));
       }
     }
   }
@@ -283,23 +292,23 @@ public final class DigestPublisher {
   }
 
   private static boolean isDue(Listener listener, long commit, long nanos) {
-    return listener.version != commit || nanos - listener.toldNanos >= SIGN_OF_LIFE_NANOS;
+    return listener.version != commit || nanos - listener.lastSentNanos >= HEARTBEAT_NANOS;
   }
 
-  /** The digest for those that must not know of some networks. */
+  /** The digest of a state without the hidden networks. */
   private Digest digest(SortedSet<String> hidden, CatalogueState state, long completeToMicros) {
     return holdings
         .computeIfAbsent(hidden, networks -> new LocalDigest(cluster, networks, firstGeneration))
         .at(state, completeToMicros);
   }
 
-  /** Ends what listeners hear. */
+  /** Ends all subscriptions with a failure. */
   public void end(Throwable failure) {
     confirming = false;
     round++;
     List<Listener> ended = List.copyOf(listeners);
     listeners.clear();
-    ended.stream().filter(listener -> !listener.cancelled).forEach(l -> l.end.accept(failure));
+    ended.stream().filter(listener -> !listener.cancelled).forEach(l -> l.onEnd.accept(failure));
   }
 
   public void close() {

@@ -35,62 +35,62 @@ import org.slf4j.LoggerFactory;
 public final class DigestSubscription {
   private static final Logger LOG = LoggerFactory.getLogger(DigestSubscription.class);
 
-  /** A peer that says nothing for so long is called anew; it speaks twice a second. */
-  private static final long SILENCE_MS = 3_000;
+  /** The stream is reopened after this long without a message; peers send two per second. */
+  private static final long IDLE_TIMEOUT_MS = 3_000;
 
-  /** Queries that are under way on a connection given up may still end by then. */
+  /** Grace period for the queries in flight on a replaced connection. */
   private static final long GRACE_MS = 30_000;
 
   private final Vertx vertx;
   private final Supplier<About> about;
   private final LongSupplier clockMicros;
-  private final PeerTracker book;
+  private final PeerTracker tracker;
   private final PeerClient client;
-  private final PeerClient queries;
+  private final PeerClient queryClient;
   private final Backoff backoffMs = new Backoff(200, 5_000);
   private long timer = -1;
   private int attempts;
-  private boolean pausing;
-  private long renewedNanos = System.nanoTime() - 1_000_000 * GRACE_MS;
+  private boolean backingOff;
+  private long reconnectedNanos = System.nanoTime() - 1_000_000 * GRACE_MS;
   private @Nullable GrpcClientRequest<DigestsRequest, DigestUpdate> call;
-  private final HeardDigests heard;
+  private final HeardDigests received;
   private WayDelay delay = new WayDelay(0);
-  private @Nullable Endpoint asking;
+  private @Nullable Endpoint endpoint;
   private boolean closed;
 
   /**
-   * @param about what this cluster says of itself
-   * @param queries calls of others, which learn from here when a connection leads nowhere
+   * @param about supplies the identity that this cluster announces
+   * @param queryClient the client for queries, which is reconnected when a tunnel appears dead
    */
   public DigestSubscription(
       Vertx vertx,
       Supplier<About> about,
       LongSupplier clockMicros,
-      PeerTracker book,
+      PeerTracker tracker,
       PeerClient client,
-      PeerClient queries) {
+      PeerClient queryClient) {
     this.vertx = vertx;
     this.about = about;
     this.clockMicros = clockMicros;
-    this.book = book;
+    this.tracker = tracker;
     this.client = client;
-    this.queries = queries;
-    this.heard = new HeardDigests(book.cluster());
+    this.queryClient = queryClient;
+    this.received = new HeardDigests(tracker.cluster());
   }
 
   public void start() {
-    pausing = false;
-    asking = client.endpoint();
+    backingOff = false;
+    endpoint = client.endpoint();
     int attempt = ++attempts;
     vertx.cancelTimer(timer);
     timer =
         vertx.setTimer(
-            SILENCE_MS,
-            late -> {
-              attempts++; // what comes of this one no longer counts
-              book.breaker().trip(System.nanoTime());
-              renew();
-              lost(silent());
+            IDLE_TIMEOUT_MS,
+            timeoutId -> {
+              attempts++; // ignore any later result of this attempt
+              tracker.breaker().trip(System.nanoTime());
+              reconnect();
+              onStreamLost(idleTimeout());
             });
     client
         .<DigestsRequest, DigestUpdate>open(FederationServiceGrpcClient.Digests)
@@ -101,65 +101,68 @@ public final class DigestSubscription {
                   opened.result().cancel();
                 }
               } else if (opened.succeeded()) {
-                ask(opened.result());
+                subscribe(opened.result());
               } else {
-                lost(opened.cause());
+                onStreamLost(opened.cause());
               }
             });
   }
 
-  /** Does not wait any longer until the next try. */
+  /** Resubscribes at once if a backoff is in progress. */
   public void retry() {
-    if (pausing) {
+    if (backingOff) {
       vertx.cancelTimer(timer);
       start();
     }
   }
 
-  private void ask(GrpcClientRequest<DigestsRequest, DigestUpdate> request) {
+  private void subscribe(GrpcClientRequest<DigestsRequest, DigestUpdate> request) {
     if (closed || call != null) {
       request.cancel();
       return;
     }
     call = request;
     delay = new WayDelay(System.nanoTime());
-    quiet(request);
+    resetIdleTimer(request);
     request
         .response()
         .onSuccess(response -> listen(request, response))
-        .onFailure(e -> lost(request, PeerClient.failure(e)));
+        .onFailure(e -> onStreamLost(request, PeerClient.failure(e)));
     request.end(
         DigestsRequest.newBuilder()
             .setCluster(about.get().cluster())
             .setIdentity(FederationCodec.write(about.get()).getIdentity())
             .setProtocolMin(FederationApi.PROTOCOL_MIN)
             .setProtocolMax(FederationApi.PROTOCOL)
-            .addAllKnown(heard.known())
+            .addAllKnown(received.known())
             .build());
   }
 
   private void listen(
       GrpcClientRequest<DigestsRequest, DigestUpdate> request,
       GrpcClientResponse<DigestsRequest, DigestUpdate> response) {
-    response.handler(update -> told(request, update));
-    response.exceptionHandler(e -> lost(request, PeerClient.failure(e)));
+    response.handler(update -> onUpdate(request, update));
+    response.exceptionHandler(e -> onStreamLost(request, PeerClient.failure(e)));
     response.errorHandler(
-        error -> lost(request, new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
+        error ->
+            onStreamLost(
+                request, new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
     response.endHandler(
         end -> {
           PeerFailure failure = PeerClient.failure(response);
-          lost(
+          onStreamLost(
               request,
               failure == null ? new PeerFailure(State.UNREACHABLE, "it ended the call") : failure);
         });
   }
 
-  private void told(GrpcClientRequest<DigestsRequest, DigestUpdate> request, DigestUpdate update) {
+  private void onUpdate(
+      GrpcClientRequest<DigestsRequest, DigestUpdate> request, DigestUpdate update) {
     if (!isCurrent(request)) {
       return;
     }
-    if (!update.getCluster().equals(book.cluster())) {
-      refuse(
+    if (!update.getCluster().equals(tracker.cluster())) {
+      abort(
           request,
           new PeerFailure(
               State.REFUSED,
@@ -169,7 +172,7 @@ public final class DigestSubscription {
     }
     if (update.getProtocol() < FederationApi.PROTOCOL_MIN
         || update.getProtocol() > FederationApi.PROTOCOL) {
-      refuse(
+      abort(
           request,
           new PeerFailure(
               State.REFUSED,
@@ -178,42 +181,42 @@ public final class DigestSubscription {
                       update.getProtocol(), FederationApi.PROTOCOL_MIN, FederationApi.PROTOCOL)));
       return;
     }
-    book.negotiated(update.getProtocol());
+    tracker.negotiated(update.getProtocol());
     long now = System.nanoTime();
     long sentMicros = update.getUptimeUs();
-    long onWayNanos = sentMicros == 0 ? 0 : delay.arrived(1_000 * sentMicros, now);
-    Told told;
+    long transitNanos = sentMicros == 0 ? 0 : delay.arrived(1_000 * sentMicros, now);
+    Told announcement;
     try {
       if (update.hasPiece()) {
-        heard.take(update.getPiece());
-        quiet(request);
+        received.take(update.getPiece());
+        resetIdleTimer(request);
         return;
       }
-      told = heard.take(ofThisCluster(update));
+      announcement = received.take(withVerifiedReceiver(update));
     } catch (ApiException e) {
-      refuse(request, new PeerFailure(State.REFUSED, "its digest is invalid: " + e.getMessage()));
+      abort(request, new PeerFailure(State.REFUSED, "its digest is invalid: " + e.getMessage()));
       return;
     }
     backoffMs.reset();
-    if (book.connected(client.endpoint().toString())) {
-      LOG.info("receiving digests of peer {} from {}", book.cluster(), client.endpoint());
+    if (tracker.connected(client.endpoint().toString())) {
+      LOG.info("receiving digests of peer {} from {}", tracker.cluster(), client.endpoint());
     }
     if (update.hasAbout()) {
-      book.said(
+      tracker.onIdentity(
           FederationCodec.read(update.getCluster(), update.getAbout()),
           client.endpoint().toString(),
           System.nanoTime());
     }
     if (update.getTimeUs() != 0) {
-      book.sightings().clock(update.getTimeUs() - clockMicros.getAsLong());
+      tracker.identityLog().recordClockOffset(update.getTimeUs() - clockMicros.getAsLong());
     }
-    book.told(told, now - onWayNanos - 1_000_000 * told.ageMillis(), now);
-    PeerProbe.tryNow(vertx, about.get().cluster(), book, queries);
-    quiet(request);
+    tracker.onDigest(announcement, now - transitNanos - 1_000_000 * announcement.ageMillis(), now);
+    PeerProbe.probeIfDue(vertx, about.get().cluster(), tracker, queryClient);
+    resetIdleTimer(request);
   }
 
-  /** What the peer says of copies here may be of a cluster of which this one is a restored copy. */
-  private DigestUpdate ofThisCluster(DigestUpdate update) {
+  /** Drops push progress that refers to another incarnation of this cluster, as after a restore. */
+  private DigestUpdate withVerifiedReceiver(DigestUpdate update) {
     if (!update.hasCopied()) {
       return update;
     }
@@ -226,71 +229,70 @@ public final class DigestSubscription {
     return request == call;
   }
 
-  /** Waits for the next sign of life. */
-  private void quiet(GrpcClientRequest<DigestsRequest, DigestUpdate> request) {
+  private void resetIdleTimer(GrpcClientRequest<DigestsRequest, DigestUpdate> request) {
     vertx.cancelTimer(timer);
     timer =
         vertx.setTimer(
-            SILENCE_MS,
-            late -> {
-              book.breaker().trip(System.nanoTime());
-              refuse(request, silent());
-              renew();
+            IDLE_TIMEOUT_MS,
+            timeoutId -> {
+              tracker.breaker().trip(System.nanoTime());
+              abort(request, idleTimeout());
+              reconnect();
             });
   }
 
   /**
-   * A connection on which nothing comes may lead nowhere: another one is made. Queries have one of
-   * their own, which is in doubt as well where all go through links.
+   * Replaces the idle connection, which may be dead. If the peer dials in, the separate connection
+   * for queries is suspect too, because both use its tunnel.
    */
-  private void renew() {
-    client.renew(0);
+  private void reconnect() {
+    client.reconnect(0);
     long now = System.nanoTime();
-    if (book.peer().dial() == Dial.IN && now - renewedNanos > 1_000_000 * GRACE_MS) {
-      renewedNanos = now;
-      queries.renew(GRACE_MS);
+    if (tracker.peer().dial() == Dial.IN && now - reconnectedNanos > 1_000_000 * GRACE_MS) {
+      reconnectedNanos = now;
+      queryClient.reconnect(GRACE_MS);
     }
   }
 
-  private static PeerFailure silent() {
-    return new PeerFailure(State.TIMEOUT, "it has sent nothing for " + SILENCE_MS + " ms");
+  private static PeerFailure idleTimeout() {
+    return new PeerFailure(State.TIMEOUT, "it has sent nothing for " + IDLE_TIMEOUT_MS + " ms");
   }
 
-  /** Ends a call from here; told first, as cancelling tells of itself. */
-  private void refuse(
-      GrpcClientRequest<DigestsRequest, DigestUpdate> request, PeerFailure failure) {
-    lost(request, failure);
+  /** Records the failure and then cancels the call, because cancelling reports its own failure. */
+  private void abort(GrpcClientRequest<DigestsRequest, DigestUpdate> request, PeerFailure failure) {
+    onStreamLost(request, failure);
     request.cancel();
   }
 
-  private void lost(GrpcClientRequest<DigestsRequest, DigestUpdate> request, PeerFailure failure) {
+  private void onStreamLost(
+      GrpcClientRequest<DigestsRequest, DigestUpdate> request, PeerFailure failure) {
     if (isCurrent(request)) {
       call = null;
-      lost(failure);
+      onStreamLost(failure);
     }
   }
 
-  private void lost(Throwable failure) {
+  private void onStreamLost(Throwable failure) {
     vertx.cancelTimer(timer);
     if (closed) {
       return;
     }
-    Endpoint failed = asking;
+    Endpoint failed = endpoint;
     if (failed != null) {
-      client.avoid(failed);
+      client.failOver(failed);
     }
     String text = String.valueOf(failure.getMessage());
-    if (book.troubled(text)) {
-      LOG.warn("peer {}: {}; trying again", book.cluster(), book.trouble());
+    if (tracker.recordError(text)) {
+      LOG.warn("peer {}: {}; trying again", tracker.cluster(), tracker.lastError());
     }
     long pause = backoffMs.nextWithJitter();
-    pausing = true;
-    timer = vertx.setTimer(pause, again -> start());
+    backingOff = true;
+    timer = vertx.setTimer(pause, id -> start());
   }
 
   public void close() {
     closed = true;
-    pausing = false;
+    backingOff = false;
     vertx.cancelTimer(timer);
     GrpcClientRequest<DigestsRequest, DigestUpdate> open = call;
     if (open != null) {

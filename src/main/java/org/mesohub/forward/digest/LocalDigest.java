@@ -29,7 +29,7 @@ public final class LocalDigest {
   private final String cluster;
   private final SortedSet<String> hidden;
   private final FilterKeeper keeper;
-  private final Map<Day, DayEntry> known = new HashMap<>();
+  private final Map<Day, DayEntry> appliedDays = new HashMap<>();
   private @Nullable Digest last;
   private List<Tombstone> tombstones = List.of();
 
@@ -38,7 +38,7 @@ public final class LocalDigest {
 
   /**
    * @param hidden networks that are left out
-   * @param firstGeneration above those of every digest of this cluster that others have heard of
+   * @param firstGeneration must exceed every generation that this cluster has published
    */
   LocalDigest(String cluster, SortedSet<String> hidden, long firstGeneration) {
     this.cluster = cluster;
@@ -47,16 +47,16 @@ public final class LocalDigest {
   }
 
   /**
-   * The digest of a state, which is not older than the one before.
+   * The digest of a state, which must not be older than the state of the previous call.
    *
-   * @param completeToMicros everything that was acknowledged before is in the state
+   * @param completeToMicros the state includes everything acknowledged before this instant
    */
   Digest at(CatalogueState state, long completeToMicros) {
     Digest before = last;
     if (before != null && state.commit() == before.version()) {
       return before;
     }
-    boolean changed = take(state) || before == null;
+    boolean changed = apply(state) || before == null;
     Digest digest =
         changed || before == null
             ? keeper.digest(cluster, state.commit(), completeToMicros)
@@ -65,13 +65,13 @@ public final class LocalDigest {
     return digest;
   }
 
-  /** Whether networks came or went on some day. */
+  /** Updates the filter from a state; returns whether the holdings changed. */
   @SuppressWarnings(
-      "ReferenceEquality") // equal entries that are not the same are compared further on
-  private boolean take(CatalogueState state) {
-    boolean changed = takeDeletions(state);
+      "ReferenceEquality") // a fast path: distinct entries are compared by their networks
+  private boolean apply(CatalogueState state) {
+    boolean changed = applyDeletions(state);
     for (Map.Entry<Day, DayEntry> day : state.days().entrySet()) {
-      DayEntry before = known.put(day.getKey(), day.getValue());
+      DayEntry before = appliedDays.put(day.getKey(), day.getValue());
       if (before == day.getValue()) {
         continue;
       }
@@ -81,13 +81,13 @@ public final class LocalDigest {
         changed = true;
       }
     }
-    if (known.size() > state.days().size()) {
-      Iterator<Map.Entry<Day, DayEntry>> gone = known.entrySet().iterator();
-      while (gone.hasNext()) {
-        Day day = gone.next().getKey();
+    if (appliedDays.size() > state.days().size()) {
+      Iterator<Map.Entry<Day, DayEntry>> entries = appliedDays.entrySet().iterator();
+      while (entries.hasNext()) {
+        Day day = entries.next().getKey();
         if (!state.days().containsKey(day)) {
           keeper.set(day.epochDay(), networks(day.epochDay(), null));
-          gone.remove();
+          entries.remove();
           changed = true;
         }
       }
@@ -103,13 +103,13 @@ public final class LocalDigest {
     return days;
   }
 
-  private boolean takeDeletions(CatalogueState state) {
+  private boolean applyDeletions(CatalogueState state) {
     if (tombstones.equals(state.tombstones()) || !SharedRows.areExported(state)) {
       return false;
     }
     tombstones = state.tombstones();
     deleted = SharedRows.deleted(state, TimeRange.ALL);
-    deleted.keySet().forEach(day -> keeper.set(day, networks(day, known.get(new Day(day)))));
+    deleted.keySet().forEach(day -> keeper.set(day, networks(day, appliedDays.get(new Day(day)))));
     return true;
   }
 

@@ -17,59 +17,66 @@ import org.mesohub.routing.PeerView;
  * The routes that this cluster advertises as a hub: the peers that it forwards queries to, and the
  * clusters behind them.
  */
-public final class TransitRoutes implements DigestPublisher.Behind {
+public final class TransitRoutes implements DigestPublisher.Downstream {
   private final FederationSettings settings;
-  private final Supplier<List<PeerTracker>> books;
+  private final Supplier<List<PeerTracker>> trackers;
 
-  public TransitRoutes(FederationSettings settings, Supplier<List<PeerTracker>> books) {
+  public TransitRoutes(FederationSettings settings, Supplier<List<PeerTracker>> trackers) {
     this.settings = settings;
-    this.books = books;
+    this.trackers = trackers;
   }
 
   @Override
-  public @Nullable Copied copied(String asker) {
-    return books.get().stream()
-        .filter(book -> book.cluster().equals(asker))
+  public @Nullable Copied copied(String subscriber) {
+    return trackers.get().stream()
+        .filter(tracker -> tracker.cluster().equals(subscriber))
         .findFirst()
-        .map(PeerTracker::copiedThere)
+        .map(PeerTracker::pushProgress)
         .orElse(null);
   }
 
   @Override
   public long filters() {
     return settings.transit()
-        ? books.get().stream()
-            .flatMap(book -> book.view().digests().stream())
+        ? trackers.get().stream()
+            .flatMap(tracker -> tracker.view().digests().stream())
             .mapToLong(Digest::completeToMicros)
             .sum()
         : 0;
   }
 
-  /** None, unless queries are passed on. */
+  /** The routes to advertise; empty unless this cluster is a hub. */
   @Override
-  public List<Reachable> at(String asker, long nowNanos) {
+  public List<Reachable> at(String subscriber, long nowNanos) {
     Map<String, Reachable> reachable = new LinkedHashMap<>();
     if (settings.transit()) {
-      for (PeerTracker book : books.get()) {
-        add(book.view(), book.beyond(), book.about(), 1, asker, nowNanos, reachable);
+      for (PeerTracker tracker : trackers.get()) {
+        add(
+            tracker.view(),
+            tracker.transitDigest(),
+            tracker.about(),
+            1,
+            subscriber,
+            nowNanos,
+            reachable);
       }
-      for (PeerTracker book : books.get()) {
-        if (book.cluster().equals(asker)) {
+      for (PeerTracker tracker : trackers.get()) {
+        if (tracker.cluster().equals(subscriber)) {
           continue; // split horizon: a query never goes back to its caller
         }
-        Map<String, About> abouts = book.sightings().behind();
-        for (PeerView.Behind further : book.view().behind()) {
-          String cluster = further.view().peer();
-          if (books.get().stream().anyMatch(peer -> peer.cluster().equals(cluster))) {
+        Map<String, About> identities = tracker.identityLog().downstream();
+        for (PeerView.Behind downstream : tracker.view().behind()) {
+          String cluster = downstream.view().peer();
+          if (trackers.get().stream().anyMatch(peer -> peer.cluster().equals(cluster))) {
             continue;
           }
-          About about = abouts.get(cluster);
+          About about = identities.get(cluster);
           add(
-              further.view(),
-              further.view().digest(),
+              downstream.view(),
+              downstream.view().digest(),
               about,
-              1 + further.hops(),
-              asker,
+              1 + downstream.hops(),
+              subscriber,
               nowNanos,
               reachable);
         }
@@ -78,23 +85,23 @@ public final class TransitRoutes implements DigestPublisher.Behind {
     return List.copyOf(reachable.values());
   }
 
-  /** Of several views of a cluster the latest counts; of a peer only its own word does. */
+  /** Adds a route within the hop limit. Of several to one cluster, the freshest wins. */
   private void add(
       PeerView view,
       @Nullable Digest digest,
       @Nullable About about,
       int hops,
-      String asker,
+      String subscriber,
       long nowNanos,
-      Map<String, Reachable> to) {
+      Map<String, Reachable> routes) {
     if (hops < settings.hops()
-        && !view.peer().equals(asker)
+        && !view.peer().equals(subscriber)
         && !view.peer().equals(settings.cluster())) {
       long age = digest == null ? -1 : (nowNanos - view.confirmedNanos()) / 1_000_000;
-      var told = new Reachable(view.peer(), hops, view.version(), age, digest, about);
-      to.merge(
+      var route = new Reachable(view.peer(), hops, view.version(), age, digest, about);
+      routes.merge(
           view.peer(),
-          told,
+          route,
           (before, after) ->
               before.ageMillis() < 0
                       || (after.ageMillis() >= 0 && after.ageMillis() < before.ageMillis())

@@ -33,10 +33,10 @@ record CurrentRowLookup(LocalCommits commits, WithheldRows withheld) {
     List<Column> columns = VariableDictionary.mesowest();
     ObservationBatch sorted = Sorter.sort(keys, ANY).batch().rows();
     var parts = new ArrayList<ObservationBatch>();
-    try (LocalCommits.Kept kept = commits.keep();
-        FoldedCursor found =
-            commits.engine().stored(kept.state(), new KeyFilter(sorted), columns)) {
-      for (FoldedBatch part = found.next(); part != null; part = found.next()) {
+    try (LocalCommits.Kept pinned = commits.keep();
+        FoldedCursor cursor =
+            commits.engine().stored(pinned.state(), new KeyFilter(sorted), columns)) {
+      for (FoldedBatch part = cursor.next(); part != null; part = cursor.next()) {
         AnswerBatch permitted =
             withheld.remove(new AnswerBatch(part.rows(), null, List.of(), null));
         if (permitted != null) {
@@ -53,10 +53,10 @@ record CurrentRowLookup(LocalCommits commits, WithheldRows withheld) {
         all.columns().stream()
             .filter(vector -> !ReadBackCheck.isPosition(vector.column()))
             .toList();
-    int[] told =
+    int[] nonEmpty =
         IntStream.range(0, all.rows())
             .filter(row -> measured.stream().anyMatch(vector -> vector.isPresent(row)))
             .toArray();
-    return Batches.gather(all, told, told.length);
+    return Batches.gather(all, nonEmpty, nonEmpty.length);
   }
 }

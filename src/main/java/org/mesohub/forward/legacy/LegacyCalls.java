@@ -45,16 +45,16 @@ import org.mesohub.query.Selection;
  * with {@code PeerFailure}.
  */
 final class LegacyCalls {
-  /** Most bytes of text taken of a day. */
+  /** Maximum size of the response for one day. */
   private static final long DAY_BYTES_MAX = 32L << 20;
 
-  /** Most characters of its own words that are told. */
-  private static final int WORDS_MAX = 200;
+  /** Maximum length of a peer's message that is quoted in an error, or read as "no rows". */
+  private static final int MESSAGE_CHARS_MAX = 200;
 
-  /** A call may take so long where the client has no deadline. */
+  /** Timeout of a call if the client has no deadline. */
   private static final long CALL_MS = 60_000;
 
-  /** Most stations named in a request; of more all are asked for. */
+  /** Maximum number of stations in a filter; beyond it, all stations are requested. */
   private static final int STATIONS_MAX = 100;
 
   private static final int DATE_DIGITS = 8;
@@ -65,32 +65,31 @@ final class LegacyCalls {
   private final PeerClient client;
   private final String self;
   private final List<StationSelector> stations;
-  private final long untilNanos;
+  private final long deadlineNanos;
   private final long dayBytesMax;
   private @Nullable GrpcClientRequest<?, ?> request;
   private boolean closed;
 
   /**
    * @param self name of this cluster
-   * @param stations that are asked for; none: all
-   * @param untilNanos when the client's deadline is; Long.MAX_VALUE: none
+   * @param stations the stations to request; empty for all
+   * @param deadlineNanos the client's deadline; Long.MAX_VALUE for none
    */
-  LegacyCalls(PeerClient client, String self, List<StationSelector> stations, long untilNanos) {
-    this(client, self, stations, untilNanos, DAY_BYTES_MAX);
+  LegacyCalls(PeerClient client, String self, List<StationSelector> stations, long deadlineNanos) {
+    this(client, self, stations, deadlineNanos, DAY_BYTES_MAX);
   }
 
-  /** The same with another limit for the text of a day, in bytes. */
   LegacyCalls(
       PeerClient client,
       String self,
       List<StationSelector> stations,
-      long untilNanos,
+      long deadlineNanos,
       long dayBytesMax) {
     this.dayBytesMax = dayBytesMax;
     this.client = client;
     this.self = self;
     this.stations = stations;
-    this.untilNanos = untilNanos;
+    this.deadlineNanos = deadlineNanos;
   }
 
   /** The days that the cluster lists, as epoch days. */
@@ -130,7 +129,7 @@ final class LegacyCalls {
                       ? new PeerFailure(
                           State.REFUSED,
                           "it does not list its days: query at most %d days"
-                              .formatted(LegacyRows.DAYS_FEW))
+                              .formatted(LegacyRows.UNLISTED_DAYS_MAX))
                       : failure);
             });
   }
@@ -147,23 +146,23 @@ final class LegacyCalls {
       throw new PeerFailure(
           State.PARTIAL,
           "its list of days has '%.40s', which is not yyyyMMdd: query at most %d days"
-              .formatted(date.getDate(), LegacyRows.DAYS_FEW));
+              .formatted(date.getDate(), LegacyRows.UNLISTED_DAYS_MAX));
     }
   }
 
-  /** Texts of the rows of a range, in whole seconds around it. */
+  /** Fetches the rows of a range, rounded outwards to seconds, as the text of each message. */
   Future<List<byte[]>> rows(TimeRange range) {
     return client
-        .foreignFilter()
+        .legacyFilter()
         .fetch(
-            named().toList(),
+            stationFilter().toList(),
             (ids, sample) ->
                 client
                     .<Request, Response>open(CommunicationServiceGrpcClient.getHandler)
-                    .compose(opened -> ask(opened, range, ids, sample)));
+                    .compose(opened -> send(opened, range, ids, sample)));
   }
 
-  private Future<List<byte[]>> ask(
+  private Future<List<byte[]>> send(
       GrpcClientRequest<Request, Response> opened,
       TimeRange range,
       List<String> ids,
@@ -176,9 +175,9 @@ final class LegacyCalls {
     }
     opened.timeout(millisLeft(), TimeUnit.MILLISECONDS);
     Promise<List<byte[]>> promise = Promise.promise();
-    Selection asked = asked(range, ids);
-    client.foreignQueries().begin(asked);
-    promise.future().onComplete(done -> client.foreignQueries().end(asked, done.succeeded()));
+    Selection selection = sentSelection(range, ids);
+    client.legacyQueries().begin(selection);
+    promise.future().onComplete(done -> client.legacyQueries().end(selection, done.succeeded()));
     opened
         .response()
         .onSuccess(response -> listen(opened, response, promise, sample))
@@ -198,8 +197,8 @@ final class LegacyCalls {
     return promise.future();
   }
 
-  /** What is asked for, as it reads to a cluster that gets the request. */
-  private static Selection asked(TimeRange range, List<String> ids) {
+  /** The selection as the receiver parses it from the request, for loop detection. */
+  private static Selection sentSelection(TimeRange range, List<String> ids) {
     var seconds =
         new TimeRange(
             second(range.fromMicros()) * 1_000_000, second(range.toMicros() + 999_999) * 1_000_000);
@@ -212,9 +211,9 @@ final class LegacyCalls {
   }
 
   private long millisLeft() {
-    return untilNanos == Long.MAX_VALUE
+    return deadlineNanos == Long.MAX_VALUE
         ? CALL_MS
-        : Math.max(1, (untilNanos - System.nanoTime()) / 1_000_000);
+        : Math.max(1, (deadlineNanos - System.nanoTime()) / 1_000_000);
   }
 
   private void listen(
@@ -225,24 +224,25 @@ final class LegacyCalls {
     var texts = new ArrayList<byte[]>();
     var bytes = new AtomicLong();
     response.handler(
-        answer -> {
+        reply -> {
           if (promise.future().isComplete()) {
             return;
           }
-          ByteString data = payload(answer);
-          if (isRefusal(answer)) {
-            String words =
-                answer.getMsg().isBlank() ? "code " + answer.getCodeValue() : answer.getMsg();
+          ByteString data = payload(reply);
+          if (isRefusal(reply)) {
+            String message =
+                reply.getMsg().isBlank() ? "code " + reply.getCodeValue() : reply.getMsg();
             promise.tryFail(
                 new PeerFailure(
                     State.REFUSED,
-                    "it returned: " + words.substring(0, Math.min(WORDS_MAX, words.length()))));
-          } else if (bytes.addAndGet(answer.getSerializedSize()) > dayBytesMax) {
+                    "it returned: "
+                        + message.substring(0, Math.min(MESSAGE_CHARS_MAX, message.length()))));
+          } else if (bytes.addAndGet(reply.getSerializedSize()) > dayBytesMax) {
             promise.tryFail(
                 new PeerFailure(
                     State.PARTIAL, "its response for one day is too large: narrow the query"));
             opened.cancel();
-          } else if (!isNothing(data)) {
+          } else if (!meansNoRows(data)) {
             texts.add(data.toByteArray());
             if (sample) {
               promise.tryComplete(texts);
@@ -260,7 +260,7 @@ final class LegacyCalls {
     }
     ByteString reason =
         response.getMsg().isBlank() ? response.getDatFragment().getData() : response.getMsgBytes();
-    return reason.isEmpty() || !isNothing(reason);
+    return reason.isEmpty() || !meansNoRows(reason);
   }
 
   /**
@@ -279,8 +279,8 @@ final class LegacyCalls {
         : data;
   }
 
-  private static boolean isNothing(ByteString text) {
-    return text.size() <= WORDS_MAX && ForeignText.isNothing(text.toStringUtf8());
+  private static boolean meansNoRows(ByteString text) {
+    return text.size() <= MESSAGE_CHARS_MAX && ForeignText.isNothing(text.toStringUtf8());
   }
 
   private static String time(long micros) {
@@ -295,8 +295,8 @@ final class LegacyCalls {
     return text.replace("\\", "\\\\").replace("\"", "\\\"");
   }
 
-  /** Stations, where a few are named; all else is judged here. */
-  private Stream<String> named() {
+  /** The station ids to send; empty if there are too many. Other filters are applied locally. */
+  private Stream<String> stationFilter() {
     return stations.size() > STATIONS_MAX
         ? Stream.empty()
         : stations.stream().map(StationSelector::station).distinct();

@@ -21,12 +21,12 @@ public final class LegacyDays {
   private LegacyDays() {}
 
   /** One list per peer. Never fails: a peer's failure is its outcome. */
-  public static Future<List<Listed<Day>>> list(PeerDirectory links, FederationSettings settings) {
+  public static Future<List<Listed<Day>>> list(PeerDirectory peers, FederationSettings settings) {
     List<Future<Listed<Day>>> lists =
-        links.books().stream()
-            .filter(book -> book.peer().dial() == Dial.CONTRACT)
+        peers.trackers().stream()
+            .filter(tracker -> tracker.peer().dial() == Dial.CONTRACT)
             .map(PeerTracker::cluster)
-            .map(peer -> list(peer, Objects.requireNonNull(links.clients().get(peer)), settings))
+            .map(peer -> list(peer, Objects.requireNonNull(peers.clients().get(peer)), settings))
             .toList();
     return Future.all(lists).map(all -> lists.stream().map(Future::result).toList());
   }

@@ -20,24 +20,21 @@ public final class LegacyHealthCheck {
   private static final long PAUSE_MS = 5_000;
   private static final long TIMEOUT_MS = 3_000;
 
-  /** Queries on a connection that is given up may still end by then. */
+  /** Grace period for the queries in flight on a replaced connection. */
   private static final long GRACE_MS = 30_000;
 
   private final Vertx vertx;
   private final String cluster;
-  private final PeerTracker book;
+  private final PeerTracker tracker;
   private final PeerClient client;
   private long timer = -1;
   private int attempts;
   private boolean closed;
 
-  /**
-   * @param cluster name of this one
-   */
-  public LegacyHealthCheck(Vertx vertx, String cluster, PeerTracker book, PeerClient client) {
+  public LegacyHealthCheck(Vertx vertx, String cluster, PeerTracker tracker, PeerClient client) {
     this.vertx = vertx;
     this.cluster = cluster;
-    this.book = book;
+    this.tracker = tracker;
     this.client = client;
   }
 
@@ -46,40 +43,40 @@ public final class LegacyHealthCheck {
       return;
     }
     int attempt = ++attempts;
-    long late =
+    long timeoutId =
         vertx.setTimer(
             TIMEOUT_MS,
             timer -> {
-              client.renew(GRACE_MS);
-              over(
+              client.reconnect(GRACE_MS);
+              onPingResult(
                   attempt,
                   new PeerFailure(
                       State.TIMEOUT, "it has not responded to a ping for " + TIMEOUT_MS + " ms"));
             });
     PeerProbe.ping(client, cluster)
         .onComplete(
-            answer -> {
-              vertx.cancelTimer(late);
-              over(attempt, answer.succeeded() ? null : PeerClient.failure(answer.cause()));
+            result -> {
+              vertx.cancelTimer(timeoutId);
+              onPingResult(attempt, result.succeeded() ? null : PeerClient.failure(result.cause()));
             });
   }
 
-  /** Of a ping that was given up nothing counts any more. */
-  private void over(int attempt, @Nullable PeerFailure failure) {
+  /** Records a ping's outcome and schedules the next; ignores a ping that has already timed out. */
+  private void onPingResult(int attempt, @Nullable PeerFailure failure) {
     if (closed || attempt != attempts) {
       return;
     }
     attempts++;
-    if (failure == null || failure.state() == State.REFUSED) { // it need not know pings
-      book.alive(client.endpoint().toString(), System.nanoTime());
-      PeerProbe.tryNow(vertx, cluster, book, client);
+    if (failure == null || failure.state() == State.REFUSED) { // ping may be unimplemented
+      tracker.alive(client.endpoint().toString(), System.nanoTime());
+      PeerProbe.probeIfDue(vertx, cluster, tracker, client);
     } else {
-      client.avoid(client.endpoint());
-      if (book.troubled(String.valueOf(failure.getMessage()))) {
-        LOG.warn("peer {}: {}; trying again", book.cluster(), book.trouble());
+      client.failOver(client.endpoint());
+      if (tracker.recordError(String.valueOf(failure.getMessage()))) {
+        LOG.warn("peer {}: {}; trying again", tracker.cluster(), tracker.lastError());
       }
     }
-    timer = vertx.setTimer(PAUSE_MS, again -> start());
+    timer = vertx.setTimer(PAUSE_MS, id -> start());
   }
 
   public void close() {

@@ -25,45 +25,45 @@ import org.mesohub.query.AnswerBatch;
  * <p>The peer is queried, sent what it lacks and queried again; if that did not help, the other
  * format is tried. Rows that fail in both go to the {@code RetryBacklog}: they are retried later,
  * and block others only when there are many. Used by one thread, which may block, except for {@link
- * #owed}.
+ * #backlogStatus}.
  */
-public final class LegacyPushTarget implements PeerPush.Way {
-  /** Pause between two looks at the catalogue: each put of rows takes three calls at least. */
-  public static final long LOOK_MS = 1_000;
+public final class LegacyPushTarget implements PeerPush.Target {
+  /** Interval of polling the catalogue; long, because each push takes at least three calls. */
+  public static final long POLL_MS = 1_000;
 
-  /** While so many rows are owed no others go. */
-  static final int OWED_MAX = 10_000;
+  /** No new rows are pushed while the backlog has this many. */
+  static final int BACKLOG_MAX = 10_000;
 
-  /** Puts of the same rows one after the other. */
+  /** Maximum number of consecutive puts for one batch. */
   private static final int PUTS_MAX = 8;
 
-  /** Pauses before it is asked for what it was sent: some take a while to show it. */
-  private static final List<Long> SETTLING_MS = List.of(0L, 500L, 2_000L);
+  /** Delays before each read-back: some peers make rows visible only after a while. */
+  private static final List<Long> READ_BACK_DELAYS_MS = List.of(0L, 500L, 2_000L);
 
-  /** Pause before some that are owed are sent again, twice as long each time that none came. */
-  private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** Initial backoff of backlog retries; it doubles after each retry without progress. */
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private static final long AGAIN_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+  private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
-  /** Most characters of its own words that are told. */
-  private static final int WORDS_MAX = 60;
+  /** Maximum length of a peer's message that is quoted in the status. */
+  private static final int MESSAGE_CHARS_MAX = 60;
 
   private final String self;
   private final SingleResponseCalls call;
-  private final CurrentRowLookup whole;
+  private final CurrentRowLookup currentRows;
   private final LegacyReader reader;
-  private LegacyPutFormat spelling = LegacyPutFormat.USUAL;
-  private String words = "";
+  private LegacyPutFormat preferredFormat = LegacyPutFormat.DEFAULT;
+  private String lastResponse = "";
 
-  private final RetryBacklog left = new RetryBacklog();
+  private final RetryBacklog backlog = new RetryBacklog();
   private String example = "";
-  private volatile String owed = "";
+  private volatile String backlogStatus = "";
   private long pauseNanos;
-  private long triedNanos;
+  private long lastAttemptNanos;
 
   /**
    * @param self name of this cluster
-   * @param aliases names that it may give networks → those that are stored
+   * @param aliases maps network aliases to stored names
    */
   public LegacyPushTarget(
       String self,
@@ -74,44 +74,44 @@ public final class LegacyPushTarget implements PeerPush.Way {
       Map<String, String> aliases) {
     this.self = self;
     this.call = call;
-    this.whole = new CurrentRowLookup(commits, withheld);
+    this.currentRows = new CurrentRowLookup(commits, withheld);
     this.reader = new LegacyReader(self, call, client, aliases);
   }
 
   @Override
-  public String owed() {
-    return owed;
+  public String backlogStatus() {
+    return backlogStatus;
   }
 
   @Override
-  public Future<Receipt> send(AnswerBatch passed) throws InterruptedException {
-    if (left.size() >= OWED_MAX) {
-      throw new PeerFailure(State.REFUSED, owed);
+  public Future<Receipt> send(AnswerBatch batch) throws InterruptedException {
+    if (backlog.size() >= BACKLOG_MAX) {
+      throw new PeerFailure(State.REFUSED, backlogStatus);
     }
-    var back = new ReadBackCheck(whole.of(passed.rows()));
-    Receipt receipt = bring(back);
-    if (back.missing() > 0) {
-      if (left.size() == 0) {
-        pause(AGAIN_NANOS);
+    var check = new ReadBackCheck(currentRows.of(batch.rows()));
+    Receipt receipt = deliver(check);
+    if (check.missing() > 0) {
+      if (backlog.size() == 0) {
+        backOff(RETRY_NANOS);
       }
-      left.add(back.missingRows());
-      tell(back);
+      backlog.add(check.missingRows());
+      updateStatus(check);
     }
     return Future.succeededFuture(receipt);
   }
 
-  private void pause(long nanos) {
-    triedNanos = System.nanoTime();
+  private void backOff(long nanos) {
+    lastAttemptNanos = System.nanoTime();
     pauseNanos = nanos;
   }
 
-  /** Says what is owed, after some rows were tried. */
-  private void tell(ReadBackCheck back) {
-    if (back.missing() > 0) {
-      example = "%s (%s)".formatted(back.firstMissing(), words);
+  /** Updates the description of the backlog after a delivery attempt. */
+  private void updateStatus(ReadBackCheck check) {
+    if (check.missing() > 0) {
+      example = "%s (%s)".formatted(check.firstMissing(), lastResponse);
     }
-    int count = left.size();
-    owed =
+    int count = backlog.size();
+    backlogStatus =
         count == 0
             ? ""
             : "%d row%s not stored by the peer, such as %s; retried periodically"
@@ -119,69 +119,69 @@ public final class LegacyPushTarget implements PeerPush.Way {
   }
 
   @Override
-  public Receipt again() throws InterruptedException {
-    if (left.size() == 0 || System.nanoTime() - triedNanos < pauseNanos) {
+  public Receipt retryBacklog() throws InterruptedException {
+    if (backlog.size() == 0 || System.nanoTime() - lastAttemptNanos < pauseNanos) {
       return Receipt.NOTHING;
     }
-    // Before the try: should it fail, others have their turn first.
-    pause(Math.min(Math.max(2 * pauseNanos, AGAIN_NANOS), AGAIN_NANOS_MAX));
-    ObservationBatch keys = left.next();
-    var back = new ReadBackCheck(whole.of(keys));
-    Receipt receipt = bring(back);
-    left.told(keys, back.missingRows());
-    pause(back.missing() < keys.rows() ? 0 : pauseNanos);
-    tell(back);
+    // Back off first: if the attempt throws, new rows are pushed before the next retry.
+    backOff(Math.min(Math.max(2 * pauseNanos, RETRY_NANOS), RETRY_NANOS_MAX));
+    ObservationBatch keys = backlog.next();
+    var check = new ReadBackCheck(currentRows.of(keys));
+    Receipt receipt = deliver(check);
+    backlog.recordResult(keys, check.missingRows());
+    backOff(check.missing() < keys.rows() ? 0 : pauseNanos);
+    updateStatus(check);
     return receipt;
   }
 
-  /** Sends what is not there, until it is or nothing helps. */
-  private Receipt bring(ReadBackCheck back) throws InterruptedException {
-    int all = back.missing();
-    reader.read(back);
-    int lacking = back.missing();
-    LegacyPutFormat next = spelling;
-    int inVain = 0;
-    for (int puts = 0; back.missing() > 0 && inVain < 2 && puts < PUTS_MAX; puts++) {
-      int before = back.missing();
-      put(next, back.missingRows());
-      settle(back);
-      if (back.missing() == before) {
-        inVain++;
+  /** Puts the missing rows until all are stored, both formats fail, or the attempts run out. */
+  private Receipt deliver(ReadBackCheck check) throws InterruptedException {
+    int total = check.missing();
+    reader.read(check);
+    int initiallyMissing = check.missing();
+    LegacyPutFormat next = preferredFormat;
+    int putsWithoutProgress = 0;
+    for (int puts = 0; check.missing() > 0 && putsWithoutProgress < 2 && puts < PUTS_MAX; puts++) {
+      int before = check.missing();
+      put(next, check.missingRows());
+      readBack(check);
+      if (check.missing() == before) {
+        putsWithoutProgress++;
         next = next.other();
       } else {
-        inVain = 0;
-        spelling = next;
+        putsWithoutProgress = 0;
+        preferredFormat = next;
         next = next.shorter();
       }
     }
-    return new Receipt(all - back.missing(), lacking - back.missing(), 0);
+    return new Receipt(total - check.missing(), initiallyMissing - check.missing(), 0);
   }
 
-  private void put(LegacyPutFormat as, ObservationBatch rows) throws InterruptedException {
-    var messages = as.messages(self, rows);
+  private void put(LegacyPutFormat format, ObservationBatch rows) throws InterruptedException {
+    var messages = format.messages(self, rows);
     if (messages.isEmpty()) {
-      words = "the 2018 contract cannot represent it";
+      lastResponse = "the 2018 contract cannot represent it";
       return;
     }
     try {
-      Response answer =
+      Response response =
           SingleResponseCalls.await(
               call.begin(CommunicationServiceGrpcClient.putHandler, messages));
-      words = "code %d %s".formatted(answer.getCodeValue(), answer.getMsg()).strip();
+      lastResponse = "code %d %s".formatted(response.getCodeValue(), response.getMsg()).strip();
     } catch (PeerFailure e) {
-      words = String.valueOf(e.getMessage()); // it may have some all the same
+      lastResponse = String.valueOf(e.getMessage()); // the peer may still have stored some rows
     }
-    words = words.substring(0, Math.min(WORDS_MAX, words.length()));
+    lastResponse = lastResponse.substring(0, Math.min(MESSAGE_CHARS_MAX, lastResponse.length()));
   }
 
-  /** Asks for what was sent; some of them show it only when they are told to look. */
-  private void settle(ReadBackCheck back) throws InterruptedException {
-    for (long pause : SETTLING_MS) {
+  /** Reads back the rows that were put. Some peers return them only after a filter update. */
+  private void readBack(ReadBackCheck check) throws InterruptedException {
+    for (long pause : READ_BACK_DELAYS_MS) {
       if (pause > 0) {
         Thread.sleep(pause);
       }
-      reader.read(back);
-      if (back.missing() == 0) {
+      reader.read(check);
+      if (check.missing() == 0) {
         return;
       }
       try {
@@ -190,7 +190,7 @@ public final class LegacyPushTarget implements PeerPush.Way {
                 CommunicationServiceGrpcClient.updateBloomFilter,
                 List.of(EmptyRequest.getDefaultInstance())));
       } catch (PeerFailure e) {
-        // It need not know that.
+        // The peer need not implement this call.
       }
     }
   }

@@ -19,41 +19,41 @@ import org.mesohub.proto.contract.Request;
  * in each message.
  *
  * @param records whether rows are records of a MesoWest file
- * @param rowsMax most rows of a message
+ * @param rowsMax maximum number of rows per message
  */
 record LegacyPutFormat(boolean records, int rowsMax) {
-  /** What most of them send themselves. */
-  static final LegacyPutFormat USUAL = new LegacyPutFormat(false, 500);
+  /** The format that most legacy peers send themselves. */
+  static final LegacyPutFormat DEFAULT = new LegacyPutFormat(false, 500);
 
-  private static final int FEWER = 25;
+  private static final int SHRINK_FACTOR = 25;
   private static final long SECOND = 1_000_000L;
   private static final int ROW_BYTES_GUESS = 200;
 
-  /** For one that has stored nothing. */
+  /** Switches the row format, for a peer that stored no rows of a put. */
   LegacyPutFormat other() {
     return new LegacyPutFormat(!records, rowsMax);
   }
 
-  /** For one that has stored a part. */
+  /** Reduces the message size, for a peer that stored only part of a put. */
   LegacyPutFormat shorter() {
-    return new LegacyPutFormat(records, Math.max(1, rowsMax / FEWER));
+    return new LegacyPutFormat(records, Math.max(1, rowsMax / SHRINK_FACTOR));
   }
 
   /**
-   * The messages of a put. Rows that have no place in this spelling are left out.
+   * Encodes the messages of a put, omitting rows that this format cannot represent.
    *
    * @param sender name of this cluster
    */
   List<Request> messages(String sender, ObservationBatch rows) {
-    ObservationBatch told = inSeconds(rows);
+    ObservationBatch truncated = inSeconds(rows);
     BatchWriter writer = records ? new MesoWestWriter() : new ContractCsvWriter();
     var messages = new ArrayList<Request>();
-    for (int from = 0; from < told.rows(); from += rowsMax) {
+    for (int from = 0; from < truncated.rows(); from += rowsMax) {
       var text = new ByteBuilder(rowsMax * ROW_BYTES_GUESS);
       writer.head(text);
       int head = text.size();
-      for (int row = from; row < Math.min(told.rows(), from + rowsMax); row++) {
-        write(writer, told, row, text);
+      for (int row = from; row < Math.min(truncated.rows(), from + rowsMax); row++) {
+        write(writer, truncated, row, text);
       }
       if (text.size() > head) {
         messages.add(
@@ -73,11 +73,11 @@ record LegacyPutFormat(boolean records, int rowsMax) {
     try {
       writer.rows(rows, row, row + 1, text);
     } catch (FormatException e) {
-      // It stays among those that are not there, and the other spelling may do.
+      // The row stays missing, and the other format may be able to represent it.
     }
   }
 
-  /** Their times have no fractions. */
+  /** Truncates times to seconds, the resolution of legacy peers. */
   private static ObservationBatch inSeconds(ObservationBatch rows) {
     var times = new long[rows.rows()];
     for (int row = 0; row < times.length; row++) {

@@ -23,28 +23,27 @@ import org.mesohub.observation.TimeRange;
  * blocks. Fails with {@code PeerFailure}.
  */
 final class LegacyReader {
-  /** Longest time of a call. */
-  private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long CALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /** Longest time that is asked for at once, and the shortest that is not asked for in parts. */
+  /** Maximum time range of one query. It is halved as needed, down to {@link #RANGE_MICROS_MIN}. */
   private static final long RANGE_MICROS_MAX = 86_400_000_000L;
 
   private static final long RANGE_MICROS_MIN = 60_000_000L;
 
-  /** After an answer the next range may be longer by this part of it. */
-  private static final int GROWTH = 8;
+  /** After a successful query, the range limit grows by itself divided by this. */
+  private static final int GROWTH_DIVISOR = 8;
 
   private final String self;
   private final SingleResponseCalls call;
   private final PeerClient client;
   private final Map<String, String> aliases;
 
-  /** Of longer ranges it sent more than is taken, or nothing in time. */
+  /** The adaptive limit of a query's time range; shrinks after oversized responses and timeouts. */
   private long rangeMicros = RANGE_MICROS_MAX;
 
   /**
    * @param self name of this cluster
-   * @param aliases names that it may give networks → those that are stored
+   * @param aliases maps network aliases to stored names
    */
   LegacyReader(
       String self, SingleResponseCalls call, PeerClient client, Map<String, String> aliases) {
@@ -54,14 +53,14 @@ final class LegacyReader {
     this.aliases = aliases;
   }
 
-  /** Asks for all rows that are missing still. */
-  void read(ReadBackCheck back) throws InterruptedException {
-    ObservationBatch wanted = back.missingRows();
-    long[] times = Arrays.stream(wanted.timeMicros(), 0, wanted.rows()).sorted().toArray();
+  /** Queries the peer for all rows that are still missing, and passes the results to the check. */
+  void read(ReadBackCheck check) throws InterruptedException {
+    ObservationBatch missing = check.missingRows();
+    long[] times = Arrays.stream(missing.timeMicros(), 0, missing.rows()).sorted().toArray();
     List<StationSelector> stations =
-        Arrays.stream(wanted.station(), 0, wanted.rows())
+        Arrays.stream(missing.station(), 0, missing.rows())
             .distinct()
-            .mapToObj(number -> new StationSelector("", wanted.stations().get(number).station()))
+            .mapToObj(number -> new StationSelector("", missing.stations().get(number).station()))
             .distinct()
             .toList();
     int at = 0;
@@ -70,36 +69,36 @@ final class LegacyReader {
       while (end < times.length && times[end] - times[at] < rangeMicros) {
         end++;
       }
-      if (read(back, stations, new TimeRange(times[at], times[end - 1] + 1))) {
+      if (read(check, stations, new TimeRange(times[at], times[end - 1] + 1))) {
         at = end;
       }
     }
   }
 
-  /** False: the range was too long, and shorter ones are to be asked for. */
-  private boolean read(ReadBackCheck back, List<StationSelector> stations, TimeRange range)
+  /** Queries one range; false if it was too long and must be retried in shorter ones. */
+  private boolean read(ReadBackCheck check, List<StationSelector> stations, TimeRange range)
       throws InterruptedException {
     Endpoint at = client.endpoint();
-    var calls = new LegacyCalls(client, self, stations, System.nanoTime() + CALL_NANOS);
+    var calls = new LegacyCalls(client, self, stations, System.nanoTime() + CALL_TIMEOUT_NANOS);
     try {
       ForeignText.read(
-          SingleResponseCalls.await(call.on(() -> calls.rows(range))),
+          SingleResponseCalls.await(call.onContext(() -> calls.rows(range))),
           new RowSink() {
             @Override
             public void batch(ObservationBatch batch) {
-              back.take(NetworkAliases.resolve(batch, aliases));
+              check.accept(NetworkAliases.resolve(batch, aliases));
             }
 
             @Override
             public void reject(Reject reject) {
-              // What is no row is none of those that are looked for.
+              // An unparsable line cannot match an expected row.
             }
           });
-      rangeMicros = Math.min(RANGE_MICROS_MAX, rangeMicros + rangeMicros / GROWTH);
+      rangeMicros = Math.min(RANGE_MICROS_MAX, rangeMicros + rangeMicros / GROWTH_DIVISOR);
       return true;
     } catch (PeerFailure e) {
       if (e.state() == State.TIMEOUT) {
-        client.giveUp(at);
+        client.abandon(at);
       }
       long length = range.toMicros() - range.fromMicros();
       if (e.state() == State.PARTIAL || e.state() == State.TIMEOUT) {
@@ -110,7 +109,7 @@ final class LegacyReader {
       }
       return false;
     } finally {
-      call.on(
+      call.onContext(
           () -> {
             calls.close();
             return Future.succeededFuture();

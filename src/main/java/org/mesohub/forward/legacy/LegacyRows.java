@@ -43,13 +43,13 @@ import org.mesohub.segment.Sorter;
  * PeerFailure}.
  */
 public final class LegacyRows implements RemoteRowSource {
-  /** Most rows taken of a day; they are put in order in memory. */
+  /** Maximum number of rows for one day, because they are sorted in memory. */
   static final int DAY_ROWS_MAX = 500_000;
 
-  /** Of more days than these it is asked first which of them it has. */
-  static final int DAYS_FEW = 31;
+  /** For a range of more days than this, the peer's list of days is fetched first. */
+  static final int UNLISTED_DAYS_MAX = 31;
 
-  /** Of how many of its days the latest rows of stations are looked for. */
+  /** Number of most recent days with rows that are searched for each station's latest row. */
   private static final int DAYS_LATEST = 3;
 
   private final Map<String, String> aliases;
@@ -58,22 +58,22 @@ public final class LegacyRows implements RemoteRowSource {
   private final AnswerCheck check;
   private final WorkerExecutor workers;
   private final AnswerSources sources;
-  private final WaitBudget patience;
+  private final WaitBudget budget;
   private final RowsQuery rows;
   private final Origin origin;
-  private final Deque<TimeRange> left = new ArrayDeque<>();
+  private final Deque<TimeRange> remainingDays = new ArrayDeque<>();
   private final Deque<AnswerBatch> ready = new ArrayDeque<>();
   private @Nullable LegacyCalls calls;
   private int daysWithRows;
 
-  /** Lines that are no rows, nor say that there are none; and what is wrong with the first. */
+  /** Number of lines that are neither valid rows nor a "no rows" message. */
   private volatile long unreadable;
 
   private String firstUnreadable = "";
   private boolean closed;
 
   /**
-   * @param aliases names that it may give networks → those that are stored
+   * @param aliases maps network aliases to stored names
    */
   public LegacyRows(
       String peer,
@@ -82,7 +82,7 @@ public final class LegacyRows implements RemoteRowSource {
       AnswerCheck check,
       WorkerExecutor workers,
       AnswerSources sources,
-      WaitBudget patience,
+      WaitBudget budget,
       Map<String, String> aliases) {
     this.aliases = aliases;
     this.query = query;
@@ -90,50 +90,50 @@ public final class LegacyRows implements RemoteRowSource {
     this.check = check;
     this.workers = workers;
     this.sources = sources;
-    this.patience = patience;
+    this.budget = budget;
     this.rows = new RowsQuery(query, VariableDictionary.mesowest());
-    // Nothing tells when it got them: whatever another cluster has of a key is newer.
+    // Legacy rows have no commit time, so any other cluster's version of a key wins.
     this.origin = Origin.unknown(peer);
   }
 
   /**
-   * Asks; completes when the first day is here.
+   * Starts the query; completes when the first day has arrived.
    *
-   * @param cluster name of this one
-   * @param parts what is asked for; none: everything
-   * @param until of the client; null: there is none
+   * @param cluster the name of this cluster
+   * @param parts the requested parts; empty for everything
+   * @param timeout the time until the client's deadline; null for none
    */
   public Future<Void> begin(
-      PeerClient peer, String cluster, List<DaysPart> parts, @Nullable Duration until) {
-    var asking =
+      PeerClient peer, String cluster, List<DaysPart> parts, @Nullable Duration timeout) {
+    var peerCalls =
         new LegacyCalls(
             peer,
             cluster,
             query.selection().stations(),
-            until == null ? Long.MAX_VALUE : System.nanoTime() + until.toNanos());
-    calls = asking;
+            timeout == null ? Long.MAX_VALUE : System.nanoTime() + timeout.toNanos());
+    calls = peerCalls;
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
     if (range.isEmpty()) {
       return Future.succeededFuture();
     }
     int first = range.firstDay().epochDay();
     int last = range.lastDay().epochDay();
-    if (last - first < (order == Order.KEYS ? DAYS_FEW : DAYS_LATEST)) {
-      return of(IntStream.rangeClosed(first, last), range, parts);
+    if (last - first < (order == Order.KEYS ? UNLISTED_DAYS_MAX : DAYS_LATEST)) {
+      return beginDays(IntStream.rangeClosed(first, last), range, parts);
     }
-    return patience
-        .await(asking.days(), "it has not listed its days")
-        .compose(days -> of(days.stream().mapToInt(Integer::intValue), range, parts));
+    return budget
+        .await(peerCalls.days(), "it has not listed its days")
+        .compose(days -> beginDays(days.stream().mapToInt(Integer::intValue), range, parts));
   }
 
-  /** Begins with some days, ascending. */
-  private Future<Void> of(IntStream days, TimeRange range, List<DaysPart> parts) {
+  /** Queues the requested days among {@code days}, which must ascend, and loads the first. */
+  private Future<Void> beginDays(IntStream days, TimeRange range, List<DaysPart> parts) {
     days.filter(day -> has(parts, day))
         .mapToObj(day -> new TimeRange(new Day(day).startMicros(), new Day(day).endMicros()))
         .map(range::intersect)
         .filter(day -> !day.isEmpty())
-        .forEach(order == Order.KEYS ? left::addLast : left::addFirst);
-    return load();
+        .forEach(order == Order.KEYS ? remainingDays::addLast : remainingDays::addFirst);
+    return loadNextDay();
   }
 
   private static boolean has(List<DaysPart> parts, int day) {
@@ -147,7 +147,7 @@ public final class LegacyRows implements RemoteRowSource {
   }
 
   @Override
-  public List<PeerOutcome> others() {
+  public List<PeerOutcome> downstreamOutcomes() {
     return List.of();
   }
 
@@ -169,12 +169,12 @@ public final class LegacyRows implements RemoteRowSource {
             false);
   }
 
-  /** One day after another, until there are rows to hand on. */
+  /** Loads days until there is a batch to return or the result ends. */
   private void step(Promise<@Nullable AnswerBatch> promise) {
     boolean enough = order == Order.STATIONS && daysWithRows >= DAYS_LATEST;
-    boolean more = !left.isEmpty() && !enough;
+    boolean more = !remainingDays.isEmpty() && !enough;
     if (closed || (ready.isEmpty() && !more)) {
-      if (enough && !left.isEmpty() && !closed) {
+      if (enough && !remainingDays.isEmpty() && !closed) {
         promise.fail(
             new PeerFailure(
                 State.PARTIAL,
@@ -186,21 +186,20 @@ public final class LegacyRows implements RemoteRowSource {
         promise.complete(null);
       }
     } else if (more && (ready.isEmpty() || order == Order.STATIONS)) {
-      load().onSuccess(loaded -> step(promise)).onFailure(promise::fail);
+      loadNextDay().onSuccess(loaded -> step(promise)).onFailure(promise::fail);
     } else {
       promise.complete(ready.poll());
     }
   }
 
-  /** The next day. */
-  private Future<Void> load() {
-    TimeRange range = left.poll();
-    LegacyCalls asking = calls;
-    if (range == null || asking == null) {
+  private Future<Void> loadNextDay() {
+    TimeRange range = remainingDays.poll();
+    LegacyCalls peerCalls = calls;
+    if (range == null || peerCalls == null) {
       return Future.succeededFuture();
     }
-    return patience
-        .await(asking.rows(range), "it has not responded")
+    return budget
+        .await(peerCalls.rows(range), "it has not responded")
         .compose(
             texts ->
                 workers
@@ -208,8 +207,8 @@ public final class LegacyRows implements RemoteRowSource {
                     .recover(e -> Future.failedFuture(unreadable(e))))
         .map(
             batches -> {
-              batches.forEach(batch -> patience.came(batch.rows().rows()));
-              ready.clear(); // of stations the latest so far are among them
+              batches.forEach(batch -> budget.creditRows(batch.rows().rows()));
+              ready.clear(); // the new batches include the latest rows found so far
               ready.addAll(batches);
               return null;
             });
@@ -250,10 +249,10 @@ public final class LegacyRows implements RemoteRowSource {
     ForeignText.read(texts, sink);
     List<AnswerBatch> found = new ArrayList<>(order == Order.STATIONS ? ready : List.of());
     if (!read.isEmpty()) {
-      List<AnswerBatch> answer = rows.answer(Sorter.concat(read), range, origin, order);
-      daysWithRows += answer.isEmpty() ? 0 : 1;
-      answer.forEach(sources::add);
-      found.addAll(answer);
+      List<AnswerBatch> matching = rows.answer(Sorter.concat(read), range, origin, order);
+      daysWithRows += matching.isEmpty() ? 0 : 1;
+      matching.forEach(sources::add);
+      found.addAll(matching);
     }
     List<AnswerBatch> joined = order == Order.STATIONS ? RowsQuery.latest(found) : found;
     return joined.stream()
@@ -266,10 +265,10 @@ public final class LegacyRows implements RemoteRowSource {
   public void close() {
     closed = true;
     ready.clear();
-    left.clear();
-    LegacyCalls asking = calls;
-    if (asking != null) {
-      asking.close();
+    remainingDays.clear();
+    LegacyCalls peerCalls = calls;
+    if (peerCalls != null) {
+      peerCalls.close();
     }
   }
 }

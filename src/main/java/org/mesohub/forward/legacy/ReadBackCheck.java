@@ -26,28 +26,28 @@ final class ReadBackCheck {
   private static final long SECOND = 1_000_000L;
   private static final Set<String> POSITION = Set.of("SLAT", "SLON", "SELV");
 
-  /** Values as far apart as rounding puts them are the same, in part of the value, and at least. */
-  private static final double NEAR = 1e-6;
+  /** Values match within the larger of this and {@link #ABSOLUTE_TOLERANCE}, to allow rounding. */
+  private static final double RELATIVE_TOLERANCE = 1e-6;
 
-  private static final double NEAR_MIN = 0.005_1;
+  private static final double ABSOLUTE_TOLERANCE = 0.005_1;
 
   private record Key(StationKey station, long second) {}
 
   private final ObservationBatch rows;
   private final List<ColumnVector.Decimals> measured;
-  private final Map<Key, List<Integer>> places = new HashMap<>();
-  private final boolean[] there;
+  private final Map<Key, List<Integer>> indexesByKey = new HashMap<>();
+  private final boolean[] present;
   private int missing;
 
-  /** By row that is there with another value, what that is. */
-  private final Map<Integer, String> others = new HashMap<>();
+  /** By row index, a description of the differing value that the peer stores. */
+  private final Map<Integer, String> mismatches = new HashMap<>();
 
   /**
-   * @param rows with columns of {@link VariableDictionary#mesowest}
+   * @param rows the expected rows, with columns of {@link VariableDictionary#mesowest}
    */
   ReadBackCheck(ObservationBatch rows) {
     this.rows = rows;
-    this.there = new boolean[rows.rows()];
+    this.present = new boolean[rows.rows()];
     this.missing = rows.rows();
     this.measured =
         rows.columns().stream()
@@ -55,7 +55,7 @@ final class ReadBackCheck {
             .map(ColumnVector.Decimals.class::cast)
             .toList();
     for (int row = 0; row < rows.rows(); row++) {
-      places.computeIfAbsent(key(rows, row), key -> new ArrayList<>(1)).add(row);
+      indexesByKey.computeIfAbsent(key(rows, row), key -> new ArrayList<>(1)).add(row);
     }
   }
 
@@ -63,43 +63,44 @@ final class ReadBackCheck {
     return POSITION.contains(VariableDictionary.label(column));
   }
 
-  private static Key key(ObservationBatch of, int row) {
-    return new Key(of.stationAt(row), Math.floorDiv(of.timeMicros()[row], SECOND));
+  private static Key key(ObservationBatch batch, int row) {
+    return new Key(batch.stationAt(row), Math.floorDiv(batch.timeMicros()[row], SECOND));
   }
 
-  /** Takes rows that the cluster has. */
-  void take(ObservationBatch answer) {
-    for (int row = 0; row < answer.rows(); row++) {
-      for (int place : places.getOrDefault(key(answer, row), List.of())) {
-        if (there[place]) {
+  /** Marks the expected rows that match rows returned by the peer. */
+  void accept(ObservationBatch returned) {
+    for (int row = 0; row < returned.rows(); row++) {
+      for (int index : indexesByKey.getOrDefault(key(returned, row), List.of())) {
+        if (present[index]) {
           continue;
         }
-        String other = difference(place, answer, row);
+        String other = difference(index, returned, row);
         if (other.isEmpty()) {
-          there[place] = true;
+          present[index] = true;
           missing--;
-          others.remove(place);
+          mismatches.remove(index);
         } else {
-          others.put(place, other);
+          mismatches.put(index, other);
         }
       }
     }
   }
 
-  /** What another row has in place of a value; empty when it agrees. */
-  private String difference(int place, ObservationBatch answer, int row) {
-    for (ColumnVector.Decimals own : measured) {
-      int state = own.states()[place];
+  /** Describes the first value in which a returned row differs; empty if it matches. */
+  private String difference(int index, ObservationBatch returned, int row) {
+    for (ColumnVector.Decimals sent : measured) {
+      int state = sent.states()[index];
       if (state == CellState.ABSENT) {
-        continue; // it may have that from elsewhere
+        continue; // the peer may have this value from another source
       }
-      OptionalInt at = answer.indexOf(own.column());
-      double given = at.isPresent() ? value(answer.columns().get(at.getAsInt()), row) : Double.NaN;
-      double wanted = value(own, place);
-      boolean same = isNear(wanted, given) || isFilledFromWeather(own.column(), place, given);
+      OptionalInt at = returned.indexOf(sent.column());
+      double actual =
+          at.isPresent() ? value(returned.columns().get(at.getAsInt()), row) : Double.NaN;
+      double expected = value(sent, index);
+      boolean same = isNear(expected, actual) || isFilledFromWeather(sent.column(), index, actual);
       if (!same) {
         return "%s %s in place of %s"
-            .formatted(VariableDictionary.label(own.column()), text(given), text(wanted));
+            .formatted(VariableDictionary.label(sent.column()), text(actual), text(expected));
       }
     }
     return "";
@@ -118,32 +119,33 @@ final class ReadBackCheck {
   private static boolean isNear(double one, double other) {
     return Double.isNaN(one)
         ? Double.isNaN(other)
-        : Math.abs(one - other) <= Math.max(NEAR_MIN, NEAR * Math.abs(one));
+        : Math.abs(one - other) <= Math.max(ABSOLUTE_TOLERANCE, RELATIVE_TOLERANCE * Math.abs(one));
   }
 
-  /** The programs of 2018 give the code of the weather for the precipitation of 24 hours. */
-  private boolean isFilledFromWeather(Column column, int place, double given) {
+  /** Whether P24I holds the weather code, which legacy peers return in that column. */
+  private boolean isFilledFromWeather(Column column, int index, double actual) {
     return VariableDictionary.label(column).equals("P24I")
         && measured.stream()
             .filter(vector -> VariableDictionary.label(vector.column()).equals("WTHR"))
-            .anyMatch(vector -> isNear(value(vector, place), given));
+            .anyMatch(vector -> isNear(value(vector, index), actual));
   }
 
-  /** How many are not there. */
+  /** The number of expected rows that the peer has not returned. */
   int missing() {
     return missing;
   }
 
-  /** Those that are not there. */
+  /** The expected rows that the peer has not returned. */
   ObservationBatch missingRows() {
-    int[] picks = IntStream.range(0, there.length).filter(row -> !there[row]).toArray();
-    return Batches.gather(rows, picks, picks.length);
+    int[] indexes = IntStream.range(0, present.length).filter(row -> !present[row]).toArray();
+    return Batches.gather(rows, indexes, indexes.length);
   }
 
-  /** Names the first one that is not there, and what is in its place. */
+  /** Describes the first missing row, with the differing value if the peer has one. */
   String firstMissing() {
-    int row = IntStream.range(0, there.length).filter(at -> !there[at]).findFirst().orElseThrow();
-    String other = others.get(row);
+    int row =
+        IntStream.range(0, present.length).filter(at -> !present[at]).findFirst().orElseThrow();
+    String other = mismatches.get(row);
     return "%s of %s%s"
         .formatted(
             rows.stationAt(row),

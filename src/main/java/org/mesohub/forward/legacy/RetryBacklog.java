@@ -14,41 +14,41 @@ import org.mesohub.observation.StationKey;
  * succeed cost little, and others arrive soon. Not thread-safe.
  */
 final class RetryBacklog {
-  private static final int AT_ONCE_MAX = 10_000;
-  private static final int FEWER = 8;
-  private static final int MORE = 4;
+  private static final int BATCH_ROWS_MAX = 10_000;
+  private static final int SHRINK_FACTOR = 8;
+  private static final int GROWTH_FACTOR = 4;
 
   private record Key(StationKey station, long timeMicros) {}
 
   private final Set<Key> keys = new LinkedHashSet<>();
-  private int atOnce = AT_ONCE_MAX;
+  private int batchRows = BATCH_ROWS_MAX;
 
   int size() {
     return keys.size();
   }
 
-  /** Adds rows behind all others; known ones stay where they are. */
+  /** Appends the keys of rows; keys that are already queued retain their position. */
   void add(ObservationBatch rows) {
     for (int row = 0; row < rows.rows(); row++) {
       keys.add(key(rows, row));
     }
   }
 
-  private static Key key(ObservationBatch of, int row) {
-    return new Key(of.stationAt(row), of.timeMicros()[row]);
+  private static Key key(ObservationBatch batch, int row) {
+    return new Key(batch.stationAt(row), batch.timeMicros()[row]);
   }
 
-  /** Keys to try now. They are behind all others then, and count as in vain until {@link #told}. */
+  /** The keys to retry. They move to the tail, and count as failed until {@link #recordResult}. */
   ObservationBatch next() {
-    List<Key> some = keys.stream().limit(atOnce).toList();
-    some.forEach(keys::remove);
-    keys.addAll(some);
-    atOnce = Math.max(1, some.size() / FEWER);
+    List<Key> selected = keys.stream().limit(batchRows).toList();
+    selected.forEach(keys::remove);
+    keys.addAll(selected);
+    batchRows = Math.max(1, selected.size() / SHRINK_FACTOR);
     Map<StationKey, Integer> numbers = new LinkedHashMap<>();
-    var station = new int[some.size()];
-    var timeMicros = new long[some.size()];
+    var station = new int[selected.size()];
+    var timeMicros = new long[selected.size()];
     for (int row = 0; row < station.length; row++) {
-      Key key = some.get(row);
+      Key key = selected.get(row);
       Integer number = numbers.putIfAbsent(key.station, numbers.size());
       station[row] = number == null ? numbers.size() - 1 : number;
       timeMicros[row] = key.timeMicros;
@@ -58,19 +58,19 @@ final class RetryBacklog {
   }
 
   /**
-   * Takes what became of a try.
+   * Records the result of a retry, and adapts the batch size.
    *
-   * @param missing those that are owed still
+   * @param missing the tried rows that the peer still lacks
    */
-  void told(ObservationBatch tried, ObservationBatch missing) {
+  void recordResult(ObservationBatch tried, ObservationBatch missing) {
     for (int row = 0; row < tried.rows(); row++) {
       keys.remove(key(tried, row));
     }
     add(missing);
     if (missing.rows() == 0) {
-      atOnce = Math.min(AT_ONCE_MAX, MORE * tried.rows());
+      batchRows = Math.min(BATCH_ROWS_MAX, GROWTH_FACTOR * tried.rows());
     } else if (missing.rows() < tried.rows()) {
-      atOnce = tried.rows();
+      batchRows = tried.rows();
     }
   }
 }

@@ -26,7 +26,7 @@ import org.pcollections.TreePVector;
 /** Lists and merges the days of several clusters. */
 public final class DayListing implements FederatedListing<Entry<Day, DayEntry>, DaysResponse> {
   @Override
-  public Future<List<Entry<Day, DayEntry>>> here(NodeApi local, Selection selection) {
+  public Future<List<Entry<Day, DayEntry>>> listLocal(NodeApi local, Selection selection) {
     return local.days(selection.range());
   }
 
@@ -41,26 +41,28 @@ public final class DayListing implements FederatedListing<Entry<Day, DayEntry>, 
   }
 
   @Override
-  public List<PeerOutcome> others(DaysResponse message) {
+  public List<PeerOutcome> downstreamOutcomes(DaysResponse message) {
     return FederationCodec.outcomes(message.getPeersList());
   }
 
-  /** Versions count at one cluster only: they are those of the first list. */
+  /** Takes the versions from the first list, because they are meaningful only within a cluster. */
   @Override
   public List<Entry<Day, DayEntry>> merge(List<? extends Collection<Entry<Day, DayEntry>>> lists) {
     var byDay = new TreeMap<Day, DayEntry>();
     for (int i = 0; i < lists.size(); i++) {
-      boolean own = i == 0;
+      boolean local = i == 0;
       for (Entry<Day, DayEntry> day : lists.get(i)) {
         DayEntry entry = day.getValue();
         byDay.merge(
-            day.getKey(), own ? entry : of(0, entry.rows(), entry.present()), DayListing::together);
+            day.getKey(),
+            local ? entry : of(0, entry.rows(), entry.present()),
+            DayListing::combine);
       }
     }
     return new ArrayList<>(byDay.entrySet());
   }
 
-  private static DayEntry together(DayEntry one, DayEntry other) {
+  private static DayEntry combine(DayEntry one, DayEntry other) {
     var networks = new TreeSet<>(one.present());
     networks.addAll(other.present());
     // 0 stands for an unknown number; see without().
@@ -77,16 +79,16 @@ public final class DayListing implements FederatedListing<Entry<Day, DayEntry>, 
   @Override
   public List<Entry<Day, DayEntry>> without(
       List<Entry<Day, DayEntry>> items, SortedSet<String> networks) {
-    var left = new ArrayList<Entry<Day, DayEntry>>();
+    var filtered = new ArrayList<Entry<Day, DayEntry>>();
     for (Entry<Day, DayEntry> day : items) {
       DayEntry entry = day.getValue();
-      var told = new TreeSet<>(entry.present());
-      if (!told.removeAll(networks)) {
-        left.add(day);
-      } else if (!told.isEmpty()) {
-        left.add(Map.entry(day.getKey(), of(0, 0, told)));
+      var visible = new TreeSet<>(entry.present());
+      if (!visible.removeAll(networks)) {
+        filtered.add(day);
+      } else if (!visible.isEmpty()) {
+        filtered.add(Map.entry(day.getKey(), of(0, 0, visible)));
       }
     }
-    return left;
+    return filtered;
   }
 }

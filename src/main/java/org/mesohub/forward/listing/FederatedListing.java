@@ -15,25 +15,25 @@ import org.mesohub.query.Selection;
  * A kind of list that clusters can request from each other, and how the lists of several are
  * merged.
  *
- * @param <T> an item
- * @param <R> a message with some of them
+ * @param <T> the item type
+ * @param <R> the response message type
  */
 public interface FederatedListing<T, R extends Message> {
-  /** Items of this cluster. */
-  Future<List<T>> here(NodeApi local, Selection selection);
+  /** Lists the items of this cluster. */
+  Future<List<T>> listLocal(NodeApi local, Selection selection);
 
-  /** The call that another cluster answers. */
+  /** The gRPC method that lists a peer's items. */
   ServiceMethod<R, RelayedList> method();
 
-  /** Items of a message of another cluster; fails as INVALID when they are not right. */
+  /** Decodes the items of a peer's message; throws INVALID if they are malformed. */
   List<T> items(R message);
 
-  /** What came of those that it asked itself, if this message tells. */
-  List<PeerOutcome> others(R message);
+  /** The outcomes of the clusters that the peer queried in turn, if the message has any. */
+  List<PeerOutcome> downstreamOutcomes(R message);
 
-  /** One list in order, each item once. The first list is of this cluster. */
+  /** Merges lists into one sorted list without duplicates. The first must be this cluster's. */
   List<T> merge(List<? extends Collection<T>> lists);
 
-  /** What is left for somebody who must not be told of some networks. */
+  /** Removes from a list the networks that the caller may not read. */
   List<T> without(List<T> items, SortedSet<String> networks);
 }

@@ -42,7 +42,7 @@ public record ListCorrections(
   /** Keys that one list of days may read; earlier days keep their sums, and the outcomes say so. */
   private static final long RECOUNTED_ROWS_MAX = 10_000_000;
 
-  /** Stations that a query names at most; beyond that it names their networks. */
+  /** Maximum number of stations that a query lists; beyond it, only their networks are listed. */
   private static final int NAMED_MAX = 5_000;
 
   /** Recounts the days of which several clusters may have the same network. */
@@ -65,7 +65,7 @@ public record ListCorrections(
       int epochDay = day.getKey().epochDay();
       DayEntry own = state.days().get(day.getKey());
       for (String network : day.getValue().present()) {
-        boolean here =
+        boolean local =
             (own != null && own.networks().contains(network)) || deleted.has(epochDay, network);
         long others =
             clusters.stream()
@@ -77,7 +77,7 @@ public record ListCorrections(
                                 && epochDay <= digest.lastDay()
                                 && digest.mayHold(epochDay, network)))
                 .count();
-        if (others + (here ? 1 : 0) > 1) {
+        if (others + (local ? 1 : 0) > 1) {
           days.add(day.getKey());
           break;
         }
@@ -107,9 +107,9 @@ public record ListCorrections(
             List.of());
     return node.query(keysOf(keys))
         .compose(
-            answer ->
+            result ->
                 ResultDrain.into(
-                    answer,
+                    result,
                     batch -> {
                       for (int row = 0; row < batch.rows().rows(); row++) {
                         Day day = Day.of(batch.rows().timeMicros()[row]);
@@ -182,9 +182,9 @@ public record ListCorrections(
     var last = new HashMap<StationKey, Long>();
     return node.latest(keysOf(selection))
         .compose(
-            answer ->
+            result ->
                 ResultDrain.into(
-                    answer,
+                    result,
                     batch -> {
                       for (int row = 0; row < batch.rows().rows(); row++) {
                         last.put(batch.rows().stationAt(row), batch.rows().timeMicros()[row]);
@@ -196,32 +196,34 @@ public record ListCorrections(
                 new Listed<>(
                     list.items().stream()
                         .filter(
-                            one ->
-                                !keys.contains(one.key())
-                                    || last.containsKey(one.key())
-                                    || !one.source().isEmpty())
+                            station ->
+                                !keys.contains(station.key())
+                                    || last.containsKey(station.key())
+                                    || !station.source().isEmpty())
                         .map(
-                            one ->
-                                keys.contains(one.key()) ? endingAt(one, last.get(one.key())) : one)
+                            station ->
+                                keys.contains(station.key())
+                                    ? endingAt(station, last.get(station.key()))
+                                    : station)
                         .toList(),
                     outcomes(list, outcomes, "")));
   }
 
   /**
-   * @param lastMicros null: it has no rows
+   * @param lastMicros the time of the station's last row; null if it has no rows
    */
-  private static StationInfo endingAt(StationInfo one, @Nullable Long lastMicros) {
+  private static StationInfo endingAt(StationInfo station, @Nullable Long lastMicros) {
     return new StationInfo(
-        one.key(),
-        one.description(),
-        lastMicros == null ? 0 : one.firstMicros(),
+        station.key(),
+        station.description(),
+        lastMicros == null ? 0 : station.firstMicros(),
         lastMicros == null ? 0 : lastMicros,
-        lastMicros == null ? 0 : one.rows(),
-        one.source(),
-        lastMicros == null ? List.of() : one.variables(),
-        one.places(),
-        one.listed(),
-        one.history());
+        lastMicros == null ? 0 : station.rows(),
+        station.source(),
+        lastMicros == null ? List.of() : station.variables(),
+        station.places(),
+        station.listed(),
+        station.history());
   }
 
   private static boolean isCorrectable(Listed<?> list) {
@@ -232,7 +234,8 @@ public record ListCorrections(
     return Query.builder(selection).variables(Query.KEYS_ONLY).build();
   }
 
-  private static List<PeerOutcome> outcomes(Listed<?> list, List<PeerOutcome> ofRead, String note) {
+  private static List<PeerOutcome> outcomes(
+      Listed<?> list, List<PeerOutcome> readOutcomes, String note) {
     return Stream.concat(
             list.peers().stream()
                 .map(
@@ -240,7 +243,7 @@ public record ListCorrections(
                         note.isEmpty()
                             ? peer
                             : new PeerOutcome(peer.cluster(), peer.state(), peer.rows(), note)),
-            ofRead.stream().filter(PeerOutcome::isIncomplete))
+            readOutcomes.stream().filter(PeerOutcome::isIncomplete))
         .toList();
   }
 }

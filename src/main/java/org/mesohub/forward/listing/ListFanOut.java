@@ -47,37 +47,37 @@ public final class ListFanOut {
   private final Vertx vertx;
   private final FederationSettings settings;
   private final WorkerExecutor workers;
-  private final InboundPeerGuard arrivals;
+  private final InboundPeerGuard guard;
   private final RoutePlanner planner;
   private final SharingPolicies policies;
-  private final List<PeerTracker> books;
+  private final List<PeerTracker> trackers;
   private final PeerListClient peers;
 
   public ListFanOut(
       Vertx vertx,
       FederationSettings settings,
       WorkerExecutor workers,
-      InboundPeerGuard arrivals,
+      InboundPeerGuard guard,
       RoutePlanner planner,
       SharingPolicies policies,
-      List<PeerTracker> books,
+      List<PeerTracker> trackers,
       PeerListClient peers) {
     this.vertx = vertx;
     this.settings = settings;
     this.workers = workers;
-    this.arrivals = arrivals;
+    this.guard = guard;
     this.planner = planner;
     this.policies = policies;
-    this.books = books;
+    this.trackers = trackers;
     this.peers = peers;
   }
 
-  /** Answers a client. */
+  /** Serves a list request from a client of this cluster. */
   public <T, R extends Message> Future<Listed<T>> list(
       FederatedListing<T, R> listing, NodeApi local, Selection selection, Reach reach) {
     UUID random = UUID.randomUUID();
     var id = new RequestId(random.getMostSignificantBits(), random.getLeastSignificantBits());
-    return together(
+    return scatterGather(
         listing,
         local,
         local.canonical(selection),
@@ -86,42 +86,42 @@ public final class ListFanOut {
         reach);
   }
 
-  /** Whom a client would ask itself, and where. */
-  public Future<List<PeerOutcome>> others(NodeApi local, Selection selection, Scope scope) {
+  /** The peers that a redirected client should query directly, with their endpoints. */
+  public Future<List<PeerOutcome>> referrals(NodeApi local, Selection selection, Scope scope) {
     Future<List<PeerTracker>> wanted =
         scope == Scope.LOCAL
             ? Future.succeededFuture(List.of())
-            : asked(local, local.canonical(selection), scope, books);
+            : selectPeers(local, local.canonical(selection), scope, trackers);
     return wanted.map(
-        some ->
-            some.stream()
+        targets ->
+            targets.stream()
                 .map(
-                    book ->
+                    tracker ->
                         new PeerOutcome(
-                            book.cluster(),
+                            tracker.cluster(),
                             State.NOT_ASKED,
                             0,
-                            book.peer().endpoints().isEmpty()
+                            tracker.peer().endpoints().isEmpty()
                                 ? "it has no address: only this cluster can query it"
                                 : "",
-                            book.peer().endpoints().stream().map(Object::toString).toList()))
+                            tracker.peer().endpoints().stream().map(Object::toString).toList()))
                 .toList());
   }
 
   /**
-   * Answers another cluster. Fails as TOKEN_CONFLICT when the same was asked before.
+   * Serves a forwarded list request. Fails as TOKEN_CONFLICT if it is a duplicate.
    *
-   * @param caller who calls, as it has proved; null where nobody has to
+   * @param caller the authenticated principal; null if authentication is not required
    */
-  public <T, R extends Message> Future<Listed<T>> answer(
+  public <T, R extends Message> Future<Listed<T>> serve(
       FederatedListing<T, R> listing,
       NodeApi local,
       RelayedList relayed,
       @Nullable String caller,
       Reach reach) {
-    Ticket ticket = arrivals.admit(relayed.ticket(), caller);
-    arrivals.visit(ticket, List.of(), reach.deadlineNanos());
-    return together(
+    Ticket ticket = guard.admit(relayed.ticket(), caller);
+    guard.deduplicate(ticket, List.of(), reach.deadlineNanos());
+    return scatterGather(
             listing,
             local,
             local.canonical(relayed.selection()),
@@ -138,64 +138,72 @@ public final class ListFanOut {
                     all.peers()));
   }
 
-  private <T, R extends Message> Future<Listed<T>> together(
+  private <T, R extends Message> Future<Listed<T>> scatterGather(
       FederatedListing<T, R> listing,
       NodeApi local,
       Selection selection,
       Ticket ticket,
-      Duration patience,
+      Duration timeout,
       Reach reach) {
     Scope scope = reach.scope();
-    List<PeerTracker> possible =
+    List<PeerTracker> candidates =
         scope == Scope.LOCAL
             ? List.of()
-            : books.stream()
-                .filter(book -> book.peer().dial() != Dial.CONTRACT) // it has no such lists
-                .filter(book -> ticket.mayAsk(book.cluster()))
+            : trackers.stream()
+                .filter(
+                    tracker -> tracker.peer().dial() != Dial.CONTRACT) // legacy peers lack the RPC
+                .filter(tracker -> ticket.mayAsk(tracker.cluster()))
                 .toList();
-    if (possible.isEmpty() || ticket.fanOutMax() == 0) {
-      return listing.here(local, selection).map(Listed::own);
+    if (candidates.isEmpty() || ticket.fanOutMax() == 0) {
+      return listing.listLocal(local, selection).map(Listed::own);
     }
-    return asked(local, selection, scope, possible)
+    return selectPeers(local, selection, scope, candidates)
         .compose(
-            books -> {
-              if (books.isEmpty()) {
-                return listing.here(local, selection).map(Listed::own);
+            trackers -> {
+              if (trackers.isEmpty()) {
+                return listing.listLocal(local, selection).map(Listed::own);
               }
-              List<PeerTracker> some = books.subList(0, Math.min(books.size(), ticket.fanOutMax()));
+              List<PeerTracker> targets =
+                  trackers.subList(0, Math.min(trackers.size(), ticket.fanOutMax()));
               List<String> called =
-                  some.stream()
-                      .filter(book -> !book.breaker().isOpen())
+                  targets.stream()
+                      .filter(tracker -> !tracker.breaker().isOpen())
                       .map(PeerTracker::cluster)
                       .toList();
-              Ticket passed =
+              Ticket forwarded =
                   called.isEmpty() ? ticket : ticket.passedOn(settings.cluster(), called);
-              var relayed = new RelayedList(passed, selection, patience.toMillis());
-              Future<List<T>> own = listing.here(local, selection);
+              var relayed = new RelayedList(forwarded, selection, timeout.toMillis());
+              Future<List<T>> own = listing.listLocal(local, selection);
               List<ListCall<?, R>> calls = new ArrayList<>();
               reach.whenGone().accept(() -> List.copyOf(calls).forEach(ListCall::close));
-              List<Future<Listed<T>>> others =
-                  some.stream()
+              List<Future<Listed<T>>> peerLists =
+                  targets.stream()
                       .map(
-                          book ->
-                              peers.ask(
-                                  book,
+                          tracker ->
+                              peers.request(
+                                  tracker,
                                   listing.method(),
                                   FederationCodec.write(relayed),
-                                  new WaitBudget(vertx, patience, reach.deadlineNanos()),
+                                  new WaitBudget(vertx, timeout, reach.deadlineNanos()),
                                   calls::add,
-                                  messages -> listed(listing, book, messages)))
+                                  messages -> decode(listing, tracker, messages)))
                       .toList();
-              HeapPool.Reservation heap = charge(others);
-              return Future.join(others)
+              HeapPool.Reservation heap = charge(peerLists);
+              return Future.join(peerLists)
                   .compose(all -> own)
                   .compose(
-                      here ->
+                      localItems ->
                           workers.executeBlocking(
                               () -> {
-                                List<PeerOutcome> met =
-                                    met(ticket, some, called, others, books.size() - some.size());
-                                return new Listed<>(merged(listing, here, others), met);
+                                List<PeerOutcome> outcomes =
+                                    combineOutcomes(
+                                        ticket,
+                                        targets,
+                                        called,
+                                        peerLists,
+                                        trackers.size() - targets.size());
+                                return new Listed<>(
+                                    merged(listing, localItems, peerLists), outcomes);
                               },
                               false))
                   .andThen(merged -> heap.close());
@@ -213,67 +221,69 @@ public final class ListFanOut {
     return heap;
   }
 
-  /** What came of those that were asked, here or by others that can reach them. */
-  private List<PeerOutcome> met(
+  /** The outcomes of all queried clusters, both direct peers and downstream ones. */
+  private List<PeerOutcome> combineOutcomes(
       Ticket ticket,
-      List<PeerTracker> asked,
+      List<PeerTracker> targets,
       List<String> called,
-      List<? extends Future<? extends Listed<?>>> answers,
-      int left) {
+      List<? extends Future<? extends Listed<?>>> responses,
+      int overLimit) {
     var own = new ArrayList<PeerOutcome>();
-    var told = new ArrayList<PeerOutcome>();
-    for (Future<? extends Listed<?>> answer : answers) {
-      List<PeerOutcome> met = answer.result().peers();
-      own.add(met.get(0));
-      told.addAll(met.subList(1, met.size()));
+    var downstream = new ArrayList<PeerOutcome>();
+    for (Future<? extends Listed<?>> response : responses) {
+      List<PeerOutcome> outcomes = response.result().peers();
+      own.add(outcomes.get(0));
+      downstream.addAll(outcomes.subList(1, outcomes.size()));
     }
-    if (left > 0) {
+    if (overLimit > 0) {
       own.add(
           new PeerOutcome(
-              left + " more clusters",
+              overLimit + " more clusters",
               State.REFUSED,
               0,
               "the fan-out limit for one request was reached"));
     }
     return PeerOutcomes.of(
         own,
-        asked.stream().map(PeerTracker::cluster).filter(peer -> !called.contains(peer)).toList(),
-        told,
+        targets.stream().map(PeerTracker::cluster).filter(peer -> !called.contains(peer)).toList(),
+        downstream,
         ticket.caller().equals(settings.cluster()));
   }
 
-  /** Those that may have rows which are wanted. */
-  private Future<List<PeerTracker>> asked(
-      NodeApi local, Selection selection, Scope scope, List<PeerTracker> possible) {
+  /** The candidates that may hold rows of a selection. */
+  private Future<List<PeerTracker>> selectPeers(
+      NodeApi local, Selection selection, Scope scope, List<PeerTracker> candidates) {
     Wanted wanted = Forwarder.wanted(selection, scope);
-    List<PeerView> views = possible.stream().map(PeerTracker::view).toList();
-    if (wanted == null || planner.isRuledOut(wanted, possible, views)) {
+    List<PeerView> views = candidates.stream().map(PeerTracker::view).toList();
+    if (wanted == null || planner.isRuledOut(wanted, candidates, views)) {
       return Future.succeededFuture(List.of());
     }
     return planner
-        .plan(local, wanted, possible, views, commit -> null)
-        .map(asking -> asking.shares().stream().map(Share::peer).toList())
-        .map(names -> possible.stream().filter(book -> names.contains(book.cluster())).toList());
+        .plan(local, wanted, candidates, views, commit -> null)
+        .map(plan -> plan.shares().stream().map(Share::peer).toList())
+        .map(
+            names ->
+                candidates.stream().filter(tracker -> names.contains(tracker.cluster())).toList());
   }
 
-  /** What came of the peer itself is told first. */
-  private static <T, R extends Message> Listed<T> listed(
-      FederatedListing<T, R> listing, PeerTracker book, List<R> messages) {
+  /** Decodes a peer's response. The peer's own outcome precedes those of downstream clusters. */
+  private static <T, R extends Message> Listed<T> decode(
+      FederatedListing<T, R> listing, PeerTracker tracker, List<R> messages) {
     var items = new ArrayList<T>();
     var outcomes = new ArrayList<PeerOutcome>();
     for (R message : messages) {
       items.addAll(listing.items(message));
-      outcomes.addAll(listing.others(message));
+      outcomes.addAll(listing.downstreamOutcomes(message));
     }
-    outcomes.add(0, new PeerOutcome(book.cluster(), State.OK, items.size(), ""));
+    outcomes.add(0, new PeerOutcome(tracker.cluster(), State.OK, items.size(), ""));
     return new Listed<>(items, outcomes);
   }
 
   private static <T, R extends Message> List<T> merged(
-      FederatedListing<T, R> listing, List<T> here, List<Future<Listed<T>>> others) {
+      FederatedListing<T, R> listing, List<T> localItems, List<Future<Listed<T>>> peerLists) {
     var lists = new ArrayList<Collection<T>>();
-    lists.add(here);
-    others.forEach(other -> lists.add(other.result().items()));
+    lists.add(localItems);
+    peerLists.forEach(other -> lists.add(other.result().items()));
     return listing.merge(lists);
   }
 }

@@ -35,25 +35,25 @@ import org.mesohub.station.Renames;
 /** Lists and merges the stations of several clusters. */
 public final class StationListing implements FederatedListing<StationInfo, StationsResponse> {
 
-  private final Supplier<Renames> own;
+  private final Supplier<Renames> localRenames;
   private final Predicate<String> owned;
 
   /**
-   * @param own the renames of this cluster, which also apply to the stations of others
+   * @param localRenames the renames of this cluster, which also apply to the stations of others
    * @param owned the networks for which the records of other clusters do not count
    */
-  public StationListing(Supplier<Renames> own, Predicate<String> owned) {
-    this.own = own;
+  public StationListing(Supplier<Renames> localRenames, Predicate<String> owned) {
+    this.localRenames = localRenames;
     this.owned = owned;
   }
 
   /** A selection by which a cluster without this one's renames finds the same stations. */
   public Selection withAllIds(Selection selection) {
-    return selection.withAllIds(own.get());
+    return selection.withAllIds(localRenames.get());
   }
 
   @Override
-  public Future<List<StationInfo>> here(NodeApi local, Selection selection) {
+  public Future<List<StationInfo>> listLocal(NodeApi local, Selection selection) {
     return local.stations(selection);
   }
 
@@ -79,7 +79,7 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
   }
 
   @Override
-  public List<PeerOutcome> others(StationsResponse message) {
+  public List<PeerOutcome> downstreamOutcomes(StationsResponse message) {
     return FederationCodec.outcomes(message.getPeersList());
   }
 
@@ -88,7 +88,7 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
     var byKey = new TreeMap<StationKey, StationInfo>();
     Renames renames = renames(lists);
     for (Collection<StationInfo> list : lists) {
-      list.forEach(one -> byKey.merge(renames.current(one.key()), one, StationListing::together));
+      list.forEach(one -> byKey.merge(renames.current(one.key()), one, StationListing::combine));
     }
     for (StationKey id : renames.renamed()) {
       List<String> former = renames.idsOf(id).stream().skip(1).map(StationKey::station).toList();
@@ -111,7 +111,7 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
                             one.history().formerIds().stream()
                                 .map(id -> new StationKey(one.key().network(), id)))
                         .toList()));
-    Renames local = own.get();
+    Renames local = localRenames.get();
     // A cluster that lacks a release still lists the id as a former one.
     groups.replaceAll(
         ids ->
@@ -152,7 +152,7 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
         history);
   }
 
-  /** A peer sends no history that says no more than its description. */
+  /** A station's history, rebuilt from its description if the peer omitted it as redundant. */
   private static RecordHistory history(StationInfo one) {
     return one.history().equals(RecordHistory.NONE) && !one.source().isEmpty()
         ? RecordHistory.of(one.description())
@@ -176,34 +176,34 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
    * Takes the latest position, the first description unless only the other is dated, and the rows
    * of both.
    */
-  private static StationInfo together(StationInfo one, StationInfo other) {
+  private static StationInfo combine(StationInfo one, StationInfo other) {
     StationInfo later = other.lastMicros() > one.lastMicros() ? other : one;
-    StationInfo placed = !later.latitude().isEmpty() ? later : later.equals(one) ? other : one;
+    StationInfo positioned = !later.latitude().isEmpty() ? later : later.equals(one) ? other : one;
     boolean otherIsDated =
         one.history().periods().size() == 1 && other.history().periods().size() > 1;
     boolean first = !one.source().isEmpty() && !otherIsDated;
-    StationInfo named = first ? one : other;
-    StationInfo rest = first ? other : one;
+    StationInfo primary = first ? one : other;
+    StationInfo secondary = first ? other : one;
     boolean detailed = one.history().isDetailed() || other.history().isDetailed();
     Description description =
-        detailed ? named.description().orElse(rest.description()) : named.description();
+        detailed ? primary.description().orElse(secondary.description()) : primary.description();
     // The undated list of a cluster with copies must not undo a move.
     boolean moved =
-        named.history().hasMoved()
-            && !rest.history().hasMoved()
-            && named.lastMicros() >= rest.lastMicros()
-            && !named.latitude().isEmpty();
+        primary.history().hasMoved()
+            && !secondary.history().hasMoved()
+            && primary.lastMicros() >= secondary.lastMicros()
+            && !primary.latitude().isEmpty();
     List<StationPlace> places = StationPlace.merged(one.places(), other.places());
     RecordHistory history =
-        rest.history().equals(RecordHistory.NONE) && !detailed
-            ? named.history()
-            : overlaid(named, rest);
+        secondary.history().equals(RecordHistory.NONE) && !detailed
+            ? primary.history()
+            : overlaid(primary, secondary);
     return new StationInfo(
         one.key(),
         new StationPositions(history, places)
             .listedAt(
                 System.currentTimeMillis() * 1_000,
-                description.withPositionOf((moved ? named : placed).description())),
+                description.withPositionOf((moved ? primary : positioned).description())),
         one.rows() == 0
             ? other.firstMicros()
             : other.rows() == 0
@@ -211,13 +211,13 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
                 : Math.min(one.firstMicros(), other.firstMicros()),
         later.lastMicros(),
         one.rows() + other.rows(),
-        named.source(),
+        primary.source(),
         Stream.concat(one.variables().stream(), other.variables().stream())
             .distinct()
             .sorted()
             .toList(),
         places,
-        named.listed().latitude().isEmpty() ? rest.listed() : named.listed(),
+        primary.listed().latitude().isEmpty() ? secondary.listed() : primary.listed(),
         history);
   }
 

@@ -15,12 +15,12 @@ final class BlockRangeReader implements Reading {
   private final long from;
   private final long to;
 
-  /** First byte of the next block. */
+  /** Offset of the next block within the object. */
   private long start;
 
   /**
-   * @param blocks from that of the first byte on
-   * @param to end, at most that of the object
+   * @param blocks the object's blocks, starting with the one that contains {@code from}
+   * @param to the exclusive end offset, at most the object's size
    */
   BlockRangeReader(Blocks blocks, long from, long to) {
     this.blocks = blocks;
@@ -29,7 +29,7 @@ final class BlockRangeReader implements Reading {
     this.start = from / TreeHash.BLOCK_BYTES * TreeHash.BLOCK_BYTES;
   }
 
-  /** The block after that of the last byte. */
+  /** The exclusive end index of the blocks that cover a byte range; 0 if it is empty. */
   static long endBlock(long from, long to) {
     return to <= from ? 0 : (to - 1) / TreeHash.BLOCK_BYTES + 1;
   }
@@ -48,11 +48,11 @@ final class BlockRangeReader implements Reading {
                 part == null
                     ? Future.succeededFuture(null)
                     : part.kind() == Part.Kind.BLOCK
-                        ? Future.succeededFuture(cut(part.bytes()))
+                        ? Future.succeededFuture(trim(part.bytes()))
                         : next());
   }
 
-  private byte[] cut(byte[] block) {
+  private byte[] trim(byte[] block) {
     int first = (int) Math.max(0, from - start);
     int end = (int) Math.min(block.length, to - start);
     start += TreeHash.BLOCK_BYTES;

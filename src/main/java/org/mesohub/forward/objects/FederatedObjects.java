@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.ObjectApi;
-import org.mesohub.forward.objects.ObjectLocator.Asker;
 import org.mesohub.forward.objects.ObjectLocator.Found;
 import org.mesohub.forward.objects.ObjectLocator.Holder;
+import org.mesohub.forward.objects.ObjectLocator.Requester;
 import org.mesohub.segment.ChunkId;
 
 /**
@@ -19,40 +19,41 @@ import org.mesohub.segment.ChunkId;
 public final class FederatedObjects implements ObjectApi {
   private final ObjectApi local;
   private final ObjectLocator peers;
-  private final Supplier<Future<Asker>> asker;
+  private final Supplier<Future<Requester>> requester;
 
   /**
-   * @param asker made for each question, once the digests are confirmed
+   * @param requester creates the context of each request, once the digests are confirmed
    */
-  public FederatedObjects(ObjectApi local, ObjectLocator peers, Supplier<Future<Asker>> asker) {
+  public FederatedObjects(
+      ObjectApi local, ObjectLocator peers, Supplier<Future<Requester>> requester) {
     this.local = local;
     this.peers = peers;
-    this.asker = asker;
+    this.requester = requester;
   }
 
-  /** Asks elsewhere when there is nothing here. */
-  private interface Elsewhere<T> {
-    T of(Asker asker, List<Holder> holders);
+  /** Builds a result from the peers that hold an object which is missing locally. */
+  private interface RemoteRead<T> {
+    T of(Requester requester, List<Holder> holders);
   }
 
-  private <T> Future<T> orElsewhere(Future<T> here, String id, Elsewhere<T> elsewhere) {
-    return here.recover(
+  private <T> Future<T> orRemote(Future<T> localResult, String id, RemoteRead<T> remote) {
+    return localResult.recover(
         e -> {
           if (!isMissing(e)) {
             return Future.failedFuture(e);
           }
-          return asker
+          return requester
               .get()
               .compose(
-                  now ->
+                  context ->
                       peers
-                          .find(now, id, null)
-                          .map(found -> elsewhere.of(now, require(found, id))));
+                          .find(context, id, null)
+                          .map(found -> remote.of(context, require(found, id))));
         });
   }
 
   static boolean isMissing(Throwable e) {
-    return e instanceof ApiException told && told.reason() == Reason.NOT_FOUND;
+    return e instanceof ApiException error && error.reason() == Reason.NOT_FOUND;
   }
 
   private static List<Holder> require(Found found, String id) {
@@ -69,16 +70,16 @@ public final class FederatedObjects implements ObjectApi {
 
   @Override
   public Future<Reading> get(String id, long from, long to) {
-    return orElsewhere(
+    return orRemote(
         local.get(id, from, to),
         id,
-        (now, holders) -> {
+        (context, holders) -> {
           long size = holders.get(0).object().size();
           long end = to == 0 ? size : Math.min(to, size);
           long first = Math.min(from, end);
           return new BlockRangeReader(
               peers.blocks(
-                  now,
+                  context,
                   holders,
                   first / org.mesohub.segment.TreeHash.BLOCK_BYTES,
                   BlockRangeReader.endBlock(first, end)),
@@ -89,7 +90,7 @@ public final class FederatedObjects implements ObjectApi {
 
   @Override
   public Future<Item> stat(String id) {
-    return orElsewhere(local.stat(id), id, (now, holders) -> holders.get(0).object());
+    return orRemote(local.stat(id), id, (context, holders) -> holders.get(0).object());
   }
 
   @Override
@@ -99,9 +100,11 @@ public final class FederatedObjects implements ObjectApi {
 
   @Override
   public Future<Listing> list(Filter filter) {
-    return asker
+    return requester
         .get()
-        .compose(now -> local.list(filter).map(here -> peers.list(now, filter, here)));
+        .compose(
+            context ->
+                local.list(filter).map(localResult -> peers.list(context, filter, localResult)));
   }
 
   @Override

@@ -12,7 +12,7 @@ import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.RelayedObject;
 import org.mesohub.api.RelayedObjects;
 import org.mesohub.forward.FederationSettings;
-import org.mesohub.forward.objects.ObjectLocator.Asker;
+import org.mesohub.forward.objects.ObjectLocator.Requester;
 import org.mesohub.forward.peer.InboundPeerGuard;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.routing.Sharing;
@@ -20,94 +20,98 @@ import org.mesohub.routing.Ticket;
 
 /** Serves object requests forwarded by other clusters, restricted to what they may read. */
 public final class ForwardedObjectHandler {
-  private static final FoundObject NOTHING = new FoundObject(null, List.of());
+  private static final FoundObject NOT_FOUND = new FoundObject(null, List.of());
 
   private final FederationSettings settings;
   private final NodeApi local;
-  private final InboundPeerGuard arrivals;
+  private final InboundPeerGuard guard;
   private final SharingPolicies policies;
 
   public ForwardedObjectHandler(
       FederationSettings settings,
       NodeApi local,
-      InboundPeerGuard arrivals,
+      InboundPeerGuard guard,
       SharingPolicies policies) {
     this.policies = policies;
     this.settings = settings;
     this.local = local;
-    this.arrivals = arrivals;
+    this.guard = guard;
   }
 
   /**
-   * Answers one question, as {@link org.mesohub.api.FederationApi#object} says.
+   * Implements {@link org.mesohub.api.FederationApi#object}.
    *
-   * @param peers those behind this cluster
+   * @param peers locates the object in downstream clusters
    */
   public Future<FoundObject> object(
-      RelayedObject ask, @Nullable String caller, long deadlineNanos, ObjectLocator peers) {
-    Asker asker = admit(ask.ticket(), caller, ask.patienceMillis(), deadlineNanos);
-    if (Sharing.hides(denied(asker), ask.id())) {
-      return Future.succeededFuture(NOTHING);
+      RelayedObject request, @Nullable String caller, long deadlineNanos, ObjectLocator peers) {
+    Requester requester = admit(request.ticket(), caller, request.patienceMillis(), deadlineNanos);
+    if (Sharing.hides(denied(requester), request.id())) {
+      return Future.succeededFuture(NOT_FOUND);
     }
     return local
         .objects()
-        .blocks(ask.id(), ask.hash(), ask.firstBlock(), ask.endBlock())
+        .blocks(request.id(), request.hash(), request.firstBlock(), request.endBlock())
         .map(blocks -> new FoundObject(blocks, List.of()))
         .recover(
             e ->
                 !FederatedObjects.isMissing(e)
                     ? Future.failedFuture(e)
                     : settings.transit()
-                        ? behind(ask, asker, peers)
-                        : Future.succeededFuture(NOTHING));
+                        ? findDownstream(request, requester, peers)
+                        : Future.succeededFuture(NOT_FOUND));
   }
 
-  private static Future<FoundObject> behind(RelayedObject ask, Asker asker, ObjectLocator peers) {
+  private static Future<FoundObject> findDownstream(
+      RelayedObject request, Requester requester, ObjectLocator peers) {
     return peers
-        .find(asker, ask.id(), ask.hash())
+        .find(requester, request.id(), request.hash())
         .map(
             found ->
                 found.holders().isEmpty()
                     ? new FoundObject(null, found.peers())
                     : new FoundObject(
-                        peers.blocks(asker, found.holders(), ask.firstBlock(), ask.endBlock()),
+                        peers.blocks(
+                            requester, found.holders(), request.firstBlock(), request.endBlock()),
                         List.of()));
   }
 
-  /** Lists, as {@link org.mesohub.api.FederationApi#objects} says. */
+  /** Implements {@link org.mesohub.api.FederationApi#objects}. */
   public Future<Listing> list(
-      RelayedObjects ask, @Nullable String caller, long deadlineNanos, ObjectLocator peers) {
-    Asker asker = admit(ask.ticket(), caller, ask.patienceMillis(), deadlineNanos);
-    SortedSet<String> denied = denied(asker);
+      RelayedObjects request, @Nullable String caller, long deadlineNanos, ObjectLocator peers) {
+    Requester requester = admit(request.ticket(), caller, request.patienceMillis(), deadlineNanos);
+    SortedSet<String> denied = denied(requester);
     return local
         .objects()
-        .list(ask.filter())
-        .map(here -> settings.transit() ? peers.list(asker, ask.filter(), here) : here)
-        .map(all -> denied.isEmpty() ? all : new Allowed(all, denied));
+        .list(request.filter())
+        .map(
+            localList ->
+                settings.transit() ? peers.list(requester, request.filter(), localList) : localList)
+        .map(all -> denied.isEmpty() ? all : new FilteredListing(all, denied));
   }
 
-  private Asker admit(
-      Ticket told, @Nullable String caller, long patienceMillis, long deadlineNanos) {
-    Ticket ticket = arrivals.admit(told, caller);
-    arrivals.visit(ticket, List.of(), deadlineNanos);
-    return new Asker(ticket, settings.patience(patienceMillis), deadlineNanos);
+  private Requester admit(
+      Ticket received, @Nullable String caller, long timeoutMillis, long deadlineNanos) {
+    Ticket ticket = guard.admit(received, caller);
+    guard.deduplicate(ticket, List.of(), deadlineNanos);
+    return new Requester(ticket, settings.patience(timeoutMillis), deadlineNanos);
   }
 
-  /** Networks that somebody on the way may not know of. */
-  private SortedSet<String> denied(Asker asker) {
-    return policies.now().denied(asker.ticket().path());
+  /** The networks that at least one cluster on the request's path may not read. */
+  private SortedSet<String> denied(Requester requester) {
+    return policies.now().denied(requester.ticket().path());
   }
 
-  /** A list without what the asker may not know of. */
-  private record Allowed(Listing all, SortedSet<String> denied) implements Listing {
+  /** A listing without the objects that the requester may not read. */
+  private record FilteredListing(Listing all, SortedSet<String> denied) implements Listing {
     @Override
     public Future<@Nullable List<Item>> next() {
       return all.next()
           .map(
-              some ->
-                  some == null
+              page ->
+                  page == null
                       ? null
-                      : some.stream().filter(item -> !Sharing.hides(denied, item.id())).toList());
+                      : page.stream().filter(item -> !Sharing.hides(denied, item.id())).toList());
     }
 
     @Override

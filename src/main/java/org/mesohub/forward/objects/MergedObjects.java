@@ -18,7 +18,7 @@ import org.mesohub.observation.Day;
  * local one wins, else the one stored last. Confined to one context.
  */
 final class MergedObjects implements Listing {
-  /** Of objects of one id elsewhere the first is meant. */
+  /** The precedence among remote objects with the same id: the first in this order wins. */
   static final Comparator<Item> LAST_STORED_FIRST =
       Comparator.comparingLong(Item::storedMicros).reversed().thenComparing(Item::cluster);
 
@@ -28,29 +28,28 @@ final class MergedObjects implements Listing {
       Comparator.<Item>comparingInt(item -> Day.of(item.timeMicros()).epochDay())
           .thenComparing(BY_ID);
 
-  /** Objects told together. */
-  private static final int PART = 1_000;
+  private static final int PAGE_ITEMS = 1_000;
 
   private static final class Source {
     final Listing listing;
     final Deque<Item> items = new ArrayDeque<>();
-    boolean over;
+    boolean exhausted;
 
     Source(Listing listing) {
       this.listing = listing;
     }
 
-    /** Completes when more have come, if only none that are wanted. */
+    /** Fetches the next page if the buffer is empty. That page may be empty too. */
     Future<Void> fill() {
-      return over || !items.isEmpty()
+      return exhausted || !items.isEmpty()
           ? Future.succeededFuture()
           : listing
               .next()
               .map(
-                  some -> {
-                    over = some == null;
-                    if (some != null) {
-                      items.addAll(some);
+                  page -> {
+                    exhausted = page == null;
+                    if (page != null) {
+                      items.addAll(page);
                     }
                     return null;
                   });
@@ -58,14 +57,14 @@ final class MergedObjects implements Listing {
   }
 
   private final Comparator<Item> order;
-  private final List<Source> all = new ArrayList<>();
-  private final List<PeerObjects> others;
+  private final List<Source> sources = new ArrayList<>();
+  private final List<PeerObjects> peerLists;
 
-  MergedObjects(Filter filter, Listing here, List<PeerObjects> others) {
+  MergedObjects(Filter filter, Listing local, List<PeerObjects> peerLists) {
     this.order = order(filter);
-    this.others = others;
-    all.add(new Source(here));
-    others.forEach(other -> all.add(new Source(other)));
+    this.peerLists = peerLists;
+    sources.add(new Source(local));
+    peerLists.forEach(other -> sources.add(new Source(other)));
   }
 
   /** The order in which every cluster lists. */
@@ -75,47 +74,50 @@ final class MergedObjects implements Listing {
 
   @Override
   public Future<@Nullable List<Item>> next() {
-    return Future.join(all.stream().map(Source::fill).toList()).map(filled -> merged());
+    return Future.join(sources.stream().map(Source::fill).toList()).map(filled -> mergePage());
   }
 
-  /** As many as can be told before one of the lists has to go on; null at the end. */
-  private @Nullable List<Item> merged() {
-    var some = new ArrayList<Item>();
-    while (some.size() < PART
-        && all.stream().allMatch(source -> source.over || !source.items.isEmpty())) {
+  /** Merges until the page is full or a source needs a refill; null at the end. */
+  private @Nullable List<Item> mergePage() {
+    var page = new ArrayList<Item>();
+    while (page.size() < PAGE_ITEMS
+        && sources.stream().allMatch(source -> source.exhausted || !source.items.isEmpty())) {
       Item first =
-          all.stream().flatMap(source -> source.items.stream().limit(1)).min(order).orElse(null);
+          sources.stream()
+              .flatMap(source -> source.items.stream().limit(1))
+              .min(order)
+              .orElse(null);
       if (first == null) {
-        return some.isEmpty() ? null : some;
+        return page.isEmpty() ? null : page;
       }
-      some.add(take(first));
+      page.add(pollWinner(first));
     }
-    return some;
+    return page;
   }
 
-  /** Takes an object off all lists that have it. */
-  private Item take(Item like) {
-    Item told = null;
-    for (Source source : all) {
+  /** Removes the items with a sort key from the heads of all sources, and returns the winner. */
+  private Item pollWinner(Item key) {
+    Item winner = null;
+    for (Source source : sources) {
       Item item = source.items.peek();
-      if (item != null && order.compare(item, like) == 0) {
+      if (item != null && order.compare(item, key) == 0) {
         source.items.remove();
-        if (told == null
-            || (!told.cluster().isEmpty() && LAST_STORED_FIRST.compare(item, told) < 0)) {
-          told = item;
+        if (winner == null
+            || (!winner.cluster().isEmpty() && LAST_STORED_FIRST.compare(item, winner) < 0)) {
+          winner = item;
         }
       }
     }
-    return told == null ? like : told;
+    return winner == null ? key : winner;
   }
 
   @Override
   public List<PeerOutcome> peers() {
-    return others.stream().flatMap(other -> other.peers().stream()).toList();
+    return peerLists.stream().flatMap(other -> other.peers().stream()).toList();
   }
 
   @Override
   public void close() {
-    all.forEach(source -> source.listing.close());
+    sources.forEach(source -> source.listing.close());
   }
 }

@@ -45,216 +45,225 @@ import org.mesohub.segment.ChunkId;
  */
 public final class ObjectLocator {
   /**
-   * Who wants an object.
+   * The routing header and time limits of an object request.
    *
-   * @param patience longest wait for each message of another cluster
-   * @param deadlineNanos of the client; Long.MAX_VALUE: none
+   * @param timeout the timeout for each message from a peer
+   * @param deadlineNanos the client's deadline; Long.MAX_VALUE for none
    */
-  public record Asker(Ticket ticket, Duration patience, long deadlineNanos) {}
+  public record Requester(Ticket ticket, Duration timeout, long deadlineNanos) {}
 
-  /** A peer that has an object, itself or behind it. */
-  record Holder(PeerTracker book, Item object) {}
+  /** A peer that can supply an object, from its own store or a downstream cluster. */
+  record Holder(PeerTracker tracker, Item object) {}
 
   /**
-   * @param holders of equal bytes, none: nobody has it
-   * @param peers what came of each that was asked
+   * @param holders the peers with the winning content; empty if the object was not found
+   * @param peers the outcome of each queried cluster
    */
   record Found(List<Holder> holders, List<PeerOutcome> peers) {
-    /** Why there is no object: it may be where nobody answered. */
+    /** The error for a failed lookup: UNAVAILABLE if a peer was not checked, else NOT_FOUND. */
     ApiException missing(String id) {
-      List<String> silent =
+      List<String> failures =
           peers.stream()
               .filter(PeerOutcome::isIncomplete)
               .map(peer -> peer.cluster() + " " + peer.state() + ": " + peer.text())
               .toList();
-      return silent.isEmpty()
+      return failures.isEmpty()
           ? new ApiException(Reason.NOT_FOUND, "there is no object " + id)
           : new ApiException(
               Reason.UNAVAILABLE,
               "object %s was not found in this cluster, and some peers could not be checked: %s"
-                  .formatted(id, String.join("; ", silent)));
+                  .formatted(id, String.join("; ", failures)));
     }
   }
 
   private final Vertx vertx;
   private final FederationSettings settings;
   private final WorkerExecutor workers;
-  private final List<PeerTracker> books;
+  private final List<PeerTracker> trackers;
   private final PeerListClient lists;
 
   public ObjectLocator(
       Vertx vertx,
       FederationSettings settings,
       WorkerExecutor workers,
-      List<PeerTracker> books,
+      List<PeerTracker> trackers,
       PeerListClient lists) {
     this.vertx = vertx;
     this.settings = settings;
     this.workers = workers;
-    this.books = books;
+    this.trackers = trackers;
     this.lists = lists;
   }
 
-  /** A client of this cluster, with a question of its own. */
-  public Asker client(Reach reach) {
-    return new Asker(
+  /** Creates the context, with a new request id, for a request from a client of this cluster. */
+  public Requester newRequester(Reach reach) {
+    return new Requester(
         Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous()),
         settings.patience(),
         reach.deadlineNanos());
   }
 
-  /** Those that may hold objects of these times, and may be asked. */
-  private List<PeerTracker> possible(Ticket ticket, TimeRange range) {
+  /** The peers that may hold objects in a time range, and that the routing header permits. */
+  private List<PeerTracker> candidates(Ticket ticket, TimeRange range) {
     if (ticket.fanOutMax() == 0 || range.isEmpty()) {
       return List.of();
     }
-    List<PeerTracker> others =
-        books.stream()
-            .filter(book -> book.peer().dial() != Dial.CONTRACT) // it tells of none
-            .filter(book -> ticket.mayAsk(book.cluster()))
+    List<PeerTracker> eligible =
+        trackers.stream()
+            .filter(
+                tracker -> tracker.peer().dial() != Dial.CONTRACT) // legacy peers list no objects
+            .filter(tracker -> ticket.mayAsk(tracker.cluster()))
             .toList();
-    List<PeerView> views = Forwarder.views(others, ticket);
-    var possible = new ArrayList<PeerTracker>();
-    for (int i = 0; i < others.size() && possible.size() < ticket.fanOutMax(); i++) {
+    List<PeerView> views = Forwarder.views(eligible, ticket);
+    var candidates = new ArrayList<PeerTracker>();
+    for (int i = 0; i < eligible.size() && candidates.size() < ticket.fanOutMax(); i++) {
       if (views
           .get(i)
           .mayHoldObjects(
               range.firstDay().epochDay(), range.lastDay().epochDay(), System.nanoTime())) {
-        possible.add(others.get(i));
+        candidates.add(eligible.get(i));
       } else {
-        others.get(i).avoided();
+        eligible.get(i).countSkipped();
       }
     }
-    return possible;
+    return candidates;
   }
 
-  /** The ticket for all that are asked together. */
-  private Ticket passedOn(Ticket ticket, List<PeerTracker> asked) {
+  /** The routing header for peers that are queried in parallel. */
+  private Ticket forwardedTicket(Ticket ticket, List<PeerTracker> queried) {
     List<String> called =
-        asked.stream().filter(book -> !book.breaker().isOpen()).map(PeerTracker::cluster).toList();
+        queried.stream()
+            .filter(tracker -> !tracker.breaker().isOpen())
+            .map(PeerTracker::cluster)
+            .toList();
     return called.isEmpty() ? ticket : ticket.passedOn(settings.cluster(), called);
   }
 
-  private WaitBudget waiting(Asker asker) {
-    return new WaitBudget(vertx, asker.patience(), asker.deadlineNanos());
+  private WaitBudget newBudget(Requester requester) {
+    return new WaitBudget(vertx, requester.timeout(), requester.deadlineNanos());
   }
 
   /**
    * Looks for an object. Never fails.
    *
-   * @param hash tree hash of the one that is meant; null: of several the one that was stored last
+   * @param hash the required tree hash; null for the version that was stored last
    */
-  Future<Found> find(Asker asker, String id, @Nullable ChunkId hash) {
-    List<PeerTracker> possible = possible(asker.ticket(), TimeRange.ALL);
-    Ticket ticket = passedOn(asker.ticket(), possible);
-    var ask =
-        ObjectCodec.write(new RelayedObject(ticket, id, hash, 0, 0, asker.patience().toMillis()));
-    List<Future<Listed<Holder>>> asked =
-        possible.stream()
+  Future<Found> find(Requester requester, String id, @Nullable ChunkId hash) {
+    List<PeerTracker> candidates = candidates(requester.ticket(), TimeRange.ALL);
+    Ticket ticket = forwardedTicket(requester.ticket(), candidates);
+    var request =
+        ObjectCodec.write(
+            new RelayedObject(ticket, id, hash, 0, 0, requester.timeout().toMillis()));
+    List<Future<Listed<Holder>>> queried =
+        candidates.stream()
             .map(
-                book ->
-                    lists.<Holder, org.mesohub.proto.v1.RelayedObject, ObjectPart>ask(
-                        book,
+                tracker ->
+                    lists.<Holder, org.mesohub.proto.v1.RelayedObject, ObjectPart>request(
+                        tracker,
                         FederationServiceGrpcClient.Object,
-                        ask,
-                        waiting(asker),
+                        request,
+                        newBudget(requester),
                         call -> {},
-                        parts -> holders(book, id, hash, parts)))
+                        parts -> holders(tracker, id, hash, parts)))
             .toList();
-    return (asked.isEmpty() ? Future.succeededFuture() : Future.join(asked))
-        .map(all -> found(asked.stream().map(Future::result).toList()));
+    return (queried.isEmpty() ? Future.succeededFuture() : Future.join(queried))
+        .map(all -> found(queried.stream().map(Future::result).toList()));
   }
 
   private static Listed<Holder> holders(
-      PeerTracker book, String id, @Nullable ChunkId hash, List<ObjectPart> parts) {
+      PeerTracker tracker, String id, @Nullable ChunkId hash, List<ObjectPart> parts) {
     var holders = new ArrayList<Holder>();
     var peers = new ArrayList<PeerOutcome>();
     for (ObjectPart part : parts) {
       peers.addAll(FederationCodec.outcomes(part.getPeersList()));
       if (part.hasObject()) {
-        Item object = ObjectCodec.read(book.cluster(), part.getObject());
+        Item object = ObjectCodec.read(tracker.cluster(), part.getObject());
         if (!holders.isEmpty()
             || !object.id().equals(id)
             || (hash != null && !hash.equals(object.hash()))) {
           throw new ApiException(Reason.INVALID, "object " + object.id() + " was not requested");
         }
-        holders.add(new Holder(book, object));
+        holders.add(new Holder(tracker, object));
       }
     }
-    peers.add(0, new PeerOutcome(book.cluster(), State.OK, holders.size(), ""));
+    peers.add(0, new PeerOutcome(tracker.cluster(), State.OK, holders.size(), ""));
     return new Listed<>(holders, peers);
   }
 
-  private static Found found(List<Listed<Holder>> answers) {
+  private static Found found(List<Listed<Holder>> responses) {
     List<Holder> all =
-        answers.stream()
-            .flatMap(answer -> answer.items().stream())
+        responses.stream()
+            .flatMap(response -> response.items().stream())
             .sorted(Comparator.comparing(Holder::object, MergedObjects.LAST_STORED_FIRST))
             .toList();
     return new Found(
         all.stream()
             .filter(holder -> holder.object().hash().equals(all.get(0).object().hash()))
             .toList(),
-        answers.stream().flatMap(answer -> answer.peers().stream()).toList());
+        responses.stream().flatMap(response -> response.peers().stream()).toList());
   }
 
   /** Blocks {@code [first, end)} of an object that was found. */
-  PeerBlocks blocks(Asker asker, List<Holder> holders, long first, long end) {
+  PeerBlocks blocks(Requester requester, List<Holder> holders, long first, long end) {
     return new PeerBlocks(
         holders,
         first,
         end,
         workers,
-        (holder, from, to) -> open(asker, holder, from, to),
-        () -> waiting(asker));
+        (holder, from, to) -> open(requester, holder, from, to),
+        () -> newBudget(requester));
   }
 
   private PeerStream<org.mesohub.proto.v1.RelayedObject, ObjectPart> open(
-      Asker asker, Holder holder, long first, long end) {
-    PeerClient client = lists.client(holder.book());
+      Requester requester, Holder holder, long first, long end) {
+    PeerClient client = lists.client(holder.tracker());
     if (client == null) {
       throw new PeerFailure(State.REFUSED, "it is no longer a peer");
     }
     Ticket ticket =
-        asker
+        requester
             .ticket()
             .renamed(RequestIds.random())
-            .passedOn(settings.cluster(), List.of(holder.book().cluster()));
-    var ask =
+            .passedOn(settings.cluster(), List.of(holder.tracker().cluster()));
+    var request =
         new RelayedObject(
             ticket,
             holder.object().id(),
             holder.object().hash(),
             first,
             end,
-            asker.patience().toMillis());
+            requester.timeout().toMillis());
     return new PeerStream<>(
-        client, FederationServiceGrpcClient.Object, ObjectCodec.write(ask), waiting(asker));
+        client,
+        FederationServiceGrpcClient.Object,
+        ObjectCodec.write(request),
+        newBudget(requester));
   }
 
-  /** Objects of here and of all that may have some which are wanted. */
-  Listing list(Asker asker, Filter filter, Listing here) {
+  /** Merges the local listing with those of the peers that may hold matching objects. */
+  Listing list(Requester requester, Filter filter, Listing local) {
     TimeRange range = filter.range() == null ? TimeRange.ALL : filter.range();
-    List<PeerTracker> possible = possible(asker.ticket(), range);
-    if (possible.isEmpty()) {
-      return here;
+    List<PeerTracker> candidates = candidates(requester.ticket(), range);
+    if (candidates.isEmpty()) {
+      return local;
     }
-    Ticket ticket = passedOn(asker.ticket(), possible);
-    var ask = ObjectCodec.write(new RelayedObjects(ticket, filter, asker.patience().toMillis()));
+    Ticket ticket = forwardedTicket(requester.ticket(), candidates);
+    var request =
+        ObjectCodec.write(new RelayedObjects(ticket, filter, requester.timeout().toMillis()));
     return new MergedObjects(
         filter,
-        here,
-        possible.stream()
+        local,
+        candidates.stream()
             .map(
-                book ->
+                tracker ->
                     new PeerObjects(
                         vertx,
                         settings.cluster(),
-                        book,
-                        lists.client(book),
-                        ask,
+                        tracker,
+                        lists.client(tracker),
+                        request,
                         filter,
-                        () -> waiting(asker)))
+                        () -> newBudget(requester)))
             .toList());
   }
 }

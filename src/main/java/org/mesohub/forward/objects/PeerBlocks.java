@@ -29,10 +29,10 @@ import org.mesohub.segment.ObjectContent;
  * once more from the same. Confined to one context.
  */
 final class PeerBlocks implements Blocks {
-  /** What comes before a block: what the object is, hashes of all groups, those of one. */
-  private static final int BESIDES_MAX = 3;
+  /** At most these precede a block: the object's metadata, group hashes and block hashes. */
+  private static final int METADATA_MESSAGES_MAX = 3;
 
-  /** Asks a holder for blocks {@code [first, end)}. */
+  /** Opens a holder's stream of the blocks {@code [first, end)}. */
   interface Opener {
     PeerStream<RelayedObject, ObjectPart> open(Holder holder, long first, long end);
   }
@@ -41,13 +41,13 @@ final class PeerBlocks implements Blocks {
   private final long end;
   private final WorkerExecutor workers;
   private final Opener opener;
-  private final Supplier<WaitBudget> waiting;
+  private final Supplier<WaitBudget> budgets;
   private final BlockProof proof;
   private @Nullable PeerStream<RelayedObject, ObjectPart> stream;
-  private int at;
+  private int holderIndex;
 
   /** Messages since the last block. */
-  private int besides;
+  private int metadataMessages;
 
   /** Failures since the last block. */
   private int failures;
@@ -55,9 +55,9 @@ final class PeerBlocks implements Blocks {
   private boolean closed;
 
   /**
-   * @param holders at least one, all of the same bytes
-   * @param end beyond the last block: all that there are
-   * @param waiting patience for one message
+   * @param holders at least one, all with identical content
+   * @param end the exclusive end index, which is capped at the number of blocks
+   * @param budgets supplies the wait budget for each message
    */
   PeerBlocks(
       List<Holder> holders,
@@ -65,11 +65,11 @@ final class PeerBlocks implements Blocks {
       long end,
       WorkerExecutor workers,
       Opener opener,
-      Supplier<WaitBudget> waiting) {
+      Supplier<WaitBudget> budgets) {
     this.holders = holders;
     this.workers = workers;
     this.opener = opener;
-    this.waiting = waiting;
+    this.budgets = budgets;
     Item object = object();
     this.end = Math.min(end, new ObjectContent(object.size(), object.hash(), 0).blocks());
     this.proof = new BlockProof(object.size(), object.hash(), first);
@@ -84,41 +84,44 @@ final class PeerBlocks implements Blocks {
   public Future<@Nullable Part> next() {
     return proof.next() >= end
         ? Future.succeededFuture(null)
-        : Future.<Void>succeededFuture().compose(now -> pull()).recover(this::again);
+        : Future.<Void>succeededFuture().compose(now -> pull()).recover(this::failOver);
   }
 
   private Future<@Nullable Part> pull() {
-    PeerStream<RelayedObject, ObjectPart> from = stream;
-    if (from == null) {
-      from = open(holders.get(at));
-      stream = from;
+    PeerStream<RelayedObject, ObjectPart> source = stream;
+    if (source == null) {
+      source = open(holders.get(holderIndex));
+      stream = source;
     }
-    return waiting.get().await(from.next(), "the next block has not arrived").compose(this::take);
+    return budgets
+        .get()
+        .await(source.next(), "the next block has not arrived")
+        .compose(this::accept);
   }
 
   private PeerStream<RelayedObject, ObjectPart> open(Holder holder) {
     if (closed) {
       throw new PeerFailure(State.TIMEOUT, "the request was cancelled");
     }
-    if (!holder.book().tryStream()) {
+    if (!holder.tracker().tryAcquireStream()) {
       throw new PeerFailure(State.REFUSED, "the limit of concurrent downloads from it is reached");
     }
     try {
       return opener.open(holder, proof.next(), end);
     } catch (RuntimeException e) {
-      holder.book().streamed();
+      holder.tracker().releaseStream();
       throw e;
     }
   }
 
-  private Future<@Nullable Part> take(@Nullable ObjectPart message) {
+  private Future<@Nullable Part> accept(@Nullable ObjectPart message) {
     if (message == null) {
       throw new PeerFailure(State.UNREACHABLE, "its response ended before the end of the object");
     }
     Part part = ObjectCodec.read(message);
     boolean block = part != null && part.kind() == Part.Kind.BLOCK;
-    besides = block ? 0 : besides + 1;
-    if (besides > BESIDES_MAX) {
+    metadataMessages = block ? 0 : metadataMessages + 1;
+    if (metadataMessages > METADATA_MESSAGES_MAX) {
       throw new PeerFailure(State.REFUSED, "it sent a message that is not a block");
     }
     if (part == null) {
@@ -135,10 +138,10 @@ final class PeerBlocks implements Blocks {
             },
             false)
         .onSuccess(
-            right -> {
+            verified -> {
               if (block) {
                 failures = 0;
-                holders.get(at).book().breaker().succeeded();
+                holders.get(holderIndex).tracker().breaker().succeeded();
               }
             });
   }
@@ -151,40 +154,40 @@ final class PeerBlocks implements Blocks {
     }
   }
 
-  private Future<@Nullable Part> again(Throwable e) {
-    PeerFailure why =
+  private Future<@Nullable Part> failOver(Throwable e) {
+    PeerFailure failure =
         e instanceof CorruptChunkException
             ? new PeerFailure(State.REFUSED, "it sent invalid data: " + e.getMessage())
             : PeerClient.failure(e);
-    Holder failed = holders.get(at);
-    leave();
-    if (why.isBlamed() && !closed) {
-      failed.book().breaker().failed(System.nanoTime());
+    Holder failed = holders.get(holderIndex);
+    closeStream();
+    if (failure.isPeerFault() && !closed) {
+      failed.tracker().breaker().failed(System.nanoTime());
     }
     if (closed || ++failures > holders.size()) {
       return Future.failedFuture(
           new ApiException(
               Reason.UNAVAILABLE,
               "the download of object %s from cluster %s was interrupted: %s; resume after the last byte"
-                  .formatted(object().id(), failed.object().cluster(), why.getMessage())));
+                  .formatted(object().id(), failed.object().cluster(), failure.getMessage())));
     }
-    at = (at + 1) % holders.size();
+    holderIndex = (holderIndex + 1) % holders.size();
     return next();
   }
 
-  private void leave() {
+  private void closeStream() {
     PeerStream<RelayedObject, ObjectPart> open = stream;
     if (open != null) {
       stream = null;
-      besides = 0;
+      metadataMessages = 0;
       open.close();
-      holders.get(at).book().streamed();
+      holders.get(holderIndex).tracker().releaseStream();
     }
   }
 
   @Override
   public void close() {
     closed = true;
-    leave();
+    closeStream();
   }
 }

@@ -28,89 +28,90 @@ import org.mesohub.proto.v1.RelayedObjects;
  * outcome. Confined to one context.
  */
 final class PeerObjects implements Listing {
-  private final PeerTracker book;
+  private final PeerTracker tracker;
   private final Filter filter;
-  private final Supplier<WaitBudget> waiting;
-  private final List<PeerOutcome> others = new ArrayList<>();
+  private final Supplier<WaitBudget> budgets;
+  private final List<PeerOutcome> downstream = new ArrayList<>();
   private @Nullable PeerStream<RelayedObjects, ListObjectsResponse> stream;
   private @Nullable PeerFailure failure;
   private @Nullable Item last;
-  private long told;
-  private boolean over;
+  private long returned;
+  private boolean ended;
 
   /**
-   * Asks at once.
+   * Sends the request immediately.
    *
-   * @param cluster name of this one
-   * @param client null: it is no peer any more
-   * @param waiting patience for one message
+   * @param cluster the name of this cluster
+   * @param client null if the cluster is no longer a peer
+   * @param budgets supplies the wait budget for each message
    */
   PeerObjects(
       Vertx vertx,
       String cluster,
-      PeerTracker book,
+      PeerTracker tracker,
       @Nullable PeerClient client,
-      RelayedObjects ask,
+      RelayedObjects request,
       Filter filter,
-      Supplier<WaitBudget> waiting) {
-    this.book = book;
+      Supplier<WaitBudget> budgets) {
+    this.tracker = tracker;
     this.filter = filter;
-    this.waiting = waiting;
+    this.budgets = budgets;
     if (client == null) {
       failure = new PeerFailure(State.REFUSED, "it is no longer a peer");
-    } else if (book.breaker().isOpen()) {
-      PeerProbe.tryNow(vertx, cluster, book, client);
+    } else if (tracker.breaker().isOpen()) {
+      PeerProbe.probeIfDue(vertx, cluster, tracker, client);
       failure =
           new PeerFailure(
-              State.UNREACHABLE, "it has not responded recently: " + book.trouble(), false);
-    } else if (!book.tryStream()) {
+              State.UNREACHABLE, "it has not responded recently: " + tracker.lastError(), false);
+    } else if (!tracker.tryAcquireStream()) {
       failure =
           new PeerFailure(State.REFUSED, "the limit of concurrent downloads from it is reached");
     } else {
-      book.asked();
-      stream = new PeerStream<>(client, FederationServiceGrpcClient.Objects, ask, waiting.get());
+      tracker.countQuery();
+      stream =
+          new PeerStream<>(client, FederationServiceGrpcClient.Objects, request, budgets.get());
     }
   }
 
   @Override
   public Future<@Nullable List<Item>> next() {
-    PeerStream<RelayedObjects, ListObjectsResponse> from = stream;
-    if (from == null || over) {
+    PeerStream<RelayedObjects, ListObjectsResponse> source = stream;
+    if (source == null || ended) {
       return Future.succeededFuture(null);
     }
-    return waiting
+    return budgets
         .get()
-        .await(from.next(), "the next objects have not arrived")
+        .await(source.next(), "the next objects have not arrived")
         .<@Nullable List<Item>>map(
             message -> {
               if (message == null) {
-                book.breaker().succeeded();
-                over = true;
+                tracker.breaker().succeeded();
+                ended = true;
                 return null;
               }
-              if (!others.isEmpty()) {
+              if (!downstream.isEmpty()) {
                 throw new PeerFailure(State.REFUSED, "its list continues after the end marker");
               }
-              others.addAll(FederationCodec.outcomes(message.getPeersList()));
+              downstream.addAll(FederationCodec.outcomes(message.getPeersList()));
               return items(message);
             })
         .recover(
             e -> {
-              PeerFailure why = PeerClient.failure(e);
-              failure = why;
-              if (why.isBlamed() && stream != null) { // or nobody waits for it any more
-                book.breaker().failed(System.nanoTime());
+              PeerFailure cause = PeerClient.failure(e);
+              failure = cause;
+              if (cause.isPeerFault() && stream != null) { // null after a local cancellation
+                tracker.breaker().failed(System.nanoTime());
               }
-              over = true;
+              ended = true;
               return Future.succeededFuture(null);
             });
   }
 
-  /** Objects that were asked for; fails when they do not ascend. */
+  /** Decodes the objects that match the filter; throws if they are not in ascending order. */
   private List<Item> items(ListObjectsResponse message) {
     var items = new ArrayList<Item>();
     for (var info : message.getObjectsList()) {
-      Item item = ObjectCodec.read(book.cluster(), info);
+      Item item = ObjectCodec.read(tracker.cluster(), info);
       if (last != null && MergedObjects.order(filter).compare(last, item) >= 0) {
         throw new PeerFailure(State.REFUSED, "its objects are not in order");
       }
@@ -119,19 +120,22 @@ final class PeerObjects implements Listing {
         items.add(item);
       }
     }
-    told += items.size();
+    returned += items.size();
     return items;
   }
 
   @Override
   public List<PeerOutcome> peers() {
-    PeerFailure why = failure;
-    State state = why == null ? State.OK : told > 0 ? State.PARTIAL : why.state();
+    PeerFailure cause = failure;
+    State state = cause == null ? State.OK : returned > 0 ? State.PARTIAL : cause.state();
     var all = new ArrayList<PeerOutcome>();
     all.add(
         new PeerOutcome(
-            book.cluster(), state, told, why == null ? "" : String.valueOf(why.getMessage())));
-    all.addAll(others);
+            tracker.cluster(),
+            state,
+            returned,
+            cause == null ? "" : String.valueOf(cause.getMessage())));
+    all.addAll(downstream);
     return all;
   }
 
@@ -141,7 +145,7 @@ final class PeerObjects implements Listing {
     if (open != null) {
       stream = null;
       open.close();
-      book.streamed();
+      tracker.releaseStream();
     }
   }
 }

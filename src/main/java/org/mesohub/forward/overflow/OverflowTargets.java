@@ -14,25 +14,25 @@ import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.PeerTracker;
 
 /** The peers that accept puts while this cluster is full, tried in the configured order. */
-public record OverflowTargets(LocalCommits commits, Supplier<List<PeerTracker>> books)
+public record OverflowTargets(LocalCommits commits, Supplier<List<PeerTracker>> trackers)
     implements Overflow {
   @Override
   public boolean isOpen() {
-    return commits.leads() && !ways().isEmpty();
+    return commits.leads() && !targets().isEmpty();
   }
 
-  private List<OverflowTarget> ways() {
-    return books.get().stream().map(PeerTracker::overflow).filter(Objects::nonNull).toList();
+  private List<OverflowTarget> targets() {
+    return trackers.get().stream().map(PeerTracker::overflow).filter(Objects::nonNull).toList();
   }
 
   @Override
   public PutOutcome put(Surplus put) {
     var refusals = new ArrayList<String>();
-    for (OverflowTarget way : ways()) {
+    for (OverflowTarget target : targets()) {
       try {
-        return way.put(put);
+        return target.put(put);
       } catch (PeerFailure e) {
-        refusals.add(way.peer() + ": " + e.getMessage());
+        refusals.add(target.peer() + ": " + e.getMessage());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new ApiException(

@@ -33,89 +33,86 @@ import org.mesohub.proto.v1.PutToken;
  * puts, each atomic and under the client's idempotency key. Thread-safe.
  */
 public final class PeerOverflow implements OverflowTarget {
-  /** Rows of a message. */
+  /** Maximum number of rows per batch. */
   private static final int BATCH_ROWS = 8_192;
 
   private final Vertx vertx;
   private final String cluster;
-  private final PeerTracker book;
+  private final PeerTracker tracker;
   private final PeerClient client;
-  private final OverflowLocations notes;
+  private final OverflowLocations locations;
   private final SharingPolicies policies;
   private final AtomicLong puts = new AtomicLong();
   private final AtomicLong rows = new AtomicLong();
-  private volatile String trouble = "";
+  private volatile String lastError = "";
 
-  /**
-   * @param cluster name of this one
-   */
   public PeerOverflow(
       Vertx vertx,
       String cluster,
-      PeerTracker book,
+      PeerTracker tracker,
       PeerClient client,
-      OverflowLocations notes,
+      OverflowLocations locations,
       SharingPolicies policies) {
     this.vertx = vertx;
     this.cluster = cluster;
-    this.book = book;
+    this.tracker = tracker;
     this.client = client;
-    this.notes = notes;
+    this.locations = locations;
     this.policies = policies;
   }
 
-  /** Name of the peer. */
   @Override
   public String peer() {
-    return book.cluster();
+    return tracker.cluster();
   }
 
-  /** What came of it. */
+  /** The counters, stored days and last error of overflow to this peer. */
   public Overflowing state() {
-    return new Overflowing(true, puts.get(), rows.get(), notes.of(book.cluster()), trouble);
+    return new Overflowing(
+        true, puts.get(), rows.get(), locations.of(tracker.cluster()), lastError);
   }
 
   /**
-   * Blocks. Fails as {@link PeerFailure} when the peer has not stored the put, and as INDETERMINATE
-   * when it may have.
+   * Redirects a put; blocks. Fails as {@link PeerFailure} when the peer has not stored the put, and
+   * as INDETERMINATE when it may have.
    */
   @Override
   public PutOutcome put(Surplus put) throws InterruptedException {
     try {
-      PutOutcome done = stored(put);
+      PutOutcome result = store(put);
       puts.incrementAndGet();
-      rows.addAndGet(done.stored() + done.unchanged() + done.corrected());
-      trouble = "";
-      return done;
+      rows.addAndGet(result.stored() + result.unchanged() + result.corrected());
+      lastError = "";
+      return result;
     } catch (PeerFailure | ApiException e) {
-      trouble = String.valueOf(e.getMessage());
+      lastError = String.valueOf(e.getMessage());
       throw e;
     }
   }
 
-  private PutOutcome stored(Surplus put) throws InterruptedException {
-    SortedSet<String> denied = policies.closedTo(book.cluster());
+  private PutOutcome store(Surplus put) throws InterruptedException {
+    SortedSet<String> denied = policies.closedTo(tracker.cluster());
     for (String network : put.networks()) {
       if (denied.contains(network)) {
         throw new PeerFailure(
             State.REFUSED, "it has no access to network " + network + " (federation.policies)");
       }
     }
-    if (book.breaker().isOpen()) {
-      PeerProbe.tryNow(vertx, cluster, book, client);
+    if (tracker.breaker().isOpen()) {
+      PeerProbe.probeIfDue(vertx, cluster, tracker, client);
       throw new PeerFailure(State.UNREACHABLE, "it has not responded recently", false);
     }
-    Endpoint at = client.endpoint();
+    Endpoint endpoint = client.endpoint();
     try {
-      PutOutcome done = send(put);
-      book.breaker().succeeded();
-      return done;
+      PutOutcome result = send(put);
+      tracker.breaker().succeeded();
+      return result;
     } catch (PeerFailure e) {
       if (e.state() == State.TIMEOUT) {
-        client.giveUp(at);
+        client.abandon(endpoint);
       }
-      if (e.isBlamed()) {
-        book.breaker().failed(System.nanoTime());
+      if (e.isPeerFault()) {
+        tracker.breaker().failed(System.nanoTime());
       }
       throw e;
     } catch (ApiException e) {
@@ -123,7 +120,7 @@ public final class PeerOverflow implements OverflowTarget {
           ? new ApiException(
               e.reason(),
               "this cluster is full, and %s may or may not have stored the put (%s): repeat with the same token"
-                  .formatted(book.cluster(), e.getMessage()),
+                  .formatted(tracker.cluster(), e.getMessage()),
               e)
           : e;
     }
@@ -140,9 +137,9 @@ public final class PeerOverflow implements OverflowTarget {
           call.send(message);
         }
       }
-      notes.add(book.cluster(), days, System.nanoTime());
-      PutResponse done = call.finish();
-      return outcome(done);
+      locations.add(tracker.cluster(), days, System.nanoTime());
+      PutResponse result = call.finish();
+      return outcome(result);
     }
   }
 
@@ -162,23 +159,23 @@ public final class PeerOverflow implements OverflowTarget {
     return header;
   }
 
-  private PutOutcome outcome(PutResponse done) {
+  private PutOutcome outcome(PutResponse result) {
     return new PutOutcome(
-        done.getStored(),
-        done.getUnchanged(),
-        done.getCorrected(),
-        done.getRejected(),
-        done.getFuture(),
+        result.getStored(),
+        result.getUnchanged(),
+        result.getCorrected(),
+        result.getRejected(),
+        result.getFuture(),
         0,
-        done.getPutId(),
-        done.getFormat(),
-        done.getReplayed(),
-        done.getStations(),
-        done.getDays(),
+        result.getPutId(),
+        result.getFormat(),
+        result.getReplayed(),
+        result.getStations(),
+        result.getDays(),
         List.of(),
         null,
-        book.cluster(),
-        done.getWithoutPosition(),
-        new PutFindings(0, List.of(), done.getWarningsList()));
+        tracker.cluster(),
+        result.getWithoutPosition(),
+        new PutFindings(0, List.of(), result.getWarningsList()));
   }
 }

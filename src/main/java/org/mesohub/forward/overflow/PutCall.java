@@ -27,31 +27,31 @@ import org.mesohub.proto.v1.PutResponse;
  * time, which provides back-pressure. Nothing is stored there before {@link #finish}.
  */
 final class PutCall implements AutoCloseable {
-  /** Longest wait for one message to be taken, milliseconds. */
+  /** Timeout of writing one message. */
   private static final long MESSAGE_MS = 30_000;
 
-  /** Longest wait for the commit of a put, which may be long, milliseconds. */
+  /** Timeout of the commit, which is slow for a large put. */
   private static final long COMMIT_MS = 300_000;
 
-  /** Whoever broke the call off may have said why, milliseconds. */
+  /** How long to wait for the status that explains an aborted call. */
   private static final long REASON_MS = 1_000;
 
   private final Context context;
   private final GrpcClientRequest<PutRequest, PutResponse> request;
-  private final Promise<PutResponse> answer = Promise.promise();
+  private final Promise<PutResponse> result = Promise.promise();
   private boolean ended;
 
   private PutCall(Context context, GrpcClientRequest<PutRequest, PutResponse> request) {
     this.context = context;
     this.request = request;
-    request.response().onComplete(this::listen, answer::tryFail);
+    request.response().onComplete(this::listen, result::tryFail);
   }
 
-  /** Fails as {@link PeerFailure} when the other cluster cannot be reached. */
+  /** Opens the call; throws {@link PeerFailure} if the peer is unreachable. */
   static PutCall open(Context context, PeerClient client) throws InterruptedException {
     Promise<PutCall> opened = Promise.promise();
     context.runOnContext(
-        turn ->
+        unused ->
             client
                 .<PutRequest, PutResponse>open(ObservationServiceGrpcClient.Put)
                 .map(request -> new PutCall(context, request))
@@ -60,24 +60,24 @@ final class PutCall implements AutoCloseable {
   }
 
   private void listen(GrpcClientResponse<PutRequest, PutResponse> response) {
-    var only = new AtomicReference<@Nullable PutResponse>();
-    response.handler(only::set);
-    response.exceptionHandler(answer::tryFail);
+    var received = new AtomicReference<@Nullable PutResponse>();
+    response.handler(received::set);
+    response.exceptionHandler(result::tryFail);
     response.errorHandler(
-        error -> answer.tryFail(new IllegalStateException("it reset the call: " + error)));
+        error -> result.tryFail(new IllegalStateException("it reset the call: " + error)));
     response.endHandler(
         end -> {
           GrpcStatus status = response.status();
-          PutResponse done = only.get();
+          PutResponse done = received.get();
           if (status == GrpcStatus.OK && done != null) {
-            answer.tryComplete(done);
+            result.tryComplete(done);
           } else if (isRefusal(status)) {
-            answer.tryFail(
+            result.tryFail(
                 new PeerFailure(
                     status == GrpcStatus.UNAVAILABLE ? State.UNREACHABLE : State.REFUSED,
                     status.name() + ": " + StatusText.of(response)));
           } else {
-            answer.tryFail(
+            result.tryFail(
                 new IllegalStateException(
                     status == null ? "the connection closed" : StatusText.of(response)));
           }
@@ -93,53 +93,54 @@ final class PutCall implements AutoCloseable {
         };
   }
 
-  /** Fails as {@link PeerFailure} when the other cluster does not want the put, or has gone. */
+  /** Writes a message; throws {@link PeerFailure} if the peer rejects the put or is unreachable. */
   void send(PutRequest message) throws InterruptedException {
     Promise<Void> written = Promise.promise();
-    context.runOnContext(turn -> request.write(message).onComplete(written));
+    context.runOnContext(unused -> request.write(message).onComplete(written));
     Promise<Void> either = Promise.promise();
     written.future().onComplete(done -> either.tryComplete());
-    answer.future().onComplete(done -> either.tryComplete());
-    if (!isDone(either.future(), MESSAGE_MS)) {
+    result.future().onComplete(done -> either.tryComplete());
+    if (!awaitCompletion(either.future(), MESSAGE_MS)) {
       throw new PeerFailure(
           State.TIMEOUT, "it has accepted no data for " + MESSAGE_MS + " ms", true);
     }
-    if (answer.future().isComplete() || written.future().failed()) {
-      isDone(answer.future(), REASON_MS);
-      Throwable why = answer.future().cause();
-      throw why instanceof PeerFailure known
-          ? known
-          : new PeerFailure(State.UNREACHABLE, "it aborted the put: " + text(why));
+    if (result.future().isComplete() || written.future().failed()) {
+      awaitCompletion(result.future(), REASON_MS);
+      Throwable cause = result.future().cause();
+      throw cause instanceof PeerFailure peerFailure
+          ? peerFailure
+          : new PeerFailure(State.UNREACHABLE, "it aborted the put: " + text(cause));
     }
   }
 
   /**
-   * Has the put stored. Fails as {@link PeerFailure} when it was refused, and as INDETERMINATE when
-   * nobody knows.
+   * Ends the stream and waits for the commit. Throws {@link PeerFailure} if the put was rejected,
+   * and INDETERMINATE if its outcome is unknown.
    */
   PutResponse finish() throws InterruptedException {
     ended = true;
-    context.runOnContext(turn -> request.end());
-    boolean done = isDone(answer.future(), COMMIT_MS);
-    if (answer.future().succeeded()) {
-      return answer.future().result();
+    context.runOnContext(unused -> request.end());
+    boolean done = awaitCompletion(result.future(), COMMIT_MS);
+    if (result.future().succeeded()) {
+      return result.future().result();
     }
-    Throwable why = answer.future().cause();
-    if (why instanceof PeerFailure known) {
-      throw known;
+    Throwable cause = result.future().cause();
+    if (cause instanceof PeerFailure peerFailure) {
+      throw peerFailure;
     }
     throw new ApiException(
         ApiException.Reason.INDETERMINATE,
-        done ? text(why) : "it has not responded for " + COMMIT_MS + " ms",
-        why);
+        done ? text(cause) : "it has not responded for " + COMMIT_MS + " ms",
+        cause);
   }
 
-  private static String text(@Nullable Throwable why) {
-    return why == null ? "no reason given" : String.valueOf(why.getMessage());
+  private static String text(@Nullable Throwable cause) {
+    return cause == null ? "no reason given" : String.valueOf(cause.getMessage());
   }
 
   /** Whether a future completes in time, with or without success. */
-  private static boolean isDone(Future<?> future, long millis) throws InterruptedException {
+  private static boolean awaitCompletion(Future<?> future, long millis)
+      throws InterruptedException {
     CompletableFuture<?> done = future.toCompletionStage().toCompletableFuture();
     try {
       done.get(millis, TimeUnit.MILLISECONDS);
@@ -151,11 +152,11 @@ final class PutCall implements AutoCloseable {
     }
   }
 
-  /** Takes back a put that was not finished. */
+  /** Cancels the call unless it has finished. */
   @Override
   public void close() {
-    if (!ended || !answer.future().isComplete()) {
-      context.runOnContext(turn -> request.cancel());
+    if (!ended || !result.future().isComplete()) {
+      context.runOnContext(unused -> request.cancel());
     }
   }
 }

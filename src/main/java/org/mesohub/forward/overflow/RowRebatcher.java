@@ -24,52 +24,52 @@ import org.mesohub.segment.VersionCursor;
 final class RowRebatcher implements AutoCloseable {
   private final VersionCursor rows;
   private final List<Column> columns;
-  private final int length;
-  private final Deque<ObservationBatch> waiting = new ArrayDeque<>();
-  private int count;
+  private final int batchRows;
+  private final Deque<ObservationBatch> buffered = new ArrayDeque<>();
+  private int bufferedRows;
 
   /**
    * @param rows in key order
-   * @param columns of all of them
-   * @param length rows of a batch, but for the last; fewer if there are many columns
+   * @param columns the union of the columns of all rows
+   * @param batchRows rows per batch, except the last; reduced if there are many columns
    */
-  RowRebatcher(VersionCursor rows, List<Column> columns, int length) {
+  RowRebatcher(VersionCursor rows, List<Column> columns, int batchRows) {
     this.rows = rows;
     this.columns = columns;
-    this.length = CellLimits.batchRows(columns.size(), length);
+    this.batchRows = CellLimits.batchRows(columns.size(), batchRows);
   }
 
   /** The next batch, null at the end. */
   @Nullable ObservationBatch next() {
-    while (count < length) {
+    while (bufferedRows < batchRows) {
       VersionBatch more = rows.next();
       if (more == null) {
         break;
       }
-      waiting.add(more.rows());
-      count += more.rows().rows();
+      buffered.add(more.rows());
+      bufferedRows += more.rows().rows();
     }
     List<ObservationBatch> parts = new ArrayList<>();
-    int wanted = Math.min(count, length);
-    count -= wanted;
-    while (wanted > 0) {
-      ObservationBatch first = waiting.remove();
-      if (first.rows() > wanted) {
-        waiting.addFirst(Batches.slice(first, wanted, first.rows()));
-        first = Batches.slice(first, 0, wanted);
+    int needed = Math.min(bufferedRows, batchRows);
+    bufferedRows -= needed;
+    while (needed > 0) {
+      ObservationBatch first = buffered.remove();
+      if (first.rows() > needed) {
+        buffered.addFirst(Batches.slice(first, needed, first.rows()));
+        first = Batches.slice(first, 0, needed);
       }
       parts.add(first);
-      wanted -= first.rows();
+      needed -= first.rows();
     }
-    return parts.isEmpty() ? null : whole(Sorter.concat(parts));
+    return parts.isEmpty() ? null : withAllColumns(Sorter.concat(parts));
   }
 
-  private ObservationBatch whole(ObservationBatch batch) {
-    Map<Column, ColumnVector> there = new HashMap<>();
-    batch.columns().forEach(cells -> there.put(cells.column(), cells));
+  private ObservationBatch withAllColumns(ObservationBatch batch) {
+    Map<Column, ColumnVector> present = new HashMap<>();
+    batch.columns().forEach(cells -> present.put(cells.column(), cells));
     List<ColumnVector> all = new ArrayList<>();
     for (Column column : columns) {
-      ColumnVector cells = there.get(column);
+      ColumnVector cells = present.get(column);
       all.add(cells == null ? EmptyVectors.absent(column, batch.rows()) : cells);
     }
     return new ObservationBatch(

@@ -19,7 +19,7 @@ import org.mesohub.routing.NotedDays;
  */
 public record DaySetStore(LocalCommits commits, String name) {
 
-  /** As this node has it; null: nothing was noted. */
+  /** The register's value as this node has applied it; null if it is absent. */
   Registers.@Nullable Value value() {
     return commits.now().registers().get(name);
   }
@@ -47,8 +47,8 @@ public record DaySetStore(LocalCommits commits, String name) {
   }
 
   /**
-   * Notes more; blocks. Costs an entry of the log when that is news. Fails as {@link PeerFailure}
-   * when it cannot be noted.
+   * Adds to the stored set, which costs a log entry only if the set changes. Blocks. Throws {@link
+   * PeerFailure} if the set is too large or updates keep conflicting.
    */
   void add(SortedMap<Integer, SortedSet<String>> days) {
     if (!Optimistic.retry(() -> tryAdd(days))) {
@@ -59,9 +59,9 @@ public record DaySetStore(LocalCommits commits, String name) {
 
   private boolean tryAdd(SortedMap<Integer, SortedSet<String>> days) {
     Registers.Value before = value();
-    NotedDays known = read(before);
-    NotedDays all = known.with(days);
-    if (all.equals(known)) {
+    NotedDays stored = read(before);
+    NotedDays all = stored.with(days);
+    if (all.equals(stored)) {
       return true;
     }
     if (all.toBytes().length > Registers.VALUE_BYTES_MAX) {
@@ -70,7 +70,7 @@ public record DaySetStore(LocalCommits commits, String name) {
     return set(before, all);
   }
 
-  /** False when somebody else has noted something since; blocks. */
+  /** Compares and sets the register; false if it has changed since {@code before}. Blocks. */
   boolean set(Registers.@Nullable Value before, NotedDays days) {
     return commits.set(
         name,

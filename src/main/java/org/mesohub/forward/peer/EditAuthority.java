@@ -27,8 +27,8 @@ public final class EditAuthority {
   /** Only the owner edits an owned network, and no peer speaks for this cluster. */
   public boolean accepts(Edit edit) {
     String author = edit.stamp().cluster();
-    Set<String> own = owners.get(edit.station().network());
-    return !author.equals(cluster) && (own == null || own.contains(author));
+    Set<String> networkOwners = owners.get(edit.station().network());
+    return !author.equals(cluster) && (networkOwners == null || networkOwners.contains(author));
   }
 
   /** Whether this cluster owns a network. */

@@ -15,36 +15,35 @@ import org.slf4j.LoggerFactory;
 public final class FederationWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(FederationWarnings.class);
 
-  private volatile List<String> now = List.of();
+  private volatile List<String> active = List.of();
 
   /**
-   * Looks anew.
+   * Recomputes the warnings, and logs the changes.
    *
-   * @param standing known from the configuration
+   * @param localWarnings further warnings, from this cluster's configuration and state
    */
-  public void look(About self, List<PeerTracker> books, List<String> standing) {
-    var found = new ArrayList<>(standing);
-    var heard = new ArrayList<Heard>();
-    for (PeerTracker book : books) {
-      heard.addAll(book.sightings().heard(book.cluster()));
-      if (book.sightings().clocksApart()) {
+  public void update(About self, List<PeerTracker> trackers, List<String> localWarnings) {
+    var found = new ArrayList<>(localWarnings);
+    var announcements = new ArrayList<Heard>();
+    for (PeerTracker tracker : trackers) {
+      announcements.addAll(tracker.identityLog().announcements(tracker.cluster()));
+      if (tracker.identityLog().isSkewed()) {
         found.add(
             "the clock of %s differs from this node's by more than %d s: for rows with the same key, the one that"
-                    .formatted(book.cluster(), PeerIdentityLog.CLOCK_MICROS / 1_000_000)
+                    .formatted(tracker.cluster(), PeerIdentityLog.SKEW_MICROS_MAX / 1_000_000)
                 + " was stored later by these clocks wins; synchronize both with NTP");
       }
     }
-    found.addAll(Contradictions.of(self, heard));
-    List<String> before = now;
-    now = List.copyOf(found);
+    found.addAll(Contradictions.of(self, announcements));
+    List<String> before = active;
+    active = List.copyOf(found);
     found.stream().filter(text -> !before.contains(text)).forEach(text -> LOG.warn("{}", text));
     before.stream()
         .filter(text -> !found.contains(text))
         .forEach(text -> LOG.info("resolved: {}", text));
   }
 
-  /** All there are now. */
-  public List<String> now() {
-    return now;
+  public List<String> active() {
+    return active;
   }
 }

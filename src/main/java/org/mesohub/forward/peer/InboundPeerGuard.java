@@ -17,25 +17,25 @@ import org.mesohub.routing.Visits;
  * Thread-safe.
  */
 public final class InboundPeerGuard {
-  /** How long a question without a deadline is remembered. */
-  private static final Duration REMEMBERED = Duration.ofMinutes(1);
+  /** How long the id of a request without a deadline is retained. */
+  private static final Duration DEDUPLICATION_TTL = Duration.ofMinutes(1);
 
   private final FederationSettings settings;
   private final Visits visits = new Visits();
-  private final CallerLimits callers;
+  private final CallerLimits rateLimits;
 
   public InboundPeerGuard(FederationSettings settings) {
     this.settings = settings;
-    this.callers = new CallerLimits(settings.queriesPerSecond());
+    this.rateLimits = new CallerLimits(settings.queriesPerSecond());
   }
 
   /**
-   * The ticket of a question as it counts here. Fails as FORBIDDEN or OVERLOADED.
+   * Admits a request, and caps its header's hop limit. Fails as FORBIDDEN or OVERLOADED.
    *
-   * @param caller who calls, as it has proved; null where nobody has to
+   * @param caller the authenticated principal; null if authentication is not required
    */
-  public Ticket admit(Ticket told, @Nullable String caller) {
-    Ticket ticket = told.within(settings.hops());
+  public Ticket admit(Ticket received, @Nullable String caller) {
+    Ticket ticket = received.within(settings.hops());
     if (caller != null && !caller.equals(ticket.caller())) {
       throw new ApiException(
           Reason.FORBIDDEN,
@@ -45,25 +45,26 @@ public final class InboundPeerGuard {
               + caller
               + ": a cluster must append its own name");
     }
-    long wait = callers.tryTake(ticket.caller(), System.nanoTime());
+    long wait = rateLimits.tryTake(ticket.caller(), System.nanoTime());
     if (wait > 0) {
       throw new ApiException(
           Reason.OVERLOADED,
           "%s exceeds %d queries per second (federation.queriesPerSecond): try again in %d ms"
-              .formatted(ticket.caller(), callers.perSecond(), 1 + wait / 1_000_000));
+              .formatted(ticket.caller(), rateLimits.perSecond(), 1 + wait / 1_000_000));
     }
     return ticket;
   }
 
   /**
-   * Whether a question comes for the first time, or asks for other parts than before. Fails as
-   * TOKEN_CONFLICT when it is answered on another way.
+   * Returns whether a request is new, or repeats an id with other parts. Fails as TOKEN_CONFLICT if
+   * it has looped or was already received by another route.
    *
-   * @param parts what it asks for; none: everything
+   * @param parts the requested parts; empty for everything
    */
-  public Visits.Verdict visit(Ticket ticket, List<DaysPart> parts, long deadlineNanos) {
+  public Visits.Verdict deduplicate(Ticket ticket, List<DaysPart> parts, long deadlineNanos) {
     long now = System.nanoTime();
-    long until = deadlineNanos == Reach.NO_DEADLINE ? now + REMEMBERED.toNanos() : deadlineNanos;
+    long until =
+        deadlineNanos == Reach.NO_DEADLINE ? now + DEDUPLICATION_TTL.toNanos() : deadlineNanos;
     Visits.Verdict verdict =
         ticket.hasVisited(settings.cluster())
             ? Visits.Verdict.REPEATED

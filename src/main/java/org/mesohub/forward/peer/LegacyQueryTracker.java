@@ -13,44 +13,44 @@ import org.mesohub.query.Selection;
  */
 public final class LegacyQueryTracker {
   /**
-   * The same question, asked once or several times.
+   * The queries in flight for one selection.
    *
-   * @param over completes when all are answered
+   * @param finished completes when the last of them ends
    */
-  private record Open(int count, Promise<Void> over) {}
+  private record InFlight(int count, Promise<Void> finished) {}
 
-  private final Map<Selection, Open> open = new HashMap<>();
+  private final Map<Selection, InFlight> inFlight = new HashMap<>();
 
   public synchronized void begin(Selection selection) {
-    open.merge(
+    inFlight.merge(
         selection,
-        new Open(1, Promise.promise()),
-        (before, one) -> new Open(before.count + 1, before.over));
+        new InFlight(1, Promise.promise()),
+        (before, one) -> new InFlight(before.count + 1, before.finished));
   }
 
-  /** Whoever waits for one that was not answered may be what it waited for. */
-  public void end(Selection selection, boolean whole) {
-    Open last = answered(selection);
-    if (last != null && whole) {
-      last.over.complete();
+  /** Ends a query. If the last one failed, its waiters fail: it may have been waiting for them. */
+  public void end(Selection selection, boolean succeeded) {
+    InFlight last = decrement(selection);
+    if (last != null && succeeded) {
+      last.finished.complete();
     } else if (last != null) {
-      last.over.fail("the request got no response");
+      last.finished.fail("the request got no response");
     }
   }
 
-  /** Null while the same is asked elsewhere. */
-  private synchronized @Nullable Open answered(Selection selection) {
-    Open before = open.remove(selection);
+  /** Decrements a selection's count; returns its entry if that was the last query, else null. */
+  private synchronized @Nullable InFlight decrement(Selection selection) {
+    InFlight before = inFlight.remove(selection);
     if (before == null || before.count == 1) {
       return before;
     }
-    open.put(selection, new Open(before.count - 1, before.over));
+    inFlight.put(selection, new InFlight(before.count - 1, before.finished));
     return null;
   }
 
-  /** Completes, on any thread, when exactly this is not being asked; fails when it was in vain. */
-  public synchronized Future<Void> over(Selection selection) {
-    Open asked = open.get(selection);
-    return asked == null ? Future.succeededFuture() : asked.over.future();
+  /** Completes, on any thread, once a selection has no query in flight; fails if the last did. */
+  public synchronized Future<Void> whenFinished(Selection selection) {
+    InFlight queries = inFlight.get(selection);
+    return queries == null ? Future.succeededFuture() : queries.finished.future();
   }
 }

@@ -23,13 +23,13 @@ import org.mesohub.query.StoredStations;
  * to the calling context. Fails with {@code PeerFailure}.
  */
 public final class ListCall<Q, R extends Message> {
-  /** Most bytes that are kept: a quarter of a million stations. */
+  /** Maximum size of a buffered response: about 250,000 stations. */
   private static final long BYTES_MAX = 64L << 20;
 
-  /** The heap of a decoded message for each of its bytes. */
+  /** Heap bytes of a decoded message per serialized byte. */
   private static final int EXPANSION = 5;
 
-  private final Promise<List<R>> answered = Promise.promise();
+  private final Promise<List<R>> result = Promise.promise();
   private final List<R> messages = new ArrayList<>();
   private final HeapPool.Reservation heap = HeapPool.PROCESS.reservation();
   private @Nullable GrpcClientRequest<Q, R> request;
@@ -38,11 +38,12 @@ public final class ListCall<Q, R extends Message> {
   private long stations;
 
   /**
-   * Asks once.
+   * Sends the request; may be called only once.
    *
-   * @param millis that the peer has; {@link WaitBudget#NO_DEADLINE}: as long as it likes
+   * @param timeoutMillis the call's timeout; {@link WaitBudget#NO_DEADLINE} for none
    */
-  Future<List<R>> ask(PeerClient client, ServiceMethod<R, Q> method, Q message, long millis) {
+  Future<List<R>> send(
+      PeerClient client, ServiceMethod<R, Q> method, Q message, long timeoutMillis) {
     client
         .<Q, R>open(method)
         .compose(
@@ -53,24 +54,24 @@ public final class ListCall<Q, R extends Message> {
                 return Future.failedFuture(
                     new PeerFailure(State.TIMEOUT, "the request was cancelled"));
               }
-              if (millis != WaitBudget.NO_DEADLINE) {
-                opened.timeout(millis, TimeUnit.MILLISECONDS);
+              if (timeoutMillis != WaitBudget.NO_DEADLINE) {
+                opened.timeout(timeoutMillis, TimeUnit.MILLISECONDS);
               }
               Future<GrpcClientResponse<Q, R>> begun = opened.response().map(this::listen);
               opened.end(message);
               return begun;
             })
-        .onFailure(e -> answered.tryFail(PeerClient.failure(e)));
-    return answered.future().andThen(ended -> heap.close());
+        .onFailure(e -> result.tryFail(PeerClient.failure(e)));
+    return result.future().andThen(ended -> heap.close());
   }
 
   private GrpcClientResponse<Q, R> listen(GrpcClientResponse<Q, R> response) {
-    response.handler(this::take);
-    PeerClient.settle(response, answered, messages);
+    response.handler(this::onMessage);
+    PeerClient.settle(response, result, messages);
     return response;
   }
 
-  private void take(R message) {
+  private void onMessage(R message) {
     if (closed) {
       return;
     }
@@ -94,18 +95,18 @@ public final class ListCall<Q, R extends Message> {
     }
   }
 
-  /** Gives up; without effect at the end. */
+  /** Cancels the call; has no effect once it has ended. */
   public void close() {
     close(new PeerFailure(State.TIMEOUT, "the request was cancelled"));
   }
 
-  private void close(PeerFailure why) {
-    if (answered.future().isComplete()) {
+  private void close(PeerFailure cause) {
+    if (result.future().isComplete()) {
       return;
     }
     closed = true;
     messages.clear();
-    answered.tryFail(why); // before cancelling, which tells of itself
+    result.tryFail(cause); // first, because cancelling reports a failure of its own
     GrpcClientRequest<Q, R> opened = request;
     if (opened != null) {
       opened.cancel();
@@ -117,7 +118,7 @@ public final class ListCall<Q, R extends Message> {
       Vertx vertx, PeerClient client, ServiceMethod<R, Q> method, Q message, Duration timeout) {
     var call = new ListCall<Q, R>();
     return new WaitBudget(vertx, timeout, WaitBudget.NO_DEADLINE)
-        .await(call.ask(client, method, message, WaitBudget.NO_DEADLINE), "it has not responded")
+        .await(call.send(client, method, message, WaitBudget.NO_DEADLINE), "it has not responded")
         .onFailure(e -> call.close())
         .map(
             messages -> {

@@ -21,53 +21,55 @@ import org.mesohub.routing.PeerView;
  */
 public final class OverflowLocations {
   /**
-   * What a peer says it does not have is forgotten when this node has passed on puts for so long
-   * and that peer has got none: before, some may be on their way.
+   * A peer's entries are pruned only after this node has led, and sent that peer no put, for this
+   * long. Until then, rows that its digest lacks may still be in flight.
    */
   static final long QUIET_NANOS = 3_600_000_000_000L;
 
   private final LocalCommits commits;
-  private final Map<String, Long> busyNanos = new ConcurrentHashMap<>();
-  private volatile Read last = new Read(new TreeMap<>(), Map.of());
+  private final Map<String, Long> lastPutNanos = new ConcurrentHashMap<>();
+  private volatile Decoded cached = new Decoded(new TreeMap<>(), Map.of());
   private volatile long leadsSinceNanos;
 
-  /** Registers as they were, and what they say by name of the cluster. */
-  private record Read(SortedMap<String, Registers.Value> from, Map<String, NotedDays> notes) {}
+  /** A snapshot of the registers, with their decoded contents. */
+  private record Decoded(
+      SortedMap<String, Registers.Value> registers, Map<String, NotedDays> daysByCluster) {}
 
   public OverflowLocations(LocalCommits commits, long nowNanos) {
     this.commits = commits;
     this.leadsSinceNanos = nowNanos;
   }
 
-  /** By name of the cluster, as this node has it; clusters that have nothing are absent. */
+  /** The overflow days by cluster, as this node has applied them; omits clusters without any. */
   public Map<String, NotedDays> now() {
-    SortedMap<String, Registers.Value> from =
+    SortedMap<String, Registers.Value> registers =
         commits.now().registers().startingWith(NotedDays.OVERFLOW);
-    Read known = last;
-    if (!known.from.equals(from)) {
-      var notes = new HashMap<String, NotedDays>();
-      from.forEach(
+    Decoded current = cached;
+    if (!current.registers.equals(registers)) {
+      var daysByCluster = new HashMap<String, NotedDays>();
+      registers.forEach(
           (name, value) ->
-              notes.put(name.substring(NotedDays.OVERFLOW.length()), DaySetStore.read(value)));
-      known = new Read(new TreeMap<>(from), Map.copyOf(notes));
-      last = known;
+              daysByCluster.put(
+                  name.substring(NotedDays.OVERFLOW.length()), DaySetStore.read(value)));
+      current = new Decoded(new TreeMap<>(registers), Map.copyOf(daysByCluster));
+      cached = current;
     }
-    return known.notes;
+    return current.daysByCluster;
   }
 
-  /** What a cluster has. */
+  /** The days and networks that overflowed to a cluster. */
   public NotedDays of(String cluster) {
     return now().getOrDefault(cluster, NotedDays.NONE);
   }
 
-  /** What is told of a cluster that gets no more; null when it has nothing. */
+  /** The status of a cluster that is no longer an overflow target; null if it holds no rows. */
   public @Nullable Overflowing state(String cluster) {
-    NotedDays there = of(cluster);
-    return there.isEmpty() ? null : new Overflowing(false, 0, 0, there, "");
+    NotedDays days = of(cluster);
+    return days.isEmpty() ? null : new Overflowing(false, 0, 0, days, "");
   }
 
-  /** A sentence for each cluster that has rows and is no peer any more. */
-  public List<String> unasked(Set<String> peers) {
+  /** A warning for each cluster that holds overflow rows but is no longer a peer. */
+  public List<String> removedPeerWarnings(Set<String> peers) {
     return now().keySet().stream()
         .filter(cluster -> !peers.contains(cluster))
         .sorted()
@@ -81,12 +83,12 @@ public final class OverflowLocations {
   }
 
   /**
-   * Notes that a cluster has rows of some days, before it has them; blocks. Costs an entry of the
-   * log when that is news. Not while {@link #tidy} forgets what seemed to be on no way.
+   * Records the location of rows before the cluster commits them, which costs a log entry only if
+   * the set changes. Blocks. Excludes {@link #prune}, which assumes that no put is in flight.
    */
   public synchronized void add(
       String cluster, SortedMap<Integer, SortedSet<String>> days, long nowNanos) {
-    busyNanos.put(cluster, nowNanos);
+    lastPutNanos.put(cluster, nowNanos);
     register(cluster).add(days);
   }
 
@@ -95,10 +97,10 @@ public final class OverflowLocations {
   }
 
   /**
-   * Forgets what peers say they do not have, some time after the last put went there; blocks. To be
-   * called now and then.
+   * Removes the entries that a peer's fresh digest excludes, once {@link #QUIET_NANOS} have passed.
+   * Blocks; call it periodically.
    */
-  public synchronized void tidy(List<PeerView> peers, long nowNanos) {
+  public synchronized void prune(List<PeerView> peers, long nowNanos) {
     if (!commits.leads()) {
       leadsSinceNanos = nowNanos;
       return;
@@ -106,18 +108,18 @@ public final class OverflowLocations {
     for (PeerView peer : peers) {
       DaySetStore register = register(peer.peer());
       Registers.Value before = register.value();
-      long busy = busyNanos.getOrDefault(peer.peer(), leadsSinceNanos);
+      long lastPut = lastPutNanos.getOrDefault(peer.peer(), leadsSinceNanos);
       if (before == null
           || peer.digest() == null
           || !peer.isCurrent(nowNanos)
-          || nowNanos - busy < QUIET_NANOS
+          || nowNanos - lastPut < QUIET_NANOS
           || nowNanos - leadsSinceNanos < QUIET_NANOS) {
         continue;
       }
-      NotedDays known = DaySetStore.read(before);
-      NotedDays left = known.within(peer.digest());
-      if (!left.equals(known)) {
-        register.set(before, left);
+      NotedDays current = DaySetStore.read(before);
+      NotedDays remaining = current.within(peer.digest());
+      if (!remaining.equals(current)) {
+        register.set(before, remaining);
       }
     }
   }

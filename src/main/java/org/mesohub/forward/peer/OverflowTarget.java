@@ -7,6 +7,6 @@ import org.mesohub.api.PutOutcome;
 public interface OverflowTarget {
   String peer();
 
-  /** Blocks; fails with a {@link PeerFailure} if the peer did not store the put. */
+  /** Stores a put at the peer; blocks. Throws {@link PeerFailure} if it was not stored. */
   PutOutcome put(Surplus put) throws InterruptedException;
 }

@@ -38,22 +38,24 @@ import org.mesohub.tls.TlsDiagnosis;
  * and fails over to the next. Callable from any context; each call stays on the one that opened it.
  */
 public final class PeerClient {
-  /** Largest message taken of clusters that do not cut theirs as this one does, in bytes. */
-  private static final long UNCUT_BYTES_MAX = 16L << 20;
+  /** Message size limit for legacy peers and digest streams, which may not split large messages. */
+  private static final long LARGE_MESSAGE_BYTES_MAX = 16L << 20;
 
   private static final int STREAM_WINDOW_BYTES = 1 << 20;
 
-  /** For signs of life, which must not wait behind much else on a slow line. */
-  public static final int SIGNS_WINDOW_BYTES = 1 << 16;
+  /**
+   * Flow-control window of digest streams; small, so that heartbeats queue little on slow links.
+   */
+  public static final int DIGEST_WINDOW_BYTES = 1 << 16;
 
   private static final int CONNECT_MS = 2_000;
 
-  /** Whoever gets nothing gives up by itself; what still comes by then may be long. */
+  /** Grace period of an abandoned connection: stalled calls time out, and live ones may be long. */
   private static final long GRACE_MS = 600_000;
 
-  private static final String NO_ANSWER = "nothing answers at ";
+  private static final String UNREACHABLE_PREFIX = "nothing answers at ";
 
-  /** How a node refuses a caller that has neither a token nor a certificate it knows. */
+  /** Prefix of a node's error for a caller with neither a token nor a trusted certificate. */
   private static final String NO_CREDENTIALS = "this node wants a token";
 
   private static final String NO_CREDENTIALS_ADVICE =
@@ -63,33 +65,33 @@ public final class PeerClient {
   private final @Nullable PublicTls identity;
   private final int windowBytes;
   private final Vertx vertx;
-  private volatile Calls calls;
+  private volatile Transport transport;
   private final AtomicInteger current = new AtomicInteger();
-  private final LegacyQueryTracker foreignQueries = new LegacyQueryTracker();
-  private final LegacyFilterSupport foreignFilter = new LegacyFilterSupport();
+  private final LegacyQueryTracker legacyQueries = new LegacyQueryTracker();
+  private final LegacyFilterSupport legacyFilter = new LegacyFilterSupport();
 
   /**
-   * @param identity what is shown to a peer that asks for a certificate; null: nothing
+   * @param identity the client certificate presented to the peer; null for none
    */
   public PeerClient(Vertx vertx, Peer peer, @Nullable PublicTls identity) {
     this(vertx, peer, identity, STREAM_WINDOW_BYTES);
   }
 
   /**
-   * @param windowBytes what may be on its way to here in one call
+   * @param windowBytes the HTTP/2 receive window of each call
    */
   public PeerClient(Vertx vertx, Peer peer, @Nullable PublicTls identity, int windowBytes) {
     this.peer = peer;
     this.windowBytes = windowBytes;
     this.identity = identity;
     this.vertx = vertx;
-    this.calls = connect();
+    this.transport = connect();
   }
 
-  /** Over one connection to each endpoint. */
-  private record Calls(HttpClient http, GrpcClient grpc) {}
+  /** The HTTP and gRPC clients, which share one connection per endpoint. */
+  private record Transport(HttpClient http, GrpcClient grpc) {}
 
-  private Calls connect() {
+  private Transport connect() {
     var http =
         new HttpClientOptions()
             .setProtocolVersion(HttpVersion.HTTP_2)
@@ -97,99 +99,100 @@ public final class PeerClient {
             .setTcpNoDelay(true)
             .setConnectTimeout(CONNECT_MS)
             .setInitialSettings(new Http2Settings().setInitialWindowSize(windowBytes))
-            // Answers that nobody reads must not stop others: all calls at once fit in here.
+            // Fits the windows of all concurrent calls, so that unread responses block no others.
             .setHttp2ConnectionWindowSize(
                 (PeerTracker.QUERIES_MAX + PeerTracker.STREAMS_MAX + 2) * windowBytes);
     ClusterTrust trust = peer.tls();
     if (trust != null) {
-      // Whoever dials in is called at a port of this machine.
+      // A peer that dials in is reached at a loopback port, so its host name is not verified.
       trust.secure(http, identity, peer.dial() != Dial.IN);
     }
-    boolean uncut = peer.dial() == Dial.CONTRACT || windowBytes == SIGNS_WINDOW_BYTES;
-    long messageBytesMax = uncut ? UNCUT_BYTES_MAX : BatchCodec.MESSAGE_BYTES_MAX;
+    boolean allowsLarge = peer.dial() == Dial.CONTRACT || windowBytes == DIGEST_WINDOW_BYTES;
+    long messageBytesMax = allowsLarge ? LARGE_MESSAGE_BYTES_MAX : BatchCodec.MESSAGE_BYTES_MAX;
     HttpClient client = vertx.createHttpClient(http);
     var options = new GrpcClientOptions().setMaxMessageSize(messageBytesMax);
-    return new Calls(client, new GrpcClientImpl(vertx, options, client, false) {});
+    return new Transport(client, new GrpcClientImpl(vertx, options, client, false) {});
   }
 
   /**
-   * Makes further calls over a new connection: the one before may lead nowhere any more.
+   * Sends further calls over a new connection, because the current one may be dead.
    *
-   * @param graceMillis how long calls that are under way may go on
+   * @param graceMillis how long calls in flight may continue on the old connection
    */
-  public synchronized void renew(long graceMillis) {
-    HttpClient before = calls.http();
-    calls = connect();
+  public synchronized void reconnect(long graceMillis) {
+    HttpClient before = transport.http();
+    transport = connect();
     if (graceMillis == 0) {
       before.close();
     } else {
-      vertx.setTimer(graceMillis, over -> before.close());
+      vertx.setTimer(graceMillis, timer -> before.close());
     }
   }
 
-  /** What it is being asked by the contract of 2018. */
-  public LegacyQueryTracker foreignQueries() {
-    return foreignQueries;
+  /** The queries in flight to this peer over the 2018 contract. */
+  public LegacyQueryTracker legacyQueries() {
+    return legacyQueries;
   }
 
-  public LegacyFilterSupport foreignFilter() {
-    return foreignFilter;
+  public LegacyFilterSupport legacyFilter() {
+    return legacyFilter;
   }
 
   /** Ends all calls. */
   public void close() {
-    calls.http().close();
+    transport.http().close();
   }
 
-  /** The endpoint that is called now. */
+  /** The endpoint that new calls try first. */
   public Endpoint endpoint() {
     return peer.endpoints().get(Math.floorMod(current.get(), peer.endpoints().size()));
   }
 
-  /** The endpoint that was called did not do: the next is called, unless it is already. */
-  public void avoid(Endpoint failed) {
-    int now = current.get();
-    if (peer.endpoints().get(Math.floorMod(now, peer.endpoints().size())).equals(failed)) {
-      current.compareAndSet(now, now + 1);
+  /** Advances to the next endpoint, unless the failed one is no longer the current one. */
+  public void failOver(Endpoint failed) {
+    int index = current.get();
+    if (peer.endpoints().get(Math.floorMod(index, peer.endpoints().size())).equals(failed)) {
+      current.compareAndSet(index, index + 1);
     }
   }
 
   /**
-   * Nothing came of a call at an endpoint, which may take connections all the same: others go to
-   * the next one, or over a new connection. Those that are under way may go on.
+   * Fails over and reconnects after a call has timed out, since a hung endpoint may still accept
+   * connections. Calls in flight may continue.
    */
-  public void giveUp(Endpoint silent) {
-    avoid(silent);
-    renew(GRACE_MS);
+  public void abandon(Endpoint unresponsive) {
+    failOver(unresponsive);
+    reconnect(GRACE_MS);
   }
 
   /** Opens a call, at the first endpoint that can be reached. */
   public <Q, R> Future<GrpcClientRequest<Q, R>> open(ServiceMethod<R, Q> method) {
-    return first(at -> this.<Q, R>request(method, at), peer.endpoints().size());
+    return openWithFailover(
+        endpoint -> this.<Q, R>request(method, endpoint), peer.endpoints().size());
   }
 
   /**
    * Opens a query.
    *
-   * @param elsewhere whether at the endpoint after the one that is called now
+   * @param hedge whether to call the next endpoint instead of the current one
    */
-  public Future<AnswerCall> openQuery(boolean elsewhere) {
-    if (!elsewhere) {
-      return first(this::query, peer.endpoints().size());
+  public Future<AnswerCall> openQuery(boolean hedge) {
+    if (!hedge) {
+      return openWithFailover(this::query, peer.endpoints().size());
     }
     int next = Math.floorMod(current.get() + 1, peer.endpoints().size());
-    return reach(this::query, peer.endpoints().get(next));
+    return openAt(this::query, peer.endpoints().get(next));
   }
 
-  /** Opens something at the first endpoint that can be reached. */
-  private <T> Future<T> first(Function<Endpoint, Future<T>> opener, int attempts) {
-    int now = current.get();
-    return reach(opener, endpoint())
+  /** Tries up to {@code attempts} endpoints in rotation, starting with the current one. */
+  private <T> Future<T> openWithFailover(Function<Endpoint, Future<T>> opener, int attempts) {
+    int index = current.get();
+    return openAt(opener, endpoint())
         .recover(
             e -> {
-              current.compareAndSet(now, now + 1);
+              current.compareAndSet(index, index + 1);
               return attempts > 1
-                  ? first(opener, attempts - 1)
+                  ? openWithFailover(opener, attempts - 1)
                       .recover(next -> Future.failedFuture(moreSpecific(e, next)))
                   : Future.failedFuture(e);
             });
@@ -197,35 +200,38 @@ public final class PeerClient {
 
   /** An endpoint that is down must not hide the TLS problem of another. */
   private static Throwable moreSpecific(Throwable earlier, Throwable later) {
-    return String.valueOf(earlier.getMessage()).startsWith(NO_ANSWER) ? later : earlier;
+    return String.valueOf(earlier.getMessage()).startsWith(UNREACHABLE_PREFIX) ? later : earlier;
   }
 
-  private <T> Future<T> reach(Function<Endpoint, Future<T>> opener, Endpoint at) {
+  private <T> Future<T> openAt(Function<Endpoint, Future<T>> opener, Endpoint endpoint) {
     return opener
-        .apply(at)
+        .apply(endpoint)
         .recover(
-            e -> explain(at, e).compose(text -> Future.failedFuture(PeerFailure.absent(text))));
+            e ->
+                explain(endpoint, e)
+                    .compose(text -> Future.failedFuture(PeerFailure.connectFailed(text))));
   }
 
-  private Future<String> explain(Endpoint at, Throwable failure) {
-    String where = peer.dial() == Dial.IN ? "through its tunnel" : "to " + at;
+  private Future<String> explain(Endpoint endpoint, Throwable failure) {
+    String where = peer.dial() == Dial.IN ? "through its tunnel" : "to " + endpoint;
     return TlsDiagnosis.PEER
-        .diagnose(vertx, address(at), peer.tls() != null, failure)
+        .diagnose(vertx, address(endpoint), peer.tls() != null, failure)
         .map(
             problem ->
                 problem
                     .map(text -> "cannot connect " + where + ": " + text)
-                    .orElse(NO_ANSWER + at + ": " + failure.getMessage()));
+                    .orElse(UNREACHABLE_PREFIX + endpoint + ": " + failure.getMessage()));
   }
 
-  private Future<AnswerCall> query(Endpoint at) {
-    return AnswerCall.open(calls.http(), address(at), peer.token());
+  private Future<AnswerCall> query(Endpoint endpoint) {
+    return AnswerCall.open(transport.http(), address(endpoint), peer.token());
   }
 
-  private <Q, R> Future<GrpcClientRequest<Q, R>> request(ServiceMethod<R, Q> method, Endpoint at) {
-    return calls
+  private <Q, R> Future<GrpcClientRequest<Q, R>> request(
+      ServiceMethod<R, Q> method, Endpoint endpoint) {
+    return transport
         .grpc()
-        .<Q, R>request(address(at), method)
+        .<Q, R>request(address(endpoint), method)
         .map(
             request -> {
               String token = peer.token();
@@ -236,12 +242,12 @@ public final class PeerClient {
             });
   }
 
-  private static SocketAddress address(Endpoint at) {
-    return SocketAddress.inetSocketAddress(at.port(), at.host());
+  private static SocketAddress address(Endpoint endpoint) {
+    return SocketAddress.inetSocketAddress(endpoint.port(), endpoint.host());
   }
 
-  /** Ends a promise as the call ends: with what was gathered, or with why it broke. */
-  public static <T> void settle(GrpcClientResponse<?, ?> response, Promise<T> promise, T gathered) {
+  /** When the response ends, completes the promise with {@code result} or the call's failure. */
+  public static <T> void settle(GrpcClientResponse<?, ?> response, Promise<T> promise, T result) {
     response.exceptionHandler(e -> promise.tryFail(failure(e)));
     response.errorHandler(
         error ->
@@ -250,23 +256,23 @@ public final class PeerClient {
         end -> {
           PeerFailure failure = failure(response);
           if (failure == null) {
-            promise.tryComplete(gathered);
+            promise.tryComplete(result);
           } else {
             promise.tryFail(failure);
           }
         });
   }
 
-  /** What the end of a response says; null when all went well. */
+  /** The failure of an ended response; null if its status is OK. */
   public static @Nullable PeerFailure failure(GrpcClientResponse<?, ?> response) {
     GrpcStatus status = response.status();
     return ended(status, status == null ? "" : StatusText.of(response));
   }
 
   /**
-   * What the end of a call says; null when all went well.
+   * Converts the final status of a call to a failure; null if it is OK.
    *
-   * @param status null: none that there is
+   * @param status null if the call ended without a known status
    */
   public static @Nullable PeerFailure ended(@Nullable GrpcStatus status, String text) {
     if (status == GrpcStatus.OK) {
@@ -278,13 +284,13 @@ public final class PeerClient {
         : failure(status, text);
   }
 
-  /** What a broken call means. */
+  /** Converts any exception of a call to a {@link PeerFailure}. */
   public static PeerFailure failure(Throwable e) {
-    if (e instanceof PeerFailure known) {
-      return known;
+    if (e instanceof PeerFailure peerFailure) {
+      return peerFailure;
     }
-    if (e instanceof ApiException wrong) {
-      return new PeerFailure(State.REFUSED, "its response is invalid: " + wrong.getMessage());
+    if (e instanceof ApiException invalid) {
+      return new PeerFailure(State.REFUSED, "its response is invalid: " + invalid.getMessage());
     }
     if (e instanceof MessageSizeOverflowException large) {
       return new PeerFailure(
@@ -294,8 +300,8 @@ public final class PeerClient {
     if (e instanceof InvalidStatusException ended) {
       return failure(ended.actualStatus(), "it ended the call");
     }
-    return e instanceof GrpcErrorException stated
-        ? failure(stated.status(), "it reset the call")
+    return e instanceof GrpcErrorException reset
+        ? failure(reset.status(), "it reset the call")
         : new PeerFailure(
             State.UNREACHABLE,
             "the connection was lost: " + TlsDiagnosis.PEER.explain(e).orElse(e.getMessage()));

@@ -5,8 +5,8 @@ import java.util.Map;
 
 /** The current peers and their clients. Thread-safe. */
 public interface PeerDirectory {
-  List<PeerTracker> books();
+  List<PeerTracker> trackers();
 
-  /** By cluster name. */
+  /** The clients for queries, by cluster name. */
   Map<String, PeerClient> clients();
 }

@@ -8,34 +8,34 @@ public final class PeerFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final State state;
-  private final boolean blame;
-  private final boolean absent;
+  private final boolean peerFault;
+  private final boolean connectFailed;
 
   /**
-   * @param blame whether it is the peer's doing, so that others should be spared it
+   * @param peerFault whether the failure counts towards opening the peer's circuit breaker
    */
-  public PeerFailure(State state, String text, boolean blame) {
-    this(state, text, blame, false);
+  public PeerFailure(State state, String text, boolean peerFault) {
+    this(state, text, peerFault, false);
   }
 
-  /** One for which the peer is blamed when it could not be reached. */
+  /** Creates a failure that counts against the peer only if its state is UNREACHABLE. */
   public PeerFailure(State state, String text) {
     this(state, text, state == State.UNREACHABLE, false);
   }
 
-  private PeerFailure(State state, String text, boolean blame, boolean absent) {
+  private PeerFailure(State state, String text, boolean peerFault, boolean connectFailed) {
     super(text, null, false, false);
     this.state = state;
-    this.blame = blame;
-    this.absent = absent;
+    this.peerFault = peerFault;
+    this.connectFailed = connectFailed;
   }
 
-  /** No endpoint of it takes a connection. */
-  static PeerFailure absent(String text) {
+  /** A failure to connect to the peer, which is not retryable. */
+  static PeerFailure connectFailed(String text) {
     return new PeerFailure(State.UNREACHABLE, text, true, true);
   }
 
-  /** Whether the peer does not know the call. */
+  /** Whether the peer does not implement the RPC. */
   public boolean isOfOlderRelease() {
     return String.valueOf(getMessage()).startsWith(GrpcStatus.UNIMPLEMENTED.name());
   }
@@ -44,12 +44,12 @@ public final class PeerFailure extends RuntimeException {
     return state;
   }
 
-  public boolean isBlamed() {
-    return blame;
+  public boolean isPeerFault() {
+    return peerFault;
   }
 
-  /** Whether the same may succeed when it is asked once more. */
-  public boolean isWorthRepeating() {
-    return state == State.DUPLICATE || (state == State.UNREACHABLE && !absent);
+  /** Whether an immediate retry may succeed. */
+  public boolean isRetryable() {
+    return state == State.DUPLICATE || (state == State.UNREACHABLE && !connectFailed);
   }
 }

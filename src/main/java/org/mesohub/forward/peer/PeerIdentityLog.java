@@ -12,65 +12,66 @@ import org.mesohub.routing.Contradictions.Heard;
  * it, and its clock skew. Thread-safe.
  */
 public final class PeerIdentityLog {
-  /** A cluster may have been made anew since then. */
-  private static final long LASTING_NANOS = 600_000_000_000L;
+  /** An endpoint's identity expires after this long, since its cluster may have been recreated. */
+  private static final long TTL_NANOS = 600_000_000_000L;
 
-  /** From here on clocks are apart, until they are closer than half of it. */
-  static final long CLOCK_MICROS = 10_000_000;
+  /** Clock skew is reported above this, until it falls to half of it. */
+  static final long SKEW_MICROS_MAX = 10_000_000;
 
   private final Map<String, Seen> direct = new LinkedHashMap<>();
-  private Map<String, About> behind = Map.of();
+  private Map<String, About> downstream = Map.of();
   private long clockAheadMicros;
-  private boolean clocksApart;
+  private boolean skewed;
 
   private record Seen(About about, long nanos) {}
 
-  /** What a cluster said of itself at an endpoint. */
-  synchronized void met(About about, String endpoint, long nowNanos) {
+  /** Records the identity that was announced at an endpoint. */
+  synchronized void recordIdentity(About about, String endpoint, long nowNanos) {
     direct.put(endpoint, new Seen(about, nowNanos));
-    direct.values().removeIf(seen -> nowNanos - seen.nanos() > LASTING_NANOS);
+    direct.values().removeIf(seen -> nowNanos - seen.nanos() > TTL_NANOS);
   }
 
-  /** What those behind it said; where one is silent, what it said before is right. */
-  synchronized void behind(List<String> clusters, Map<String, About> said) {
-    Map<String, About> now = new LinkedHashMap<>();
+  /** Replaces the downstream clusters; one that announces no identity retains its previous one. */
+  synchronized void downstream(List<String> clusters, Map<String, About> announced) {
+    Map<String, About> updated = new LinkedHashMap<>();
     for (String cluster : clusters) {
-      About about = said.getOrDefault(cluster, behind.get(cluster));
+      About about = announced.getOrDefault(cluster, downstream.get(cluster));
       if (about != null) {
-        now.put(cluster, about);
+        updated.put(cluster, about);
       }
     }
-    behind = now;
+    downstream = updated;
   }
 
-  public synchronized Map<String, About> behind() {
-    return behind;
+  public synchronized Map<String, About> downstream() {
+    return downstream;
   }
 
-  /** How far its clock is ahead of this node's, as its last message says. */
-  public synchronized void clock(long aheadMicros) {
+  /** Records how far the peer's clock is ahead of this node's, according to its last message. */
+  public synchronized void recordClockOffset(long aheadMicros) {
     clockAheadMicros = aheadMicros;
-    long apart = Math.abs(aheadMicros);
-    clocksApart = apart > CLOCK_MICROS || (clocksApart && apart > CLOCK_MICROS / 2);
+    long skew = Math.abs(aheadMicros);
+    skewed = skew > SKEW_MICROS_MAX || (skewed && skew > SKEW_MICROS_MAX / 2);
   }
 
   synchronized long clockAheadMicros() {
     return clockAheadMicros;
   }
 
-  synchronized boolean clocksApart() {
-    return clocksApart;
+  synchronized boolean isSkewed() {
+    return skewed;
   }
 
   /**
-   * All who were met.
+   * The identities seen at the peer's endpoints and downstream of it.
    *
-   * @param peer name of this one
+   * @param peer the name of the peer
    */
-  synchronized List<Heard> heard(String peer) {
-    var heard = new ArrayList<Heard>();
-    direct.forEach((endpoint, seen) -> heard.add(new Heard(seen.about(), "at " + endpoint)));
-    behind.values().forEach(about -> heard.add(new Heard(about, "behind " + peer)));
-    return heard;
+  synchronized List<Heard> announcements(String peer) {
+    var announcements = new ArrayList<Heard>();
+    direct.forEach(
+        (endpoint, seen) -> announcements.add(new Heard(seen.about(), "at " + endpoint)));
+    downstream.values().forEach(about -> announcements.add(new Heard(about, "behind " + peer)));
+    return announcements;
   }
 }

@@ -23,8 +23,8 @@ public final class PeerListClient {
   private final Map<String, PeerClient> clients;
 
   /**
-   * @param cluster name of this one
-   * @param clients by name of the cluster
+   * @param cluster the name of this cluster
+   * @param clients the peers' clients, by cluster name
    */
   public PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient> clients) {
     this.vertx = vertx;
@@ -32,72 +32,75 @@ public final class PeerListClient {
     this.clients = clients;
   }
 
-  /** The way to a peer; null: it is none any more. */
-  public @Nullable PeerClient client(PeerTracker book) {
-    return clients.get(book.cluster());
+  /** The client of a peer; null if it is no longer a peer. */
+  public @Nullable PeerClient client(PeerTracker tracker) {
+    return clients.get(tracker.cluster());
   }
 
   /**
-   * Asks one peer; it is tried on the side when it did not answer lately.
+   * Sends a request to one peer. If its circuit is open, probes it in the background instead.
    *
-   * @param begun told of the call, so that it can be given up
-   * @param read makes items of all messages, and adds what came of it; fails when they are wrong
+   * @param onStart receives the call, so that the caller can cancel it
+   * @param decode decodes all messages into items and outcomes; throws if they are invalid
    */
-  public <T, Q, R extends Message> Future<Listed<T>> ask(
-      PeerTracker book,
+  public <T, Q, R extends Message> Future<Listed<T>> request(
+      PeerTracker tracker,
       ServiceMethod<R, Q> method,
       Q message,
-      WaitBudget waiting,
-      Consumer<ListCall<?, R>> begun,
-      Function<List<R>, Listed<T>> read) {
-    PeerClient client = client(book);
+      WaitBudget budget,
+      Consumer<ListCall<?, R>> onStart,
+      Function<List<R>, Listed<T>> decode) {
+    PeerClient client = client(tracker);
     if (client == null) {
-      return without(book, State.REFUSED, "it is no longer a peer");
+      return failedOutcome(tracker, State.REFUSED, "it is no longer a peer");
     }
-    if (book.breaker().isOpen()) {
-      PeerProbe.tryNow(vertx, cluster, book, client);
-      return without(book, State.UNREACHABLE, "it has not responded recently: " + book.trouble());
+    if (tracker.breaker().isOpen()) {
+      PeerProbe.probeIfDue(vertx, cluster, tracker, client);
+      return failedOutcome(
+          tracker, State.UNREACHABLE, "it has not responded recently: " + tracker.lastError());
     }
-    if (!book.tryEnter()) {
-      book.waitedFor();
-      return without(book, State.REFUSED, "the limit of concurrent queries to it is reached");
+    if (!tracker.tryAcquireQuery()) {
+      tracker.tripIfHung();
+      return failedOutcome(
+          tracker, State.REFUSED, "the limit of concurrent queries to it is reached");
     }
-    book.asked();
-    book.waits();
+    tracker.countQuery();
+    tracker.beginWait();
     var call = new ListCall<Q, R>();
-    begun.accept(call);
-    return waiting
+    onStart.accept(call);
+    return budget
         .await(
-            call.ask(client, method, message, waiting.millisUntilDeadline()),
+            call.send(client, method, message, budget.millisUntilDeadline()),
             "its response has not arrived")
-        .map(read)
+        .map(decode)
         .map(
             list -> {
-              book.answered();
-              book.breaker().succeeded();
-              book.ended(list.items().size(), true);
+              tracker.onResponse();
+              tracker.breaker().succeeded();
+              tracker.endQuery(list.items().size(), true);
               return list;
             })
         .recover(
             e -> {
               call.close();
               PeerFailure failure = PeerClient.failure(e);
-              if (failure.isBlamed()) {
-                book.breaker().failed(System.nanoTime());
+              if (failure.isPeerFault()) {
+                tracker.breaker().failed(System.nanoTime());
               } else {
-                book.breaker().released();
+                tracker.breaker().released();
                 if (failure.state() == State.TIMEOUT) {
-                  book.waitedFor();
+                  tracker.tripIfHung();
                 }
               }
-              book.ended(0, failure.state() == State.DUPLICATE);
-              return without(book, failure.state(), String.valueOf(failure.getMessage()));
+              tracker.endQuery(0, failure.state() == State.DUPLICATE);
+              return failedOutcome(tracker, failure.state(), String.valueOf(failure.getMessage()));
             })
-        .andThen(over -> book.waited());
+        .andThen(done -> tracker.endWait());
   }
 
-  private static <T> Future<Listed<T>> without(PeerTracker book, State state, String why) {
+  private static <T> Future<Listed<T>> failedOutcome(
+      PeerTracker tracker, State state, String reason) {
     return Future.succeededFuture(
-        new Listed<>(List.of(), List.of(new PeerOutcome(book.cluster(), state, 0, why))));
+        new Listed<>(List.of(), List.of(new PeerOutcome(tracker.cluster(), state, 0, reason))));
   }
 }

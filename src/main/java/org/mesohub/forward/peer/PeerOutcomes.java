@@ -10,24 +10,28 @@ public final class PeerOutcomes {
   private PeerOutcomes() {}
 
   /**
-   * Puts together what was seen here and what others tell.
+   * Merges the outcomes observed here with those that peers report.
    *
-   * @param own of the peers, in order
-   * @param leftToOthers clusters of those that were not asked from here, as others can
-   * @param told by the peers about clusters that they asked
-   * @param origin whether the query began here, so that nobody else answers for a cluster that says
-   *     it answers on another way
+   * @param direct the outcomes of the direct peers, in order
+   * @param leftToOthers direct peers that were skipped here, but that another cluster may reach
+   * @param downstream the outcomes that peers report for the clusters that they queried
+   * @param origin whether the query began here; if so, a cluster with only DUPLICATE outcomes is
+   *     reported as PARTIAL, because no other route remains
    */
   public static List<PeerOutcome> of(
-      List<PeerOutcome> own, List<String> leftToOthers, List<PeerOutcome> told, boolean origin) {
+      List<PeerOutcome> direct,
+      List<String> leftToOthers,
+      List<PeerOutcome> downstream,
+      boolean origin) {
 
     var outcomes = new ArrayList<PeerOutcome>();
-    for (PeerOutcome outcome : own) {
-      if (!leftToOthers.contains(outcome.cluster()) || !has(told, outcome.cluster(), State.OK)) {
+    for (PeerOutcome outcome : direct) {
+      if (!leftToOthers.contains(outcome.cluster())
+          || !has(downstream, outcome.cluster(), State.OK)) {
         outcomes.add(outcome);
       }
     }
-    outcomes.addAll(told);
+    outcomes.addAll(downstream);
 
     if (origin) {
       outcomes.replaceAll(

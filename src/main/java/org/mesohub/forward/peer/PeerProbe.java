@@ -30,9 +30,9 @@ import org.mesohub.routing.Ticket;
  * The probe queries an instant before any observations.
  */
 public final class PeerProbe {
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  private static final Selection NOTHING =
+  private static final Selection EMPTY_SELECTION =
       new Selection(
           new TimeRange(TimeRange.ALL.fromMicros(), TimeRange.ALL.fromMicros() + 1),
           List.of(),
@@ -42,43 +42,44 @@ public final class PeerProbe {
 
   private PeerProbe() {}
 
-  /** Tries it unless it is asked anyway, is being tried, or was shortly before. */
-  public static void tryNow(Vertx vertx, String cluster, PeerTracker book, PeerClient client) {
-    if (!book.breaker().tryProbe(System.nanoTime())) {
+  /** Probes a peer if its circuit is open, its backoff has elapsed and no probe is in flight. */
+  public static void probeIfDue(
+      Vertx vertx, String cluster, PeerTracker tracker, PeerClient client) {
+    if (!tracker.breaker().tryProbe(System.nanoTime())) {
       return;
     }
-    Endpoint at = client.endpoint();
-    var patience = new WaitBudget(vertx, PATIENCE, Long.MAX_VALUE);
-    Future<?> answer =
-        book.peer().dial() == Dial.CONTRACT
-            ? patience.await(ping(client, cluster), "it has not responded to a ping")
-            : ask(client, cluster, patience);
-    answer.onComplete(
-        answered -> book.breaker().succeeded(),
+    Endpoint endpoint = client.endpoint();
+    var budget = new WaitBudget(vertx, TIMEOUT, Long.MAX_VALUE);
+    Future<?> response =
+        tracker.peer().dial() == Dial.CONTRACT
+            ? budget.await(ping(client, cluster), "it has not responded to a ping")
+            : query(client, cluster, budget);
+    response.onComplete(
+        ignored -> tracker.breaker().succeeded(),
         e -> {
           State state = PeerClient.failure(e).state();
           if (state == State.REFUSED) {
-            book.breaker().succeeded(); // it answers, if only so
+            tracker.breaker().succeeded(); // a rejection also proves that the peer is up
             return;
           }
           if (state == State.TIMEOUT) {
-            client.giveUp(at);
+            client.abandon(endpoint);
           }
-          book.breaker().failed(System.nanoTime());
+          tracker.breaker().failed(System.nanoTime());
         });
   }
 
-  private static Future<Void> ask(PeerClient client, String cluster, WaitBudget patience) {
+  private static Future<Void> query(PeerClient client, String cluster, WaitBudget budget) {
     var query =
         new RelayedQuery(
             Ticket.issue(RequestIds.random(), cluster, 0),
-            Query.of(NOTHING).stamp(),
+            Query.of(EMPTY_SELECTION).stamp(),
             false,
             List.of(),
-            PATIENCE.toMillis(),
+            TIMEOUT.toMillis(),
             true);
     var call = new AtomicReference<@Nullable GrpcClientRequest<?, ?>>();
-    return patience
+    return budget
         .await(
             client
                 .open(FederationServiceGrpcClient.Query)
@@ -113,9 +114,7 @@ public final class PeerProbe {
             });
   }
 
-  /**
-   * @param cluster name of this one
-   */
+  /** Pings a peer over the 2018 contract, with {@code cluster} as the sender. */
   public static Future<Response> ping(PeerClient client, String cluster) {
     return client
         .<Request, Response>open(CommunicationServiceGrpcClient.ping)

@@ -16,7 +16,7 @@ import org.mesohub.api.PeerOutcome.State;
  * calling context. Fails with {@code PeerFailure}.
  */
 public final class PeerStream<Q, R> {
-  private final Deque<R> arrived = new ArrayDeque<>();
+  private final Deque<R> buffer = new ArrayDeque<>();
   private @Nullable GrpcClientRequest<Q, R> request;
   private @Nullable GrpcClientResponse<Q, R> response;
   private @Nullable Promise<@Nullable R> waiting;
@@ -24,9 +24,9 @@ public final class PeerStream<Q, R> {
   private boolean ended;
   private boolean closed;
 
-  /** Begins the call; {@link #next} tells what comes of it. */
-  public PeerStream(PeerClient client, ServiceMethod<R, Q> method, Q message, WaitBudget patience) {
-    long millis = patience.millisUntilDeadline();
+  /** Starts the call; its messages and any failure are returned by {@link #next}. */
+  public PeerStream(PeerClient client, ServiceMethod<R, Q> method, Q message, WaitBudget budget) {
+    long millis = budget.millisUntilDeadline();
     client
         .<Q, R>open(method)
         .onSuccess(
@@ -45,54 +45,54 @@ public final class PeerStream<Q, R> {
         .onFailure(this::failed);
   }
 
-  private void listen(GrpcClientResponse<Q, R> answer) {
-    response = answer;
-    answer.pause();
-    answer.handler(this::arrived);
-    answer.exceptionHandler(this::failed);
-    answer.errorHandler(
+  private void listen(GrpcClientResponse<Q, R> stream) {
+    response = stream;
+    stream.pause();
+    stream.handler(this::onMessage);
+    stream.exceptionHandler(this::failed);
+    stream.errorHandler(
         error -> failed(new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
-    answer.endHandler(
+    stream.endHandler(
         end -> {
-          PeerFailure why = PeerClient.failure(answer);
-          if (why == null) {
+          PeerFailure cause = PeerClient.failure(stream);
+          if (cause == null) {
             ended = true;
-            tell();
+            wakeReader();
           } else {
-            failed(why);
+            failed(cause);
           }
         });
-    answer.fetch(1); // one is here before it is asked for: they may be large
+    stream.fetch(1); // prefetch only one message, because they may be large
   }
 
-  private void arrived(R message) {
-    arrived.add(message);
-    tell();
+  private void onMessage(R message) {
+    buffer.add(message);
+    wakeReader();
   }
 
   private void failed(Throwable e) {
     if (failure == null && !ended) {
       failure = PeerClient.failure(e);
-      tell();
+      wakeReader();
     }
   }
 
-  /** Answers who waits, if there is an answer. */
-  private void tell() {
-    Promise<@Nullable R> asked = waiting;
-    if (asked != null && (!arrived.isEmpty() || failure != null || ended)) {
+  /** Completes a pending {@link #next} if a message, a failure or the end has arrived. */
+  private void wakeReader() {
+    Promise<@Nullable R> reader = waiting;
+    if (reader != null && (!buffer.isEmpty() || failure != null || ended)) {
       waiting = null;
-      next().onComplete(asked);
+      next().onComplete(reader);
     }
   }
 
   /** The next message; null at the end. At most one in flight. */
   public Future<@Nullable R> next() {
-    R message = arrived.poll();
+    R message = buffer.poll();
     if (message != null) {
-      GrpcClientResponse<Q, R> from = response;
-      if (from != null) {
-        from.fetch(1);
+      GrpcClientResponse<Q, R> stream = response;
+      if (stream != null) {
+        stream.fetch(1);
       }
       return Future.succeededFuture(message);
     }
@@ -102,18 +102,18 @@ public final class PeerStream<Q, R> {
     if (ended) {
       return Future.succeededFuture(null);
     }
-    Promise<@Nullable R> asked = Promise.promise();
-    waiting = asked;
-    return asked.future();
+    Promise<@Nullable R> reader = Promise.promise();
+    waiting = reader;
+    return reader.future();
   }
 
-  /** Gives up; idempotent, and without effect at the end. */
+  /** Cancels the call unless it has ended. Idempotent. */
   public void close() {
     GrpcClientRequest<Q, R> opened = request;
     if (!closed && opened != null && !ended) {
       opened.cancel();
     }
     closed = true;
-    arrived.clear();
+    buffer.clear();
   }
 }

@@ -32,19 +32,19 @@ import org.mesohub.routing.Silence;
 
 /** Tracks the state and request statistics of a peer cluster. Thread-safe. */
 public final class PeerTracker {
-  /** Queries that are with one peer at once. */
+  /** Maximum concurrent queries to one peer. */
   static final int QUERIES_MAX = 64;
 
-  /** The same with one whose days are put in order in memory. */
-  private static final int FOREIGN_QUERIES_MAX = 4;
+  /** Maximum concurrent queries to a legacy peer, whose rows are sorted in memory. */
+  private static final int LEGACY_QUERIES_MAX = 4;
 
-  /** Objects, and lists of them, that come from one peer at once: readers may take their time. */
+  /** Maximum concurrent object downloads and listings from one peer; readers may be slow. */
   static final int STREAMS_MAX = 16;
 
-  /** Failures in a row after which it is not asked for a while; the first pause, the longest. */
+  /** Number of consecutive failures that open the circuit. */
   private static final int FAILURES_MAX = 3;
 
-  /** A peer that has answered nothing for so long, whatever it was asked, hangs. */
+  /** A peer that responds to none of its waiting callers for this long is considered hung. */
   private static final long HUNG_NANOS = 2_000_000_000L;
 
   private static final long PAUSE_MIN_NANOS = 1_000_000_000L;
@@ -57,19 +57,19 @@ public final class PeerTracker {
   private static final int EDITS_PROTOCOL = 4;
 
   private final FederationSettings.Peer peer;
-  private final IntSupplier links;
+  private final IntSupplier tunnelCount;
   private final Breaker breaker = new Breaker(FAILURES_MAX, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
   private final AtomicInteger running = new AtomicInteger();
   private final AtomicInteger streams = new AtomicInteger();
-  private final AtomicLong asked = new AtomicLong();
-  private final AtomicLong avoided = new AtomicLong();
-  private final AtomicLong inVain = new AtomicLong();
+  private final AtomicLong queries = new AtomicLong();
+  private final AtomicLong skipped = new AtomicLong();
+  private final AtomicLong falsePositives = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
   private final AtomicLong rows = new AtomicLong();
-  private final PeerIdentityLog sightings = new PeerIdentityLog();
+  private final PeerIdentityLog identityLog = new PeerIdentityLog();
   private volatile @Nullable About about;
-  private volatile @Nullable Digest beyond;
-  private final AtomicLong repeated = new AtomicLong();
+  private volatile @Nullable Digest transitDigest;
+  private final AtomicLong retries = new AtomicLong();
   private final AtomicLong hedged = new AtomicLong();
   private final AtomicLong connects = new AtomicLong();
   private final Hedging hedging = new Hedging();
@@ -78,107 +78,107 @@ public final class PeerTracker {
   private volatile @Nullable Copied copied;
   private volatile PeerView view;
   private volatile String endpoint = "";
-  private volatile String trouble = "not connected yet";
-  private final WarningThrottle troubles = new WarningThrottle();
-  private volatile long heardNanos;
-  private volatile boolean heard;
+  private volatile String lastError = "not connected yet";
+  private final WarningThrottle warnings = new WarningThrottle();
+  private volatile long lastContactNanos;
+  private volatile boolean contacted;
   private volatile int protocol;
 
   private final Silence silence = new Silence();
 
   private volatile Supplier<@Nullable Passed> push = () -> null;
-  private volatile Supplier<String> taker = () -> "";
+  private volatile Supplier<String> receiverIdentity = () -> "";
   private volatile Supplier<@Nullable Passed> pull = () -> null;
   private volatile @Nullable OverflowTarget overflow;
   private volatile Supplier<@Nullable Overflowing> overflowed = () -> null;
 
   /**
-   * @param links connections held open because one of the two cannot be called
+   * @param tunnelCount supplies the number of open reverse tunnel connections
    */
-  public PeerTracker(FederationSettings.Peer peer, IntSupplier links) {
+  public PeerTracker(FederationSettings.Peer peer, IntSupplier tunnelCount) {
     this.peer = peer;
-    this.links = links;
+    this.tunnelCount = tunnelCount;
     this.view = new PeerView(peer.cluster(), null, 0, 0);
   }
 
-  /** What others may be told of its holdings; null: nothing is known. */
-  public @Nullable Digest beyond() {
-    Digest less = beyond;
-    return less == null ? view.digest() : less;
+  /** The peer's digest that may be advertised to third clusters; null if none has arrived. */
+  public @Nullable Digest transitDigest() {
+    Digest restricted = transitDigest;
+    return restricted == null ? view.digest() : restricted;
   }
 
-  /** Who was met under this name. */
-  public PeerIdentityLog sightings() {
-    return sightings;
+  public PeerIdentityLog identityLog() {
+    return identityLog;
   }
 
-  /** Records the protocol version that its digest stream has negotiated. */
+  /** Records the protocol version that the peer's digest stream has negotiated. */
   public void negotiated(int version) {
     protocol = version;
   }
 
   /**
-   * Whether it may apply the quality checks and the dictionary of an older release. The rows of a
-   * 2018 cluster are checked here.
+   * Whether the peer may apply the quality checks and the dictionary of an older release. The rows
+   * of a 2018 cluster are checked here.
    */
   public boolean hasOlderRules() {
     return peer.dial() != Dial.CONTRACT && protocol < CHECKS_PROTOCOL;
   }
 
-  /** Whether its release is known to have no records and rules of stations. */
+  /** Whether the peer's release is known to have no records and rules of stations. */
   public boolean lacksEdits() {
     int version = protocol;
     return peer.dial() == Dial.CONTRACT || (version > 0 && version < EDITS_PROTOCOL);
   }
 
-  /** Whether it may forward queries to other clusters without saying what their rules are to do. */
+  /** Whether the peer may be a hub of an older release, which drops a query's rule mode. */
   public boolean mayBeOlderHub() {
-    PeerView now = view;
+    PeerView current = view;
     return peer.dial() != Dial.CONTRACT
         && protocol < EDITS_PROTOCOL
-        && (now.digest() == null || !now.behind().isEmpty());
+        && (current.digest() == null || !current.behind().isEmpty());
   }
 
-  /** What the peer says of itself; null: nothing yet. */
+  /** The identity that the peer last announced; null before the first announcement. */
   public @Nullable About about() {
     return about;
   }
 
-  /** The peer has said something of itself, at the endpoint that is called. */
-  public void said(About news, String at, long nowNanos) {
-    about = news;
-    sightings.met(news, at, nowNanos);
+  /** Records the identity that the peer announced at an endpoint. */
+  public void onIdentity(About announced, String address, long nowNanos) {
+    about = announced;
+    identityLog.recordIdentity(announced, address, nowNanos);
   }
 
   /**
-   * Rows are passed on to it: tells how far it has them.
+   * Registers the status suppliers of push replication to the peer.
    *
-   * @param identity of the cluster that this is true of
+   * @param identity supplies the identity of the peer incarnation to which the status refers
    */
-  public void pushed(
+  public void registerPush(
       Supplier<@Nullable Passed> state, Supplier<String> identity, Supplier<List<DaysPart>> gaps) {
     pushGaps = gaps;
     push = state;
-    taker = identity;
+    receiverIdentity = identity;
   }
 
-  /** Rows are fetched from it: tells how far that is. */
-  public void pulled(Supplier<@Nullable Passed> state, Supplier<@Nullable Copied> mirror) {
+  /** Registers the status suppliers of pull replication from the peer. */
+  public void registerPull(Supplier<@Nullable Passed> state, Supplier<@Nullable Copied> mirror) {
     pullMirror = mirror;
     pull = state;
   }
 
   /**
-   * Puts may go to it for which there is no room here.
+   * Registers the peer's overflow target, which is null if overflow to it is disabled.
    *
-   * @param state tells of those and of earlier ones; null: there were none
+   * @param state supplies the status of current and past overflow, or null if there is none
    */
-  public void overflows(@Nullable OverflowTarget way, Supplier<@Nullable Overflowing> state) {
-    overflow = way;
+  public void registerOverflow(
+      @Nullable OverflowTarget target, Supplier<@Nullable Overflowing> state) {
+    overflow = target;
     overflowed = state;
   }
 
-  /** Takes puts to it for which there is no room here; null: none go there. */
+  /** The target that redirects puts to the peer; null if overflow to it is disabled. */
   public @Nullable OverflowTarget overflow() {
     return overflow;
   }
@@ -200,22 +200,22 @@ public final class PeerTracker {
   }
 
   /**
-   * The peer has told what it holds.
+   * Applies a digest update from the peer.
    *
-   * @param confirmedNanos when it has found that to be so
+   * @param confirmedNanos when the peer confirmed the update's version, on this node's clock
    */
-  public synchronized void told(Told told, long confirmedNanos, long nowNanos) {
-    beyond = told.beyond();
+  public synchronized void onDigest(Told update, long confirmedNanos, long nowNanos) {
+    transitDigest = update.beyond();
 
-    copied = told.copied();
-    var behind = new ArrayList<Behind>();
-    var abouts = new HashMap<String, About>();
-    for (Reachable other : told.reachable()) {
-      About said = other.about();
-      if (said != null) {
-        abouts.put(other.cluster(), said);
+    copied = update.copied();
+    var downstream = new ArrayList<Behind>();
+    var identities = new HashMap<String, About>();
+    for (Reachable other : update.reachable()) {
+      About announced = other.about();
+      if (announced != null) {
+        identities.put(other.cluster(), announced);
       }
-      behind.add(
+      downstream.add(
           new Behind(
               other.hops(),
               new PeerView(
@@ -226,23 +226,28 @@ public final class PeerTracker {
     }
     view =
         new PeerView(
-            peer.cluster(), told.digest(), told.version(), confirmedNanos, List.copyOf(behind));
-    sightings.behind(told.reachable().stream().map(Reachable::cluster).toList(), abouts);
-    well(nowNanos);
+            peer.cluster(),
+            update.digest(),
+            update.version(),
+            confirmedNanos,
+            List.copyOf(downstream));
+    identityLog.downstream(
+        update.reachable().stream().map(Reachable::cluster).toList(), identities);
+    markHealthy(nowNanos);
   }
 
-  private synchronized void well(long nowNanos) {
-    heardNanos = nowNanos;
-    heard = true;
-    trouble = "";
+  private synchronized void markHealthy(long nowNanos) {
+    lastContactNanos = nowNanos;
+    contacted = true;
+    lastError = "";
   }
 
   /**
-   * Whether its digest stream is open. If not, the peer may have restarted with other policies,
-   * which changes what it shares without changing its version.
+   * Whether the peer's digest stream is open. If not, the peer may have restarted with other
+   * policies, which changes what it shares without changing its version.
    */
   public boolean isStreaming() {
-    return trouble.isEmpty();
+    return lastError.isEmpty();
   }
 
   /** The push or pull by which this cluster has the peer's rows up to a version; null: neither. */
@@ -258,110 +263,112 @@ public final class PeerTracker {
     return pulled != null && pulled.commit() >= version ? pulled : null;
   }
 
-  /** Its digest could not be confirmed: its "no" does not count until the next one arrives. */
-  public synchronized void distrustDigest() {
-    PeerView known = view;
+  /** Marks an unconfirmed digest stale, so that it rules nothing out until the next update. */
+  public synchronized void markDigestStale() {
+    PeerView current = view;
     long expired = System.nanoTime() - PeerView.CONFIRMED_NANOS - 1;
     view =
         new PeerView(
-            known.peer(),
-            known.digest(),
-            known.version(),
-            Math.min(expired, known.confirmedNanos()),
-            known.behind());
+            current.peer(),
+            current.digest(),
+            current.version(),
+            Math.min(expired, current.confirmedNanos()),
+            current.behind());
   }
 
-  /** Whether it lacks rows of a day that are passed on to it. */
-  public boolean owes(Day day, DayEntry rows) {
-    Copied there = copiedThere();
-    return there != null
-        && rows.version() > there.commit()
-        && there.choice().has(day.epochDay(), rows.networks());
+  /** Whether a day has rows that match the push filter and that the peer has not acknowledged. */
+  public boolean hasUnpushedRows(Day day, DayEntry rows) {
+    Copied progress = pushProgress();
+    return progress != null
+        && rows.version() > progress.commit()
+        && progress.choice().has(day.epochDay(), rows.networks());
   }
 
-  /** What it has copies of, as far as it is known here; null: nothing is passed on to it. */
-  public @Nullable Copied copiedThere() {
+  /** The progress of push replication as this node knows it; null if nothing is pushed. */
+  public @Nullable Copied pushProgress() {
     Choice choice = peer.push();
     Passed reached = choice == null ? null : push.get();
     return choice == null || reached == null
         ? null
-        : new Copied(reached.commit(), choice, taker.get(), pushGaps.get());
+        : new Copied(reached.commit(), choice, receiverIdentity.get(), pushGaps.get());
   }
 
-  /** It says what it holds, at an endpoint; true when this is news. */
-  public synchronized boolean connected(String at) {
+  /** Records that the peer is connected at an endpoint; returns whether to log that. */
+  public synchronized boolean connected(String address) {
     if (endpoint.isEmpty()) {
       connects.incrementAndGet();
     }
-    endpoint = at;
-    return troubles.over();
+    endpoint = address;
+    return warnings.onRecovery();
   }
 
-  /** It answers, at an endpoint, though it cannot say what it holds. */
-  public void alive(String at, long nowNanos) {
-    connected(at);
-    well(nowNanos);
+  /** Records a successful health check of a legacy peer, which publishes no digest. */
+  public void alive(String address, long nowNanos) {
+    connected(address);
+    markHealthy(nowNanos);
   }
 
-  /** How often its digest stream has begun, as it does after every change of its policies. */
+  /**
+   * How often the digest stream has begun, as it does after every change of the peer's policies.
+   */
   public long connects() {
     return connects.get();
   }
 
-  /** What is wrong; empty when nothing is. */
-  public String trouble() {
-    return trouble;
+  /** The last error of the digest stream or health check; empty while the peer is healthy. */
+  public String lastError() {
+    return lastError;
   }
 
-  /** True when this is news: each of several endpoints may have a trouble of its own. */
-  public synchronized boolean troubled(String failure) {
+  /** Records a connection error; returns whether to log it. Endpoints may fail differently. */
+  public synchronized boolean recordError(String failure) {
     String text =
-        peer.dial() == Dial.IN && links.getAsInt() == 0
+        peer.dial() == Dial.IN && tunnelCount.getAsInt() == 0
             ? "it has no open reverse tunnel: it is expected to dial in"
             : failure;
     endpoint = "";
-    trouble = text;
+    lastError = text;
 
-    return troubles.began(text, System.nanoTime());
+    return warnings.onError(text, System.nanoTime());
   }
 
-  /** Whether one more query may go to the peer; if so, {@link #ended} follows. */
-  public boolean tryEnter() {
-    int most = peer.dial() == Dial.CONTRACT ? FOREIGN_QUERIES_MAX : QUERIES_MAX;
-    if (running.incrementAndGet() > most) {
+  /** Acquires a query slot if one is free; {@link #endQuery} or {@link #releaseQuery} frees it. */
+  public boolean tryAcquireQuery() {
+    int limit = peer.dial() == Dial.CONTRACT ? LEGACY_QUERIES_MAX : QUERIES_MAX;
+    if (running.incrementAndGet() > limit) {
       running.decrementAndGet();
       return false;
     }
     return true;
   }
 
-  /** Somebody waits for something to come of a query; {@link #waited} follows. */
-  public void waits() {
+  /** Records that a caller waits for a response; must be paired with {@link #endWait}. */
+  public void beginWait() {
     silence.waits(System.nanoTime());
   }
 
-  public void waited() {
+  public void endWait() {
     silence.waited();
   }
 
-  /** Something has come of a query. */
-  public void answered() {
+  /** Records progress of any query, which shows that the peer is not hung. */
+  public void onResponse() {
     silence.broken(System.nanoTime());
   }
 
   /**
-   * Somebody waited in vain, or has to: where that is so of all, nobody is to wait any more.
-   * Clusters of other make are slow, and blamed for what uses up their patience only.
+   * Opens the circuit if the peer is hung; called after a timeout or when no slot is free. Legacy
+   * peers are exempt because they are slow: only their failed calls count.
    */
-  public void waitedFor() {
-    long now = System.nanoTime();
-    if (peer.dial() != Dial.CONTRACT && silence.nanos(now) >= HUNG_NANOS) {
-      breaker.trip(now);
+  public void tripIfHung() {
+    long current = System.nanoTime();
+    if (peer.dial() != Dial.CONTRACT && silence.nanos(current) >= HUNG_NANOS) {
+      breaker.trip(current);
     }
   }
 
-  /** Whether one more object may come from the peer; if so, {@link #streamed} follows. */
-  public boolean tryStream() {
+  /** Acquires a slot for an object stream if one is free; {@link #releaseStream} frees it. */
+  public boolean tryAcquireStream() {
     if (streams.incrementAndGet() > STREAMS_MAX) {
       streams.decrementAndGet();
       return false;
@@ -369,84 +376,83 @@ public final class PeerTracker {
     return true;
   }
 
-  public void streamed() {
+  public void releaseStream() {
     streams.decrementAndGet();
   }
 
-  /** Whether the peer has nothing to answer. */
+  /** Whether no query or object stream is in flight. */
   public boolean isIdle() {
     return running.get() == 0 && streams.get() == 0;
   }
 
-  public void asked() {
-    asked.incrementAndGet();
+  public void countQuery() {
+    queries.incrementAndGet();
   }
 
-  /** Ends a call that is not counted as a query, in place of {@link #ended}. */
-  public void withdrawn() {
+  /** Releases a query slot without updating the statistics, in place of {@link #endQuery}. */
+  public void releaseQuery() {
     running.decrementAndGet();
   }
 
-  public void ended(long rowsTaken, boolean whole) {
+  public void endQuery(long rowsReceived, boolean complete) {
     running.decrementAndGet();
-    rows.addAndGet(rowsTaken);
-    if (!whole) {
+    rows.addAndGet(rowsReceived);
+    if (!complete) {
       failed.incrementAndGet();
-    } else if (rowsTaken == 0) {
-      inVain.incrementAndGet();
+    } else if (rowsReceived == 0) {
+      falsePositives.incrementAndGet();
     }
   }
 
-  /** How long it takes to begin an answer, and whether it may be asked twice. */
   public Hedging hedging() {
     return hedging;
   }
 
-  public void repeated() {
-    repeated.incrementAndGet();
+  public void countRetry() {
+    retries.incrementAndGet();
   }
 
-  public void hedged() {
+  public void countHedge() {
     hedged.incrementAndGet();
   }
 
-  public void avoided() {
-    avoided.incrementAndGet();
+  public void countSkipped() {
+    skipped.incrementAndGet();
   }
 
   public PeerState state(long nowNanos) {
-    PeerView now = view;
+    PeerView current = view;
     return new PeerState(
         peer.cluster(),
         peer.endpoints().stream().map(Object::toString).toList(),
         endpoint,
-        now.isCurrent(nowNanos),
-        trouble,
-        heard ? (nowNanos - heardNanos) / 1_000_000 : -1,
-        now.digest(),
+        current.isCurrent(nowNanos),
+        lastError,
+        contacted ? (nowNanos - lastContactNanos) / 1_000_000 : -1,
+        current.digest(),
         peer.dial().word(),
-        links.getAsInt(),
+        tunnelCount.getAsInt(),
         peer.added(),
         new Counts(
-            asked.get(),
-            avoided.get(),
-            inVain.get(),
+            queries.get(),
+            skipped.get(),
+            falsePositives.get(),
             failed.get(),
             rows.get(),
-            repeated.get(),
+            retries.get(),
             hedged.get()),
-        seen(now, nowNanos),
+        seen(current, nowNanos),
         push.get(),
         pull.get(),
         overflowed.get());
   }
 
-  private Seen seen(PeerView now, long nowNanos) {
+  private Seen seen(PeerView current, long nowNanos) {
     return new Seen(
         breaker.isOpen(),
-        now.digest() == null ? -1 : (nowNanos - now.confirmedNanos()) / 1_000_000,
-        sightings.clockAheadMicros() / 1_000,
-        now.behind().stream()
+        current.digest() == null ? -1 : (nowNanos - current.confirmedNanos()) / 1_000_000,
+        identityLog.clockAheadMicros() / 1_000,
+        current.behind().stream()
             .map(
                 other ->
                     new Reachable(

@@ -7,10 +7,10 @@ import org.mesohub.query.VersionRead;
 
 /** A row source in another cluster, with the outcomes of the clusters that it queried in turn. */
 public interface RemoteRowSource extends RowSource {
-  /** What came of clusters that the peer asked; complete at the end. */
-  List<PeerOutcome> others();
+  /** The outcomes of the clusters that the peer queried; complete once the stream has ended. */
+  List<PeerOutcome> downstreamOutcomes();
 
-  /** The context of a version read; null if the peer returns folded rows. */
+  /** The context of a version read; null if the peer returns resolved rows. */
   default VersionRead.@Nullable Context context() {
     return null;
   }

@@ -16,26 +16,26 @@ import org.mesohub.routing.NotedDays;
  */
 public final class ReplicatedDays {
   private final DaySetStore register;
-  private volatile Read last = new Read(null, NotedDays.NONE);
+  private volatile Decoded cached = new Decoded(null, NotedDays.NONE);
 
-  private record Read(Registers.@Nullable Value from, NotedDays days) {}
+  private record Decoded(Registers.@Nullable Value value, NotedDays days) {}
 
   public ReplicatedDays(LocalCommits commits) {
     this.register = new DaySetStore(commits, NotedDays.COPIES);
   }
 
-  /** As this node has it. */
+  /** The replicated days and networks, as this node has applied them. */
   public NotedDays now() {
-    Registers.Value from = register.value();
-    Read known = last;
-    if (from == null || !from.equals(known.from)) {
-      known = new Read(from, DaySetStore.read(from));
-      last = known;
+    Registers.Value value = register.value();
+    Decoded current = cached;
+    if (value == null || !value.equals(current.value)) {
+      current = new Decoded(value, DaySetStore.read(value));
+      cached = current;
     }
-    return known.days;
+    return current.days;
   }
 
-  /** Notes rows that are about to be stored; blocks. Fails as UNAVAILABLE. */
+  /** Records the days and networks of rows before they are stored. Blocks; fails as UNAVAILABLE. */
   public void add(ObservationBatch rows) {
     var days = new TreeMap<Integer, SortedSet<String>>();
     DaySetStore.add(rows, days);

@@ -17,6 +17,6 @@ public interface RowSource {
   /** The next batch; null at the end. */
   Future<@Nullable AnswerBatch> next();
 
-  /** Stops and lets go of everything; idempotent. */
+  /** Cancels the stream and releases its resources. Idempotent. */
   void close();
 }

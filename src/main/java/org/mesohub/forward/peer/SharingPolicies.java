@@ -36,91 +36,92 @@ import org.mesohub.routing.Sharing;
 public final class SharingPolicies implements PassedPolicies {
 
   private final FederationSettings settings;
-  private final Supplier<List<PeerTracker>> books;
+  private final Supplier<List<PeerTracker>> trackers;
   private final LocalCommits commits;
-  private volatile Read last = new Read(new TreeMap<>(), Map.of());
+  private volatile Decoded cached = new Decoded(new TreeMap<>(), Map.of());
 
   /**
-   * What others allow.
+   * A snapshot of the registers, with the policies of the replication sources.
    *
-   * @param closed by register
+   * @param closed the decoded policies, by register name
    */
-  private record Read(SortedMap<String, Registers.Value> from, Map<String, Sharing> closed) {}
+  private record Decoded(SortedMap<String, Registers.Value> from, Map<String, Sharing> closed) {}
 
   public SharingPolicies(
-      FederationSettings settings, Supplier<List<PeerTracker>> books, LocalCommits commits) {
+      FederationSettings settings, Supplier<List<PeerTracker>> trackers, LocalCommits commits) {
     this.settings = settings;
-    this.books = books;
+    this.trackers = trackers;
     this.commits = commits;
   }
 
-  /** As they are now. */
+  /** The effective policy for the current peers. */
   public Sharing now() {
-    return among(books.get().stream().map(PeerTracker::cluster).toList(), "");
+    return effective(trackers.get().stream().map(PeerTracker::cluster).toList(), "");
   }
 
   /**
-   * The same with a peer that may only just be met, but for what that one allows itself: told that,
-   * two that give each other rows of a network could never open it again.
+   * The policy to send to a peer, which may still be connecting. It omits that peer's own
+   * restrictions, or two clusters that replicate a network to each other could never lift one.
    */
   @Override
   public Sharing toldTo(String peer) {
-    return among(
-        Stream.concat(Stream.of(peer), books.get().stream().map(PeerTracker::cluster)).toList(),
+    return effective(
+        Stream.concat(Stream.of(peer), trackers.get().stream().map(PeerTracker::cluster)).toList(),
         peer);
   }
 
   /**
-   * @param but a cluster whose word does not count
+   * @param ignoredSource the replication source whose policy is left out; empty for none
    */
-  private Sharing among(Collection<String> peers, String but) {
+  private Sharing effective(Collection<String> peers, String ignoredSource) {
     Sharing allowed = settings.closed().isEmpty() ? Sharing.OPEN : settings.sharing(peers);
-    for (var others : closed().entrySet()) {
-      if (!others.getKey().equals(Sharing.CLOSED + but)) {
-        allowed = allowed.and(others.getValue());
+    for (var source : sourcePolicies().entrySet()) {
+      if (!source.getKey().equals(Sharing.CLOSED + ignoredSource)) {
+        allowed = allowed.and(source.getValue());
       }
     }
     return allowed;
   }
 
-  private Map<String, Sharing> closed() {
+  private Map<String, Sharing> sourcePolicies() {
     SortedMap<String, Registers.Value> from =
         commits.now().registers().startingWith(Sharing.CLOSED);
-    Read known = last;
-    if (!known.from.equals(from)) {
+    Decoded stored = cached;
+    if (!stored.from.equals(from)) {
       var closed = new HashMap<String, Sharing>();
       from.forEach((register, value) -> closed.put(register, Sharing.of(text(value))));
-      known = new Read(new TreeMap<>(from), Map.copyOf(closed));
-      last = known;
+      stored = new Decoded(new TreeMap<>(from), Map.copyOf(closed));
+      cached = stored;
     }
-    return known.closed;
+    return stored.closed;
   }
 
   private static String text(Registers.@Nullable Value value) {
     return value == null ? "" : value.bytes().toString(StandardCharsets.UTF_8);
   }
 
-  /** Notes what a cluster allows of rows that it gives, before they are stored; blocks. */
+  /** Records a source's policy for replicated rows, before they are stored. Blocks. */
   public void keep(String from, ObservationBatch rows, Sharing allowed) {
     var networks = new TreeSet<String>();
     rows.stations().stream().map(StationKey::network).forEach(networks::add);
-    keepGiven(from, networks, allowed);
+    recordReplicated(from, networks, allowed);
   }
 
   /** Records that a cluster replicates some networks, and their policies; blocks. */
-  public void keepGiven(String from, Collection<String> networks, Sharing allowed) {
-    note(
+  public void recordReplicated(String from, Collection<String> networks, Sharing allowed) {
+    updateRegister(
         Sharing.GIVEN + from,
-        known -> {
+        stored -> {
           var all = new TreeSet<>(networks);
-          known.lines().forEach(all::add);
+          stored.lines().forEach(all::add);
           return String.join("\n", all);
         });
     keep(from, networks, allowed);
   }
 
   private void keep(String from, Collection<String> networks, Sharing allowed) {
-    note(Sharing.CLOSED + from, known -> Sharing.of(known).with(networks, allowed).toText());
+    updateRegister(
+        Sharing.CLOSED + from, stored -> Sharing.of(stored).with(networks, allowed).toText());
   }
 
   @Override
@@ -131,31 +132,31 @@ public final class SharingPolicies implements PassedPolicies {
           Reason.FORBIDDEN,
           caller + " cannot set the access policy of rows replicated from " + from);
     }
-    SortedSet<String> given = given(from);
-    var known = new TreeSet<>(networks);
-    known.retainAll(given);
-    keep(from, known, allowed);
-    return given;
+    SortedSet<String> replicated = replicatedNetworks(from);
+    var stored = new TreeSet<>(networks);
+    stored.retainAll(replicated);
+    keep(from, stored, allowed);
+    return replicated;
   }
 
-  /** Networks that a cluster has given rows of. */
-  public SortedSet<String> given(String from) {
+  /** The networks that a cluster has replicated to this one. */
+  public SortedSet<String> replicatedNetworks(String from) {
     Registers registers = commits.now().registers();
-    var given =
+    var replicated =
         new TreeSet<>(Sharing.of(text(registers.get(Sharing.CLOSED + from))).closed().keySet());
-    text(registers.get(Sharing.GIVEN + from)).lines().forEach(given::add);
-    return given;
+    text(registers.get(Sharing.GIVEN + from)).lines().forEach(replicated::add);
+    return replicated;
   }
 
-  /** Changes a register, which costs an entry of the log when that is news. */
-  private void note(String register, UnaryOperator<String> change) {
+  /** Updates a register, which costs a log entry only if its value changes. */
+  private void updateRegister(String register, UnaryOperator<String> change) {
     boolean written =
         Optimistic.retry(
             () -> {
               Registers.Value before = commits.now().registers().get(register);
-              String known = text(before);
-              String next = change.apply(known);
-              return next.equals(known)
+              String stored = text(before);
+              String next = change.apply(stored);
+              return next.equals(stored)
                   || commits.set(
                       register,
                       before == null ? 0 : before.version(),
@@ -171,15 +172,15 @@ public final class SharingPolicies implements PassedPolicies {
    * Whether a pull cursor was advanced under the policies that apply to its cluster now. If not, it
    * may have passed rows that were withheld then. Blocks.
    */
-  public boolean isCursorValid(String puller, PassCursor at, SortedSet<String> denied) {
+  public boolean isCursorValid(String puller, PassCursor cursor, SortedSet<String> denied) {
     String register = "pull-policy/" + puller;
     String current =
         denied.isEmpty() ? "" : PassCursor.ChoiceId.of(Choice.ALL.without(denied)).toString();
     if (!commits.leads()) {
       return true;
     }
-    if (!at.isBegun()) {
-      note(register, before -> current);
+    if (!cursor.isBegun()) {
+      updateRegister(register, before -> current);
     }
     return current.equals(text(commits.now().registers().get(register)));
   }
@@ -188,24 +189,24 @@ public final class SharingPolicies implements PassedPolicies {
   public Stream<String> networksOfDeletions() {
     return commits.now().tombstones().stream()
         .flatMap(
-            one ->
+            tombstone ->
                 Stream.concat(
-                    one.networks().stream(),
-                    one.stations().stream().map(StationSelector::network)));
+                    tombstone.networks().stream(),
+                    tombstone.stations().stream().map(StationSelector::network)));
   }
 
-  /** Networks that a peer is not told. */
+  /** The networks that a peer may not read. */
   public SortedSet<String> closedTo(String peer) {
-    return among(List.of(peer), "").denied(List.of(peer));
+    return effective(List.of(peer), "").denied(List.of(peer));
   }
 
   /**
-   * Networks that are kept from whoever calls by this name.
+   * The networks that the caller with this name may not read.
    *
-   * @param client whether it says that it is no cluster; a peer is not believed that
+   * @param client whether the caller claims not to be a cluster; ignored if a peer has its name
    */
   public SortedSet<String> closedTo(String name, boolean client) {
-    return client && books.get().stream().noneMatch(book -> book.cluster().equals(name))
+    return client && trackers.get().stream().noneMatch(tracker -> tracker.cluster().equals(name))
         ? Collections.emptySortedSet()
         : now().denied(List.of(name));
   }

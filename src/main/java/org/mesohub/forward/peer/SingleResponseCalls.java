@@ -20,7 +20,7 @@ import org.mesohub.forward.FederationSettings.Endpoint;
 
 /** Makes unary and client-streaming calls to another cluster, for threads that may block. */
 public final class SingleResponseCalls {
-  /** Longest time of a call: a commit there may wait for others. */
+  /** Timeout of a call; long, because a commit at the peer may queue behind others. */
   private static final long CALL_MS = 30_000;
 
   private final Vertx vertx;
@@ -33,10 +33,10 @@ public final class SingleResponseCalls {
     this.client = client;
   }
 
-  /** Does some work where these calls are made. */
-  public <T> Future<T> on(Supplier<Future<T>> work) {
+  /** Runs an operation on the context of these calls. */
+  public <T> Future<T> onContext(Supplier<Future<T>> work) {
     Promise<T> done = Promise.promise();
-    context.runOnContext(turn -> work.get().onComplete(done));
+    context.runOnContext(unused -> work.get().onComplete(done));
     return done.future();
   }
 
@@ -51,74 +51,74 @@ public final class SingleResponseCalls {
    * @param messages at least one
    */
   public <Q, R> Future<R> begin(ServiceMethod<R, Q> method, List<Q> messages) {
-    Promise<R> answer = Promise.promise();
+    Promise<R> result = Promise.promise();
     var opened = new AtomicReference<@Nullable GrpcClientRequest<Q, R>>();
     context.runOnContext(
-        turn -> {
-          Endpoint at = client.endpoint();
+        unused -> {
+          Endpoint endpoint = client.endpoint();
           long timer =
               vertx.setTimer(
                   CALL_MS,
-                  late -> {
+                  timeoutId -> {
                     GrpcClientRequest<Q, R> request = opened.get();
-                    if (answer.tryFail(
+                    if (result.tryFail(
                         new PeerFailure(
                             State.TIMEOUT, "it has not responded for " + CALL_MS + " ms"))) {
-                      client.giveUp(at);
+                      client.abandon(endpoint);
                       if (request != null) {
                         request.cancel();
                       }
                     }
                   });
-          answer.future().onComplete(done -> vertx.cancelTimer(timer));
+          result.future().onComplete(done -> vertx.cancelTimer(timer));
           client
               .<Q, R>open(method)
               .onSuccess(
                   request -> {
                     opened.set(request);
-                    if (answer.future().isComplete()) {
+                    if (result.future().isComplete()) {
                       request.cancel();
                       return;
                     }
                     request.timeout(CALL_MS, TimeUnit.MILLISECONDS);
                     request
                         .response()
-                        .onSuccess(response -> listen(response, answer))
-                        .onFailure(e -> answer.tryFail(PeerClient.failure(e)));
+                        .onSuccess(response -> listen(response, result))
+                        .onFailure(e -> result.tryFail(PeerClient.failure(e)));
                     int last = messages.size() - 1;
                     messages.subList(0, last).forEach(request::write);
                     request.end(messages.get(last));
                   })
-              .onFailure(e -> answer.tryFail(PeerClient.failure(e)));
+              .onFailure(e -> result.tryFail(PeerClient.failure(e)));
         });
-    return answer.future();
+    return result.future();
   }
 
-  private static <Q, R> void listen(GrpcClientResponse<Q, R> response, Promise<R> answer) {
-    var only = new AtomicReference<@Nullable R>();
-    response.handler(only::set);
-    response.exceptionHandler(e -> answer.tryFail(PeerClient.failure(e)));
+  private static <Q, R> void listen(GrpcClientResponse<Q, R> response, Promise<R> result) {
+    var received = new AtomicReference<@Nullable R>();
+    response.handler(received::set);
+    response.exceptionHandler(e -> result.tryFail(PeerClient.failure(e)));
     response.errorHandler(
-        error -> answer.tryFail(new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
+        error -> result.tryFail(new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
     response.endHandler(
         end -> {
           PeerFailure failure = PeerClient.failure(response);
-          R message = only.get();
+          R message = received.get();
           if (failure != null) {
-            answer.tryFail(failure);
+            result.tryFail(failure);
           } else if (message == null) {
-            answer.tryFail(new PeerFailure(State.REFUSED, "its response is empty"));
+            result.tryFail(new PeerFailure(State.REFUSED, "its response is empty"));
           } else {
-            answer.tryComplete(message);
+            result.tryComplete(message);
           }
         });
   }
 
-  /** Waits for an answer; whatever a call fails with is thrown. */
+  /** Blocks for the result of a call, and rethrows its failure. */
   public static <T> T await(Future<T> future) throws InterruptedException {
-    CompletableFuture<T> answer = future.toCompletionStage().toCompletableFuture();
+    CompletableFuture<T> result = future.toCompletionStage().toCompletableFuture();
     try {
-      return answer.get(2 * CALL_MS, TimeUnit.MILLISECONDS);
+      return result.get(2 * CALL_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException cause
           ? cause

@@ -8,51 +8,50 @@ import org.mesohub.api.PeerOutcome.State;
 
 /**
  * A cumulative timeout for one peer: all waits together stay within the budget, and none passes the
- * deadline. Wanted rows refill part of it, so a long response may take its time but a trickle may
- * not. Only waiting counts, not processing. Confined to one context.
+ * deadline. Requested rows refill part of it, so a long response may take its time but a trickle
+ * may not. Only waiting counts, not processing. Confined to one context.
  */
 public final class WaitBudget {
-  /** What {@link #millisUntilDeadline} gives when there is none. */
+  /** The result of {@link #millisUntilDeadline} if there is no deadline. */
   public static final long NO_DEADLINE = Long.MAX_VALUE;
 
   /**
-   * Left for the way back, so that an answer comes before the client's deadline: a tenth of the
-   * time, within these bounds. A hub has less time than who asks it, and so tells what it has.
+   * Lower bound of the margin reserved for responding before the client's deadline, which is a
+   * tenth of the remaining time. A hub thus times out before its caller, with a partial result.
    */
   private static final long MARGIN_NANOS_MIN = 50_000_000L;
 
   private static final long MARGIN_NANOS_MAX = 250_000_000L;
 
-  /** Whoever sends nothing for so long is to blame, however short the client's deadline was. */
-  private static final long SILENT_NANOS = 2_000_000_000L;
+  /** A timeout after a wait this long counts against the peer, even if the deadline caused it. */
+  private static final long PEER_FAULT_NANOS = 2_000_000_000L;
 
-  /** What a row makes good for: who sends a hundred a second is waited for without end. */
-  private static final long ROW_NANOS = 10_000_000L;
+  /** The time refunded per row: a peer that sends 100 rows a second never exhausts the budget. */
+  private static final long ROW_CREDIT_NANOS = 10_000_000L;
 
   private final Vertx vertx;
 
-  /** When all must be here; Long.MAX_VALUE: whenever. */
+  /** The client's deadline less the margin; Long.MAX_VALUE for none. */
   private final long untilNanos;
 
-  private final long mostNanos;
-  private long leftNanos;
+  private final long capacityNanos;
+  private long remainingNanos;
 
   /**
-   * @param deadlineNanos of the client, on the clock of {@link System#nanoTime}; Long.MAX_VALUE:
-   *     none
+   * @param deadlineNanos the client's deadline by {@link System#nanoTime}; Long.MAX_VALUE for none
    */
-  public WaitBudget(Vertx vertx, Duration patience, long deadlineNanos) {
+  public WaitBudget(Vertx vertx, Duration timeout, long deadlineNanos) {
     this(
         vertx,
-        patience.toNanos(),
-        patience.toNanos(),
+        timeout.toNanos(),
+        timeout.toNanos(),
         deadlineNanos == Long.MAX_VALUE ? Long.MAX_VALUE : deadlineNanos - margin(deadlineNanos));
   }
 
-  private WaitBudget(Vertx vertx, long mostNanos, long leftNanos, long untilNanos) {
+  private WaitBudget(Vertx vertx, long capacityNanos, long remainingNanos, long untilNanos) {
     this.vertx = vertx;
-    this.mostNanos = mostNanos;
-    this.leftNanos = leftNanos;
+    this.capacityNanos = capacityNanos;
+    this.remainingNanos = remainingNanos;
     this.untilNanos = untilNanos;
   }
 
@@ -61,58 +60,60 @@ public final class WaitBudget {
     return Math.max(MARGIN_NANOS_MIN, Math.min(tenth, MARGIN_NANOS_MAX));
   }
 
-  /** As much as is left of this one, for waits beside its own. */
-  public WaitBudget rest() {
-    return new WaitBudget(vertx, mostNanos, leftNanos, untilNanos);
+  /** Returns an independent budget that starts with the remaining time of this one. */
+  public WaitBudget fork() {
+    return new WaitBudget(vertx, capacityNanos, remainingNanos, untilNanos);
   }
 
   private long untilDeadlineNanos() {
     return untilNanos == Long.MAX_VALUE ? Long.MAX_VALUE : untilNanos - System.nanoTime();
   }
 
-  /** What is left for the peer, at least 1; {@link #NO_DEADLINE}: as long as it likes. */
+  /** The timeout to send to the peer, at least 1; {@link #NO_DEADLINE} if there is no deadline. */
   public long millisUntilDeadline() {
     long nanos = untilDeadlineNanos();
     return nanos == Long.MAX_VALUE ? NO_DEADLINE : Math.max(1, nanos / 1_000_000);
   }
 
-  /** Whether there is time to ask at all. */
-  public boolean isOver() {
-    return leftNanos <= 0 || untilDeadlineNanos() <= 0;
+  /** Whether the budget is used up or the deadline has passed. */
+  public boolean isExhausted() {
+    return remainingNanos <= 0 || untilDeadlineNanos() <= 0;
   }
 
-  /** Takes something of the time that is left; whether there still is some. */
+  /** Charges time to the budget; returns whether any time remains. */
   public boolean spend(long nanos) {
-    leftNanos -= nanos;
-    return !isOver();
+    remainingNanos -= nanos;
+    return !isExhausted();
   }
 
-  /** Rows came that were wanted: more time is left, though never more than at first. */
-  public void came(int rows) {
-    leftNanos = Math.min(mostNanos, leftNanos + rows * ROW_NANOS);
+  /** Refunds time for requested rows that have arrived, up to the initial budget. */
+  public void creditRows(int rows) {
+    remainingNanos = Math.min(capacityNanos, remainingNanos + rows * ROW_CREDIT_NANOS);
   }
 
-  /** The same future, given up when there is no more time; on this context. */
-  public <T> Future<T> await(Future<T> future, String what) {
+  /** Charges the wait for a future, and fails as TIMEOUT when the budget or deadline is reached. */
+  public <T> Future<T> await(Future<T> future, String description) {
     if (future.isComplete()) {
       return future;
     }
     long began = System.nanoTime();
-    long limit = Math.min(leftNanos, untilDeadlineNanos());
-    boolean own = leftNanos <= untilDeadlineNanos() || limit >= SILENT_NANOS;
+    long limit = Math.min(remainingNanos, untilDeadlineNanos());
+    boolean peerFault = remainingNanos <= untilDeadlineNanos() || limit >= PEER_FAULT_NANOS;
     Promise<T> promise = Promise.promise();
     long timer =
         vertx.setTimer(
             Math.max(1, limit / 1_000_000),
-            late ->
-                promise.tryFail(new PeerFailure(State.TIMEOUT, what + " before the timeout", own)));
+            timeoutId ->
+                promise.tryFail(
+                    new PeerFailure(
+                        State.TIMEOUT, description + " before the timeout", peerFault)));
     future.onComplete(promise::tryComplete, e -> promise.tryFail(PeerClient.failure(e)));
     return promise
         .future()
         .andThen(
             done -> {
               vertx.cancelTimer(timer);
-              leftNanos -= System.nanoTime() - began;
+              remainingNanos -= System.nanoTime() - began;
             });
   }
 }

@@ -10,37 +10,37 @@ import java.util.Set;
  * minute if it flaps; errors with ever-changing text a few times a minute. Not thread-safe.
  */
 final class WarningThrottle {
-  /** Troubles that are told of in a minute; more are variations of these. */
-  static final int TOLD_MAX = 8;
+  /** Maximum distinct errors logged per minute or outage; more are presumed to be variants. */
+  static final int LOGGED_MAX = 8;
 
-  static final long AGAIN_NANOS = 60_000_000_000L;
+  static final long WINDOW_NANOS = 60_000_000_000L;
 
-  /** Told of, and not over. */
-  private final Set<String> lasting = new HashSet<>();
+  /** The errors logged since the last recovery. */
+  private final Set<String> active = new HashSet<>();
 
-  /** Text → when it was last told, within the last minute. */
-  private final Map<String, Long> told = new HashMap<>();
+  /** When each error was last logged, within the last minute. */
+  private final Map<String, Long> loggedNanos = new HashMap<>();
 
-  private boolean known;
+  private boolean everHealthy;
 
-  /** Whether to tell of what is wrong; what is not told now may be at the next try. */
-  boolean began(String text, long nowNanos) {
-    told.values().removeIf(before -> nowNanos - before >= AGAIN_NANOS);
-    if (lasting.contains(text)
-        || told.containsKey(text)
-        || Math.max(lasting.size(), told.size()) >= TOLD_MAX) {
+  /** Returns whether to log an error. A suppressed one may be logged when it recurs. */
+  boolean onError(String text, long nowNanos) {
+    loggedNanos.values().removeIf(before -> nowNanos - before >= WINDOW_NANOS);
+    if (active.contains(text)
+        || loggedNanos.containsKey(text)
+        || Math.max(active.size(), loggedNanos.size()) >= LOGGED_MAX) {
       return false;
     }
-    lasting.add(text);
-    told.put(text, nowNanos);
+    active.add(text);
+    loggedNanos.put(text, nowNanos);
     return true;
   }
 
-  /** Whether to tell that all is well: at first, and after troubles that were told. */
-  boolean over() {
-    boolean news = !known || !lasting.isEmpty();
-    known = true;
-    lasting.clear();
-    return news;
+  /** Returns whether to log a success: the first one, and the first after a logged error. */
+  boolean onRecovery() {
+    boolean shouldLog = !everHealthy || !active.isEmpty();
+    everHealthy = true;
+    active.clear();
+    return shouldLog;
   }
 }

@@ -38,7 +38,7 @@ record EditUnion(
     Ledger union,
     Map<String, Days> disputed) {
   /**
-   * What one cluster has.
+   * The holdings and edits of one cluster.
    *
    * @param holdings by epoch day, the networks of which it may have rows; null for any
    */
@@ -50,7 +50,7 @@ record EditUnion(
     }
   }
 
-  /** Before any query is known. */
+  /** The initial, empty union, before any query is known. */
   static EditUnion of(Ledger local, @Nullable Function<Query, List<Edit>> moves) {
     return new EditUnion(local, moves, Ledger.EMPTY, Map.of());
   }
@@ -68,20 +68,20 @@ record EditUnion(
     var all = new ArrayList<>(union.all());
     peers.forEach(peer -> peer.edits.stream().filter(accepted).forEach(all::add));
     Query named = QueryEdits.withStoredIds(query, new Ledger(all).renames());
-    var own = new ArrayList<>(QueryEdits.of(local, named));
+    var localEdits = new ArrayList<>(QueryEdits.of(local, named));
     if (moves != null) {
-      own.addAll(moves.apply(named));
+      localEdits.addAll(moves.apply(named));
     }
-    all.addAll(own);
+    all.addAll(localEdits);
     var next = new Ledger(all);
     var days = new HashMap<>(disputed);
-    Stream.concat(Stream.of(new Report(localHoldings, own)), peers.stream())
+    Stream.concat(Stream.of(new Report(localHoldings, localEdits)), peers.stream())
         .forEach(
             report ->
                 differences(next, new Ledger(report.edits))
                     .map(EditUnion::days)
                     .filter(report::mayHold)
-                    .forEach(some -> add(days, some)));
+                    .forEach(affected -> add(days, affected)));
     return new EditUnion(local, moves, next, days);
   }
 
@@ -110,8 +110,8 @@ record EditUnion(
   }
 
   /**
-   * Where no cluster may filter versions: they are tested only after the ids of a station are
-   * merged.
+   * The days on which no cluster may filter versions: they are tested only after the ids of a
+   * station are merged.
    */
   Collection<Days> unfiltered() {
     var days = new TreeMap<>(disputed);

@@ -132,7 +132,7 @@ public final class FanOut {
         plan.shares().stream()
             .map(share -> new EditUnion.Report(share.networksByDay(), List.of()))
             .toList();
-    return informed(request, plan, unknown)
+    return withReportedEdits(request, plan, unknown)
         .compose(
             known ->
                 prepare(request, known, known.part(request.query(), request.order()), Pass.FIRST));
@@ -150,7 +150,7 @@ public final class FanOut {
     static final Pass ESTIMATE = new Pass(false, -1);
   }
 
-  private Future<FanOutPlan> informed(
+  private Future<FanOutPlan> withReportedEdits(
       Request request, FanOutPlan plan, List<EditUnion.Report> reports) {
     return plan.edits().moves() == null
             && reports.stream().allMatch(report -> report.edits().isEmpty())
@@ -223,7 +223,7 @@ public final class FanOut {
       Future<?> begun = Future.join(subqueries.stream().map(PeerSubquery::begin).toList());
       request.reach().whenGone().accept(cancel);
       return begun
-          .compose(started -> informed(request, plan, reports(plan, subqueries)))
+          .compose(started -> withReportedEdits(request, plan, reports(plan, subqueries)))
           .compose(
               known -> {
                 Query needed = pass.restarts < 0 ? part : needed(request, known, part);
@@ -256,7 +256,7 @@ public final class FanOut {
     return reports;
   }
 
-  /** What each cluster has to run, now that the edits of all are known. */
+  /** The query that each cluster has to run, once the edits of all clusters are known. */
   private static Query needed(Request request, FanOutPlan plan, Query part) {
     return part.versions() == null
         ? plan.part(request.query(), request.order())
@@ -404,7 +404,8 @@ public final class FanOut {
   }
 
   /**
-   * Without its edits, which the plan has, and its dated records of networks that are owned here.
+   * A peer's context without its edits, which the plan has, and without its dated records of
+   * networks that this cluster owns.
    */
   private VersionRead.@Nullable Context accepted(VersionRead.@Nullable Context context) {
     return context == null
@@ -509,7 +510,7 @@ public final class FanOut {
       PeerClient client = clients.apply(share.peer());
       var budget = new WaitBudget(vertx, request.timeout(), request.reach().deadlineNanos());
       if (!available.contains(share)) {
-        PeerProbe.tryNow(vertx, settings.cluster(), peer, client);
+        PeerProbe.probeIfDue(vertx, settings.cluster(), peer, client);
         subqueries.add(PeerSubquery.circuitOpen(peer));
       } else {
         String reason = skipReason(permitted.contains(share), budget);
@@ -519,7 +520,7 @@ public final class FanOut {
                     peer, new SubqueryAttempts(template, share, peer, client, budget))
                 : PeerSubquery.skipped(
                     peer,
-                    budget.isOver() ? State.TIMEOUT : State.REFUSED,
+                    budget.isExhausted() ? State.TIMEOUT : State.REFUSED,
                     "it was not queried: " + reason));
       }
     }
@@ -527,7 +528,7 @@ public final class FanOut {
   }
 
   private static @Nullable String skipReason(boolean permitted, WaitBudget budget) {
-    if (budget.isOver()) {
+    if (budget.isExhausted()) {
       return "the deadline had passed";
     }
     return permitted ? null : "the query has reached its forwarding limit";

@@ -60,7 +60,7 @@ public record FanOutPlan(
           Set.of(),
           "");
 
-  /** Takes time proportional to days and networks: do not call it on an event loop. */
+  /** Builds a plan, in time proportional to days and networks: do not call it on an event loop. */
   static FanOutPlan of(
       List<Share> shares,
       SortedMap<Integer, SortedSet<String>> local,
@@ -107,7 +107,7 @@ public record FanOutPlan(
         name);
   }
 
-  /** What each cluster runs for a query. */
+  /** The sub-query that each cluster runs: a version read if needed, else the query itself. */
   Query part(Query query, Order order) {
     return needsVersions(query, order) ? versions(query, order) : query;
   }
@@ -132,13 +132,13 @@ public record FanOutPlan(
   }
 
   /** The version read that each cluster runs for a query. */
-  Query versions(Query whole, Order order) {
+  Query versions(Query original, Order order) {
     // A hub leaves renames to the cluster that merges.
     Query query =
         portable(
-            whole.versions() == null
-                ? QueryEdits.withStoredIds(whole, edits.union().renames())
-                : whole);
+            original.versions() == null
+                ? QueryEdits.withStoredIds(original, edits.union().renames())
+                : original);
     if (order == Order.STATIONS || !query.selection().hasFilter()) {
       return query.asVersions(VersionRead.UNFILTERED);
     }

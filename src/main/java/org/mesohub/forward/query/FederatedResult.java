@@ -88,7 +88,7 @@ final class FederatedResult implements AnswerStream {
             .filter(PeerSubquery::isLeftToOthers)
             .map(PeerSubquery::cluster)
             .toList(),
-        subqueries.stream().flatMap(sub -> sub.others().stream()).toList(),
+        subqueries.stream().flatMap(sub -> sub.downstreamOutcomes().stream()).toList(),
         origin);
   }
 

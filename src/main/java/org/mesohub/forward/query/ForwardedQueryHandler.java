@@ -58,7 +58,7 @@ public final class ForwardedQueryHandler {
    *
    * @param forwarder queries this cluster's own peers, if it is a hub
    */
-  public Future<AnswerStream> answer(
+  public Future<AnswerStream> serve(
       RelayedQuery relayed,
       @Nullable String caller,
       Reach reach,
@@ -66,7 +66,7 @@ public final class ForwardedQueryHandler {
       OwnFilter filter) {
     Ticket ticket = guard.admit(relayed.ticket(), caller);
     List<DaysPart> parts = relayed.parts();
-    Visits.Verdict verdict = guard.visit(ticket, parts, reach.deadlineNanos());
+    Visits.Verdict verdict = guard.deduplicate(ticket, parts, reach.deadlineNanos());
     Order order = relayed.latest() ? Order.STATIONS : Order.KEYS;
     Query query =
         relayed.query().of(local.canonical(relayed.query().selection()), relayed.query().limit());
@@ -83,7 +83,7 @@ public final class ForwardedQueryHandler {
     SumGrid sums = relayed.sums();
     // The query covers what the caller wants from this cluster and from those behind it.
     boolean forwards = settings.transit() && verdict == Visits.Verdict.FIRST;
-    Duration patience = settings.patience(relayed.patienceMillis());
+    Duration timeout = settings.patience(relayed.patienceMillis());
     // Rows without stamps are cheaper and can come from tiles. Older callers credit the stamps.
     if (order == Order.KEYS
         && query.versions() == null
@@ -91,11 +91,11 @@ public final class ForwardedQueryHandler {
       query = query.toBuilder().stamped(false).build();
     }
     Function<Query, Future<AnswerStream>> read =
-        some ->
+        subquery ->
             forwards
                 ? forwarder.execute(
-                    new Request(node, some, order, Scope.ALL, ticket, patience, reach), filter)
-                : order == Order.KEYS ? node.query(some) : node.latest(some);
+                    new Request(node, subquery, order, Scope.ALL, ticket, timeout, reach), filter)
+                : order == Order.KEYS ? node.query(subquery) : node.latest(subquery);
     Future<AnswerStream> result =
         denied.isEmpty() || (forwards && query.selection().namedNetworks().isEmpty())
             ? read.apply(query)
@@ -124,15 +124,16 @@ public final class ForwardedQueryHandler {
       Forwarder forwarder,
       OwnFilter filter) {
     Ticket ticket = guard.admit(relayed.ticket(), caller);
-    guard.visit(ticket, List.of(), reach.deadlineNanos());
-    Selection asked = local.canonical(relayed.query().selection());
-    var networks = new TreeSet<>(asked.networks());
+    guard.deduplicate(ticket, List.of(), reach.deadlineNanos());
+    Selection requested = local.canonical(relayed.query().selection());
+    var networks = new TreeSet<>(requested.networks());
     networks.removeAll(policies.now().denied(ticket.path()));
     if (networks.isEmpty()) {
       throw SplitRead.declined("the query names no network that the caller may read");
     }
     var permitted =
-        new Selection(asked.range(), asked.stations(), networks, asked.bbox(), asked.where());
+        new Selection(
+            requested.range(), requested.stations(), networks, requested.bbox(), requested.where());
     var request =
         new Request(
             local
@@ -191,16 +192,19 @@ public final class ForwardedQueryHandler {
   /** Filtering the rows is not enough: the header would list the columns of denied networks. */
   private Future<Query> narrowed(
       NodeApi node, Query query, SortedSet<String> denied, boolean forwards) {
-    Selection asked = query.selection();
-    // A query that is passed on must not name other networks of this cluster.
-    return (forwards ? Future.succeededFuture(asked.namedNetworks()) : candidates(node, asked))
+    Selection requested = query.selection();
+    // A forwarded query must not name other networks of this cluster.
+    return (forwards
+            ? Future.succeededFuture(requested.namedNetworks())
+            : candidates(node, requested))
         .map(
             all -> {
               var networks = new TreeSet<>(all);
               networks.removeAll(denied);
-              TimeRange range = networks.isEmpty() ? new TimeRange(0, 0) : asked.range();
+              TimeRange range = networks.isEmpty() ? new TimeRange(0, 0) : requested.range();
               return query.of(
-                  new Selection(range, asked.stations(), networks, asked.bbox(), asked.where()),
+                  new Selection(
+                      range, requested.stations(), networks, requested.bbox(), requested.where()),
                   query.limit());
             });
   }

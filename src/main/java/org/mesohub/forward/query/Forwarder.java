@@ -171,7 +171,7 @@ public final class Forwarder {
   private static void countSkipped(List<PeerTracker> peers, List<Share> shares) {
     for (PeerTracker peer : peers) {
       if (shares.stream().noneMatch(share -> share.peer().equals(peer.cluster()))) {
-        peer.avoided();
+        peer.countSkipped();
       }
     }
   }

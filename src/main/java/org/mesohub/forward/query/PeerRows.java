@@ -180,7 +180,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   }
 
   @Override
-  public List<PeerOutcome> others() {
+  public List<PeerOutcome> downstreamOutcomes() {
     return downstream;
   }
 
@@ -276,7 +276,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
         .onComplete(
             batch -> {
               if (batch != null) {
-                budget.came(singleRows.get());
+                budget.creditRows(singleRows.get());
                 promise.tryComplete(batch);
               } else if (budget.spend(System.nanoTime() - began)) {
                 step(promise);

@@ -43,7 +43,7 @@ public final class PeerSubquery implements RowSource {
   private @Nullable RowKey last;
   private @Nullable PeerFailure failure;
   private boolean leftToOthers;
-  private boolean entered;
+  private boolean holdsSlot;
   private boolean begun;
   private boolean retried;
   private boolean settled;
@@ -69,7 +69,7 @@ public final class PeerSubquery implements RowSource {
 
   /** A sub-query that is skipped because the peer's circuit breaker is open. */
   static PeerSubquery circuitOpen(PeerTracker peer) {
-    String lastError = peer.trouble();
+    String lastError = peer.lastError();
     PeerSubquery subquery =
         skipped(
             peer,
@@ -94,24 +94,24 @@ public final class PeerSubquery implements RowSource {
     if (settled || attempts == null) {
       return Future.succeededFuture();
     }
-    if (!peer.tryEnter()) {
-      peer.waitedFor();
+    if (!peer.tryAcquireQuery()) {
+      peer.tripIfHung();
       fail(
           new PeerFailure(
               State.REFUSED,
               "the limit of concurrent queries to it is reached; try again in a second"));
       return Future.succeededFuture();
     }
-    entered = true;
-    peer.asked();
-    peer.waits();
+    holdsSlot = true;
+    peer.countQuery();
+    peer.beginWait();
     return first(attempts)
         .recover(e -> mayRetry(attempts, e) ? retry(attempts) : Future.failedFuture(e))
         .map(
             header -> {
               begun = true;
               columns = rows == null ? List.of() : rows.columns();
-              peer.answered();
+              peer.onResponse();
               return header;
             })
         .recover(
@@ -119,7 +119,7 @@ public final class PeerSubquery implements RowSource {
               fail(e);
               return Future.<Void>succeededFuture();
             })
-        .andThen(begun -> peer.waited());
+        .andThen(begun -> peer.endWait());
   }
 
   private Future<Void> first(SubqueryAttempts attempts) {
@@ -138,7 +138,7 @@ public final class PeerSubquery implements RowSource {
                       if (!settled
                           && !responded.future().isComplete()
                           && peer.hedging().tryHedge()) {
-                        peer.hedged();
+                        peer.countHedge();
                         send(attempts.hedge(), responded);
                       }
                     });
@@ -178,13 +178,13 @@ public final class PeerSubquery implements RowSource {
   }
 
   private boolean mayRetry(SubqueryAttempts attempts, Throwable e) {
-    return !retried && !settled && PeerClient.failure(e).isWorthRepeating() && attempts.mayRetry();
+    return !retried && !settled && PeerClient.failure(e).isRetryable() && attempts.mayRetry();
   }
 
   /** Sends the sub-query once more, to resume after the last row received. */
   private Future<Void> retry(SubqueryAttempts attempts) {
     retried = true;
-    peer.repeated();
+    peer.countRetry();
     if (rows != null) {
       rows.close();
     }
@@ -227,7 +227,7 @@ public final class PeerSubquery implements RowSource {
     if (settled || attempts == null) {
       return Future.succeededFuture(null);
     }
-    peer.waits();
+    peer.beginWait();
     return pull(attempts)
         .recover(
             e ->
@@ -235,7 +235,7 @@ public final class PeerSubquery implements RowSource {
                     ? retry(attempts).compose(resumed -> pull(attempts))
                     : Future.failedFuture(e))
         .transform((batch, e) -> Future.succeededFuture(onBatch(batch, e)))
-        .andThen(done -> peer.waited());
+        .andThen(done -> peer.endWait());
   }
 
   /** Records the result of a fetch. Returns null at the end, on failure and after closing. */
@@ -247,7 +247,7 @@ public final class PeerSubquery implements RowSource {
       fail(e);
       return null;
     }
-    peer.answered();
+    peer.onResponse();
     if (batch == null) {
       peer.breaker().succeeded(); // only at the end: a peer may respond and then hang
       settle(true);
@@ -305,16 +305,16 @@ public final class PeerSubquery implements RowSource {
 
   private void settle(boolean complete) {
     settled = true;
-    if (!entered) {
+    if (!holdsSlot) {
       return;
     }
     PeerFailure cause = failure;
-    if (cause != null && cause.isBlamed()) {
+    if (cause != null && cause.isPeerFault()) {
       peer.breaker().failed(System.nanoTime());
     } else if (cause != null && cause.state() == State.TIMEOUT) {
-      peer.waitedFor();
+      peer.tripIfHung();
     }
-    peer.ended(received, complete || (cause != null && cause.state() == State.DUPLICATE));
+    peer.endQuery(received, complete || (cause != null && cause.state() == State.DUPLICATE));
   }
 
   /** Sets how many of this peer's rows the merged result contains. */
@@ -342,8 +342,8 @@ public final class PeerSubquery implements RowSource {
   }
 
   /** The outcomes of the clusters that the peer queried in turn. */
-  List<PeerOutcome> others() {
+  List<PeerOutcome> downstreamOutcomes() {
     RemoteRowSource source = rows;
-    return source == null ? List.of() : source.others();
+    return source == null ? List.of() : source.downstreamOutcomes();
   }
 }

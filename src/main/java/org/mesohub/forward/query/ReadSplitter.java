@@ -51,9 +51,9 @@ record ReadSplitter(
     Function<String, PeerTracker> peers,
     Function<String, PeerClient> clients) {
   /** The longest wait for a peer's heartbeat. */
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(3);
+  private static final Duration IDLE_TIMEOUT_MAX = Duration.ofSeconds(3);
 
-  /** Empty if the rows of the clusters have to be merged. */
+  /** Splits a read; empty if the rows of the clusters have to be merged. */
   Future<Optional<SplitRead>> split(Request request, FanOutPlan plan) {
     Selection selection = request.query().selection();
     if (plan.shares().isEmpty()) {
@@ -74,7 +74,8 @@ record ReadSplitter(
             ? Future.succeededFuture(List.of())
             : request.local().stations(keys);
     return named.compose(
-        here -> planner.workers().executeBlocking(() -> split(request, plan, here), false));
+        localStations ->
+            planner.workers().executeBlocking(() -> split(request, plan, localStations), false));
   }
 
   private boolean isAvailable(Share share) {
@@ -101,7 +102,7 @@ record ReadSplitter(
     return networks;
   }
 
-  /** Takes time proportional to the local days and edits. */
+  /** Splits a read by network, in time proportional to the local days and edits. */
   private Optional<SplitRead> split(Request request, FanOutPlan plan, List<StationInfo> named) {
     Selection selection = request.query().selection();
     Set<String> own = localNetworks(selection, plan, named);
@@ -128,7 +129,7 @@ record ReadSplitter(
     private final FanOutPlan plan;
     private final @Nullable Selection local;
 
-    /** One for each share of the plan. */
+    /** The selection for each share of the plan, in the same order. */
     private final List<Selection> remote;
 
     private final Set<String> peerNetworks = new HashSet<>();
@@ -216,9 +217,9 @@ record ReadSplitter(
       PeerTracker peer = peers.apply(cluster);
       Selection rows = remote.get(share);
       var message = message(rows, task);
-      Duration silence = Collections.min(List.of(request.timeout(), SILENCE_MAX));
-      var budget = new WaitBudget(vertx, silence, request.reach().deadlineNanos());
-      if (budget.isOver() || !peer.tryEnter()) {
+      Duration idleTimeout = Collections.min(List.of(request.timeout(), IDLE_TIMEOUT_MAX));
+      var budget = new WaitBudget(vertx, idleTimeout, request.reach().deadlineNanos());
+      if (budget.isExhausted() || !peer.tryAcquireQuery()) {
         return Future.failedFuture(
             SplitRead.declined("cluster " + cluster + " cannot be queried now"));
       }
@@ -226,24 +227,24 @@ record ReadSplitter(
           new PeerStream<>(
               clients.apply(cluster), FederationServiceGrpcClient.Query, message, budget);
       Context context = vertx.getOrCreateContext();
-      onCancel.accept(() -> context.runOnContext(turn -> stream.close()));
+      onCancel.accept(() -> context.runOnContext(unused -> stream.close()));
       return new StatisticsCall(cluster, stream, budget, planner.workers(), spool, rows, values)
           .receive()
           .recover(
               e -> {
-                peer.withdrawn();
+                peer.releaseQuery();
                 return Future.failedFuture(
                     SplitRead.declined("cluster " + cluster + ": " + e.getMessage()));
               })
           .map(
               part -> {
-                peer.asked();
-                peer.ended(part.peers().get(0).rows(), true);
+                peer.countQuery();
+                peer.endQuery(part.peers().get(0).rows(), true);
                 return part;
               });
     }
 
-    /** The limit spares the work of a release that ignores the statistics and returns rows. */
+    /** The request. Its limit of one row bounds the work of a release that ignores statistics. */
     private org.mesohub.proto.v1.RelayedQuery message(Selection rows, StatisticsTask task) {
       Ticket ticket =
           request

@@ -79,7 +79,7 @@ final class ResultWithEdits extends ForwardingResult {
     return sent;
   }
 
-  /** Null for resolved rows. */
+  /** The context for a caller that does not support edits; null for resolved rows. */
   private static @Nullable Context forOlder(
       Context context, Ledger ledger, Query query, String cluster) {
     Selection selection = query.selection();

@@ -40,21 +40,21 @@ import org.mesohub.statistics.Workspace;
  */
 final class StatisticsCall {
   /** A first message of this size is decoded on the event loop, and stays in memory. */
-  private static final int KEPT_BYTES_MAX = 128 << 10;
+  private static final int INLINE_BYTES_MAX = 128 << 10;
 
   /** The heap that an entry of {@link #pages} takes. */
   private static final long ENTRY_BYTES = 48;
 
   private final String peer;
   private final PeerStream<RelayedQuery, QueryResponse> stream;
-  private final WaitBudget silence;
+  private final WaitBudget idleBudget;
   private final WorkerExecutor workers;
   private final Workspace spool;
   private final Selection selection;
   private final Set<StationSelector> stations;
   private final int values;
 
-  /** Each returns the rows of one message. */
+  /** One supplier for the rows of each received message. */
   private final Deque<Supplier<List<StatisticsRow>>> pages = new ArrayDeque<>();
 
   private @Nullable PeerStatistics header;
@@ -66,21 +66,21 @@ final class StatisticsCall {
   private long rows;
 
   /**
-   * @param silence the longest wait for each message
+   * @param idleBudget the longest wait for each message
    * @param selection names the networks of the peer
    * @param values the number of statistics in a row
    */
   StatisticsCall(
       String peer,
       PeerStream<RelayedQuery, QueryResponse> stream,
-      WaitBudget silence,
+      WaitBudget idleBudget,
       WorkerExecutor workers,
       Workspace spool,
       Selection selection,
       int values) {
     this.peer = peer;
     this.stream = stream;
-    this.silence = silence;
+    this.idleBudget = idleBudget;
     this.workers = workers;
     this.spool = spool;
     this.selection = selection;
@@ -95,8 +95,8 @@ final class StatisticsCall {
   }
 
   private void step(Promise<StatisticsPart> promise) {
-    silence
-        .rest()
+    idleBudget
+        .fork()
         .await(stream.next(), "no statistics arrived")
         .compose(
             message -> {
@@ -132,9 +132,9 @@ final class StatisticsCall {
   }
 
   private Future<Void> add(byte[] page) {
-    if (pages.isEmpty() && page.length <= KEPT_BYTES_MAX) {
-      List<StatisticsRow> kept = checked(page);
-      pages.add(() -> kept);
+    if (pages.isEmpty() && page.length <= INLINE_BYTES_MAX) {
+      List<StatisticsRow> decoded = checked(page);
+      pages.add(() -> decoded);
       return Future.succeededFuture();
     }
     return workers.executeBlocking(() -> spill(page), false).mapEmpty();

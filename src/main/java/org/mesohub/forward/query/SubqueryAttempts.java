@@ -102,7 +102,7 @@ public final class SubqueryAttempts {
 
   /** Only the originating cluster retries: retries at every hop would multiply the calls. */
   boolean mayRetry() {
-    return template.ticket().clusters() == 1 && !isLegacy() && !budget.isOver();
+    return template.ticket().clusters() == 1 && !isLegacy() && !budget.isExhausted();
   }
 
   /** Whether the peer has another endpoint for a hedged call. */
@@ -138,7 +138,7 @@ public final class SubqueryAttempts {
                   selection.where()),
               remaining.limit());
     }
-    return attempt(remaining, template.ticket().renamed(RequestIds.random()), budget.rest(), false);
+    return attempt(remaining, template.ticket().renamed(RequestIds.random()), budget.fork(), false);
   }
 
   /** A hedged call to the next endpoint, which becomes the current one if it responds first. */
@@ -146,9 +146,9 @@ public final class SubqueryAttempts {
     Endpoint slow = client.endpoint();
     Attempt attempt =
         attempt(
-            template.query(), template.ticket().renamed(RequestIds.random()), budget.rest(), true);
+            template.query(), template.ticket().renamed(RequestIds.random()), budget.fork(), true);
     return new Attempt(
-        attempt.rows(), () -> attempt.send().get().onSuccess(begun -> client.avoid(slow)));
+        attempt.rows(), () -> attempt.send().get().onSuccess(begun -> client.failOver(slow)));
   }
 
   private Attempt attempt(Query query, Ticket ticket, WaitBudget attemptBudget, boolean hedge) {
@@ -176,7 +176,7 @@ public final class SubqueryAttempts {
                 .andThen(begun -> renames.set(renames(rows.context()))));
   }
 
-  /** Resolved rows have the current id of their station, whichever was asked for. */
+  /** Resolved rows have the current id of their station, whichever was requested. */
   private Renames renames(VersionRead.@Nullable Context context) {
     return context == null || readsVersions() ? Renames.NONE : new Renames(context.edits());
   }

@@ -11,54 +11,56 @@ import org.mesohub.routing.About;
  * Records which incarnation of a peer a replication cursor refers to. A cluster restored from a
  * backup has its predecessor's name but continues from an earlier commit. Thread-safe.
  *
- * @param register where its identity is noted
+ * @param register the name of the register that stores the peer's identity
  */
-record CheckpointIdentity(LocalCommits commits, PeerTracker book, String register) {
-  /** A peer may take this long to say who it is; clusters of the 2018 contract never do. */
-  private static final long UNNAMED_MS = 3_000;
+record CheckpointIdentity(LocalCommits commits, PeerTracker tracker, String register) {
+  /** How long to wait for a peer to announce its identity; legacy peers never do. */
+  private static final long IDENTITY_TIMEOUT_MS = 3_000;
 
-  private static final long LOOK_MS = 50;
+  private static final long POLL_MS = 50;
 
-  /** Waits until the peer has said who it is, or long enough; before the first rows go. */
+  /** Waits until an identity is known or the timeout elapses; call it before the first round. */
   void await() throws InterruptedException {
-    if (book.peer().dial() == Dial.CONTRACT) {
+    if (tracker.peer().dial() == Dial.CONTRACT) {
       return;
     }
-    for (long waited = 0; noted().isEmpty() && now().isEmpty() && waited < UNNAMED_MS; ) {
-      Thread.sleep(LOOK_MS);
-      waited += LOOK_MS;
+    for (long waited = 0;
+        stored().isEmpty() && announced().isEmpty() && waited < IDENTITY_TIMEOUT_MS; ) {
+      Thread.sleep(POLL_MS);
+      waited += POLL_MS;
     }
   }
 
   /**
-   * Whether the peer is another one now, so that everything has to go anew, or may be, as it had
-   * not said who it was when rows went.
+   * Whether replication must restart: the peer's identity differs from the stored one, or rows were
+   * replicated before any identity was known.
    *
-   * @param isBegun whether any went
+   * @param isBegun whether any rows may have been replicated
    */
-  boolean isAnother(boolean isBegun) {
-    String noted = noted();
-    String now = now();
-    return !now.isEmpty() && !now.equals(noted) && (isBegun || !noted.isEmpty());
+  boolean hasChanged(boolean isBegun) {
+    String stored = stored();
+    String announced = announced();
+    return !announced.isEmpty() && !announced.equals(stored) && (isBegun || !stored.isEmpty());
   }
 
-  /** Notes who it is now, as far as it says; blocks. */
-  void note() {
+  /** Stores the identity that the peer currently announces, if any. Blocks. */
+  void save() {
     Registers.Value before = commits.now().registers().get(register);
-    String now = now();
-    if (!now.isEmpty() && !now.equals(noted())) {
-      commits.set(register, before == null ? 0 : before.version(), ByteString.copyFromUtf8(now));
+    String announced = announced();
+    if (!announced.isEmpty() && !announced.equals(stored())) {
+      commits.set(
+          register, before == null ? 0 : before.version(), ByteString.copyFromUtf8(announced));
     }
   }
 
-  /** Identity of the one that the cursor is of; empty: not known. */
-  String noted() {
-    Registers.Value noted = commits.now().registers().get(register);
-    return noted == null ? "" : noted.bytes().toStringUtf8();
+  /** The identity of the incarnation to which the cursor refers; empty if unknown. */
+  String stored() {
+    Registers.Value stored = commits.now().registers().get(register);
+    return stored == null ? "" : stored.bytes().toStringUtf8();
   }
 
-  private String now() {
-    About about = book.about();
+  private String announced() {
+    About about = tracker.about();
     return about == null ? "" : about.identity();
   }
 }

@@ -27,7 +27,10 @@ import org.slf4j.LoggerFactory;
 public final class DeletionExchange implements PeerDeletions {
   private static final Logger LOG = LoggerFactory.getLogger(DeletionExchange.class);
 
-  /** Bounds on the registers of pulling clusters; with more networks, all are recorded. */
+  /**
+   * Maximum number of pulling clusters that are recorded. An entry that would exceed {@link
+   * #PULLER_BYTES_MAX} is recorded as pulling all networks.
+   */
   static final int PULLERS_MAX = 1_000;
 
   private static final int PULLER_BYTES_MAX = 1_024;
@@ -63,7 +66,7 @@ public final class DeletionExchange implements PeerDeletions {
 
   @Override
   public List<Tombstone> pull(String by, Choice choice, long after, boolean accepts) {
-    remember(new Puller(by, choice, accepts));
+    recordPuller(new Puller(by, choice, accepts));
     Choice allowed = choice.without(policies.now().denied(List.of(by)));
     return outgoing(commits.now().tombstones(), by, allowed)
         .filter(deletion -> deletion.commit() > after)
@@ -90,7 +93,7 @@ public final class DeletionExchange implements PeerDeletions {
         deletion.range().firstDay().epochDay(), deletion.range().lastDay().epochDay());
   }
 
-  private void remember(Puller puller) {
+  private void recordPuller(Puller puller) {
     Choice choice = puller.choice;
     var request =
         GiveRequest.newBuilder()

@@ -62,10 +62,10 @@ public final class DeletionPush {
             .addDeletions(VersionCodec.write(deletion))
             .build();
     try {
-      TakenDeletions taken =
+      TakenDeletions response =
           SingleResponseCalls.await(call.begin(FederationServiceGrpcClient.TakeDeletions, message));
       warned = false;
-      return taken.getAccepted();
+      return response.getAccepted();
     } catch (PeerFailure e) {
       if (!warned) {
         LOG.warn(

@@ -65,7 +65,7 @@ public final class EditExchange {
     if (accepted.isEmpty() || !isSupported()) {
       return isSupported();
     }
-    policies.keepGiven(
+    policies.recordReplicated(
         from,
         accepted.stream().map(edit -> edit.station().network()).collect(Collectors.toSet()),
         sharing);
@@ -133,7 +133,7 @@ public final class EditExchange {
     }
   }
 
-  /** By name, what those clusters pull that are not known to store edits. */
+  /** By cluster name, the filters of the pulling clusters that are not known to store edits. */
   public SortedMap<String, Choice> olderPullers() {
     var older = new TreeMap<String, Choice>();
     Registers registers = commits.now().registers();
@@ -154,7 +154,7 @@ public final class EditExchange {
             .map(puller -> tooOld(puller.getKey()));
   }
 
-  /** Says what it means that a receiver cannot store edits. */
+  /** The warning about a receiver that cannot store edits. */
   public static String tooOld(String receiver) {
     return ("cluster %1$s is too old to store flags, adjustments and renames: the copies that it has stay unchanged, and it gets no"
             + " more rows with adjusted or bad values, which retention does not keep for it; upgrade all members of %1$s")

@@ -21,7 +21,7 @@ import org.mesohub.station.Edit;
 /**
  * Pushes the records and rules of stations to a peer. They are idempotent, so the cursor is in
  * memory and a new leader sends them all again. Used by one thread, except for {@link #gaps} and
- * {@link #trouble}.
+ * {@link #lastError}.
  */
 public final class EditPush {
   private static final long RETRY_NANOS = 3_000_000_000L;
@@ -91,7 +91,7 @@ public final class EditPush {
     return send(PeerEditCodec.probe(cluster));
   }
 
-  /** An older release takes the message for one without rows, and does not accept it. */
+  /** Returns whether the edits were accepted; an older release sees only an empty batch of rows. */
   private boolean send(PassedRows message) throws InterruptedException {
     return SingleResponseCalls.<TakenRows>await(
             call.begin(FederationServiceGrpcClient.Take, message))
@@ -109,7 +109,7 @@ public final class EditPush {
   }
 
   void restarted() {
-    withheld.forget();
+    withheld.clear();
   }
 
   /** Starts over, for a peer that has lost commits or is to get other rows. */
@@ -126,7 +126,7 @@ public final class EditPush {
   }
 
   /** Why the peer's copies are incomplete; empty if they are not. */
-  String trouble(Choice choice) {
+  String lastError(Choice choice) {
     return refused && commits.leads() && !exchange.gaps(choice).isEmpty()
         ? EditExchange.tooOld(peer.cluster())
         : "";

@@ -17,17 +17,17 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.routing.Sharing;
 
 /** Pushes rows to a Mesohub cluster, which stores them with their origins. */
-public final class NativePushTarget implements PeerPush.Way {
+public final class NativePushTarget implements PeerPush.Target {
   private final String cluster;
   private final SingleResponseCalls call;
   private final Supplier<Sharing> sharing;
 
-  /** What the peer was told of who may be told; null: nothing by this node. */
-  private @Nullable Sharing told;
+  /** The access policy that this node last sent to the peer; null if it has sent none. */
+  private @Nullable Sharing sentPolicy;
 
   /**
-   * @param cluster name of this one
-   * @param sharing who may be told of the rows
+   * @param cluster the name of this cluster
+   * @param sharing supplies the access policy of the pushed rows
    */
   public NativePushTarget(String cluster, SingleResponseCalls call, Supplier<Sharing> sharing) {
     this.sharing = sharing;
@@ -46,45 +46,46 @@ public final class NativePushTarget implements PeerPush.Way {
     return send(messages.get(messages.size() - 1)).map(before::plus);
   }
 
-  /** Rows tell it as well, but there may be no more of a network. */
+  /** Sends a changed policy. Batches carry it too, but a network may have no further rows. */
   @Override
-  public void tellPolicies() throws InterruptedException {
-    Sharing now = sharing.get();
-    if (now.equals(told)) {
+  public void syncPolicies() throws InterruptedException {
+    Sharing policy = sharing.get();
+    if (policy.equals(sentPolicy)) {
       return;
     }
     try {
-      // It names the networks that it has got, so that it learns of no others.
-      List<String> given = tell(List.of(), now);
-      if (!given.isEmpty()) {
-        tell(given, now);
+      // The peer first lists the networks that it has received, so that it learns of no others.
+      List<String> replicated = sendPolicy(List.of(), policy);
+      if (!replicated.isEmpty()) {
+        sendPolicy(replicated, policy);
       }
     } catch (PeerFailure e) {
       if (!e.isOfOlderRelease()) {
         throw e;
       }
     }
-    told = now;
+    sentPolicy = policy;
   }
 
-  private List<String> tell(List<String> networks, Sharing now) throws InterruptedException {
-    PassedPolicies message = PassedCodec.policies(cluster, networks, now);
-    GivenNetworks answer =
+  private List<String> sendPolicy(List<String> networks, Sharing policy)
+      throws InterruptedException {
+    PassedPolicies message = PassedCodec.policies(cluster, networks, policy);
+    GivenNetworks response =
         SingleResponseCalls.await(call.begin(FederationServiceGrpcClient.Policies, message));
-    return answer.getNetworksList();
+    return response.getNetworksList();
   }
 
   @Override
-  public void anew() {
-    told = null;
+  public void reset() {
+    sentPolicy = null;
   }
 
   private Future<Receipt> send(PassedRows message) {
     return call.begin(FederationServiceGrpcClient.Take, message).map(NativePushTarget::receipt);
   }
 
-  private static Receipt receipt(TakenRows taken) {
-    long news = taken.getStored() + taken.getCorrected();
-    return new Receipt(news + taken.getUnchanged(), news, taken.getCommit());
+  private static Receipt receipt(TakenRows response) {
+    long newRows = response.getStored() + response.getCorrected();
+    return new Receipt(newRows + response.getUnchanged(), newRows, response.getCommit());
   }
 }

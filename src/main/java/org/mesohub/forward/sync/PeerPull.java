@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Pull replication: the leader periodically fetches what a peer has committed since the last pull.
- * The cursor is kept in this cluster and advances once the rows are stored here.
+ * The cursor is stored in this cluster and advances once the rows are stored here.
  */
 public final class PeerPull implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerPull.class);
@@ -40,10 +40,10 @@ public final class PeerPull implements AutoCloseable {
   private final Vertx vertx;
   private final LocalCommits commits;
   private final String cluster;
-  private final PeerTracker book;
-  private final CheckpointIdentity peer;
+  private final PeerTracker tracker;
+  private final CheckpointIdentity identity;
   private final PeerClient client;
-  private final ReplicationSink intake;
+  private final ReplicationSink sink;
   private final SharingPolicies policies;
   private final DeletionExchange deletions;
   private final EditExchange edits;
@@ -57,25 +57,22 @@ public final class PeerPull implements AutoCloseable {
   /** The end of the last round that this node completed; null before the first. */
   private volatile @Nullable Copied mirrored;
 
-  /** {@link PeerTracker#connects} when that round began. */
+  /** {@link PeerTracker#connects} at the start of the last completed round. */
   private volatile long connectsBefore;
 
   private final Pull pull;
-  private final ReplicationCheckpoint log;
+  private final ReplicationCheckpoint checkpoint;
   private final ReplicationLoop loop;
   private final AtomicLong rows = new AtomicLong();
-  private final AtomicLong news = new AtomicLong();
+  private final AtomicLong newRows = new AtomicLong();
 
-  /**
-   * @param cluster name of this one
-   */
   public PeerPull(
       Vertx vertx,
       LocalCommits commits,
       String cluster,
-      PeerTracker book,
+      PeerTracker tracker,
       PeerClient client,
-      ReplicationSink intake,
+      ReplicationSink sink,
       SharingPolicies policies,
       DeletionExchange deletions,
       EditExchange edits,
@@ -83,29 +80,30 @@ public final class PeerPull implements AutoCloseable {
     this.vertx = vertx;
     this.commits = commits;
     this.cluster = cluster;
-    this.book = book;
-    this.peer = new CheckpointIdentity(commits, book, "pull-from/" + book.cluster());
+    this.tracker = tracker;
+    this.identity = new CheckpointIdentity(commits, tracker, "pull-from/" + tracker.cluster());
     this.client = client;
-    this.intake = intake;
+    this.sink = sink;
     this.policies = policies;
     this.pull = pull;
     this.deletions = deletions;
     this.edits = edits;
-    this.log =
-        new ReplicationCheckpoint(commits, "pull/" + book.cluster(), ChoiceId.of(pull.choice()));
-    this.loop = new ReplicationLoop(book.cluster(), "pull", pull.every().toMillis(), this::fetch);
+    this.checkpoint =
+        new ReplicationCheckpoint(commits, "pull/" + tracker.cluster(), ChoiceId.of(pull.choice()));
+    this.loop =
+        new ReplicationLoop(tracker.cluster(), "pull", pull.every().toMillis(), this::fetch);
   }
 
   public void start() {
     loop.start();
   }
 
-  /** How far it is; for any thread. */
+  /** The progress, lag and last error of the pull. Callable from any thread. */
   public Passed state() {
-    long reached = log.reached(commits.now(), Long.MAX_VALUE, commits.leads());
-    long commit = peer.isAnother(reached > 0) ? 0 : reached;
-    long behind = Math.max(0, book.view().version() - commit);
-    return new Passed(commit, behind, rows.get(), news.get(), loop.trouble());
+    long reached = checkpoint.reached(commits.now(), Long.MAX_VALUE, commits.leads());
+    long commit = identity.hasChanged(reached > 0) ? 0 : reached;
+    long lag = Math.max(0, tracker.view().version() - commit);
+    return new Passed(commit, lag, rows.get(), newRows.get(), loop.lastError());
   }
 
   private void fetch() throws InterruptedException {
@@ -115,14 +113,14 @@ public final class PeerPull implements AutoCloseable {
       editsAfter = 0;
       return;
     }
-    PassCursor at = log.current(commits.now(), Long.MAX_VALUE);
-    if (!at.isBegun()) {
-      peer.await();
+    PassCursor cursor = checkpoint.current(commits.now(), Long.MAX_VALUE);
+    if (!cursor.isBegun()) {
+      identity.await();
     }
-    if (peer.isAnother(at.isBegun())) {
-      at = anew();
+    if (identity.hasChanged(cursor.isBegun())) {
+      cursor = restart();
     }
-    peer.note(); // only now: the cursor is of this one
+    identity.save(); // only after the restart, when the cursor refers to this incarnation
     boolean storesEdits = edits.isSupported();
     if (storesEdits && editsAfter == 0) {
       deletionsAfter = 0; // drops the gaps that stood for edits
@@ -131,107 +129,108 @@ public final class PeerPull implements AutoCloseable {
     var gaps =
         new ArrayList<DaysPart>(before == null || deletionsAfter == 0 ? List.of() : before.gaps());
     boolean failed = false;
-    long connects = book.connects();
-    try (var given = new PullStream(vertx, client, request(at, storesEdits))) {
-      for (GivenRows part = given.next(); part != null; part = given.next()) {
+    long connects = tracker.connects();
+    try (var stream = new PullStream(vertx, client, request(cursor, storesEdits))) {
+      for (GivenRows part = stream.next(); part != null; part = stream.next()) {
         switch (part.getPartCase()) {
           case ROUND -> {
-            if (part.getRound() < at.round()) {
-              anew();
+            if (part.getRound() < cursor.round()) {
+              restart();
               return;
             }
-            at = at.isBetweenRounds() ? at.begin(part.getRound()) : at;
+            cursor = cursor.isBetweenRounds() ? cursor.begin(part.getRound()) : cursor;
           }
-          case POLICIES -> keep(part.getPolicies());
+          case POLICIES -> storePolicies(part.getPolicies());
           case DELETION ->
-              failed |= !delete(VersionCodec.read(part.getDeletion(), book.cluster()), gaps);
+              failed |= !delete(VersionCodec.read(part.getDeletion(), tracker.cluster()), gaps);
           case ROWS -> store(part.getRows());
           case DAY -> {
-            at = at.passed(part.getDay(), 0);
-            log.move(at);
+            cursor = cursor.passed(part.getDay(), 0);
+            checkpoint.advance(cursor);
           }
-          case PART_NOT_SET -> {} // of a later release
+          case PART_NOT_SET -> {} // a part that a later release has added
         }
       }
     }
-    if (!at.isBetweenRounds()) {
-      log.move(at.ended(), true);
+    if (!cursor.isBetweenRounds()) {
+      checkpoint.advance(cursor.ended(), true);
     }
-    deletionsAfter = failed ? 0 : at.round();
-    editsAfter = storesEdits ? at.round() : 0;
-    mirrored = new Copied(at.round(), pull.choice(), "", DaysPart.covering(gaps));
+    deletionsAfter = failed ? 0 : cursor.round();
+    editsAfter = storesEdits ? cursor.round() : 0;
+    mirrored = new Copied(cursor.round(), pull.choice(), "", DaysPart.covering(gaps));
     connectsBefore = connects;
   }
 
   /** Applies a deletion or adds its days to the gaps; false if it is to be tried again. */
   private boolean delete(Tombstone deletion, List<DaysPart> gaps) {
     try {
-      if (!deletion.isReplicable() || !deletions.take(book.cluster(), List.of(deletion))) {
+      if (!deletion.isReplicable() || !deletions.take(tracker.cluster(), List.of(deletion))) {
         gaps.add(DeletionExchange.days(deletion));
       }
       return true;
     } catch (ApiException e) {
       LOG.warn(
           "a deletion of peer {} failed; the next pull retries: {}",
-          book.cluster(),
+          tracker.cluster(),
           e.getMessage());
       gaps.add(DeletionExchange.days(deletion));
       return false;
     }
   }
 
-  /** What this cluster is known to have of the peer; null: nothing. For any thread. */
+  /** The peer's rows that are known to be mirrored here, or null. Callable from any thread. */
   public @Nullable Copied mirrored() {
-    return !commits.leads() || connectsBefore != book.connects() || peer.isAnother(true)
+    return !commits.leads() || connectsBefore != tracker.connects() || identity.hasChanged(true)
         ? null
         : mirrored;
   }
 
-  private GiveRequest request(PassCursor at, boolean storesEdits) {
+  private GiveRequest request(PassCursor cursor, boolean storesEdits) {
     var request =
         GiveRequest.newBuilder()
             .setCluster(cluster)
-            .setAfterCommit(at.commit())
+            .setAfterCommit(cursor.commit())
             .setDeletionsAfter(deletionsAfter)
-            .setAcceptsDeletions(deletions.accepts(book.cluster()))
-            .setUpToCommit(at.isBetweenRounds() ? 0 : at.round())
-            .setNextDay(at.nextDay())
+            .setAcceptsDeletions(deletions.accepts(tracker.cluster()))
+            .setUpToCommit(cursor.isBetweenRounds() ? 0 : cursor.round())
+            .setNextDay(cursor.nextDay())
             .addAllNetworks(pull.choice().networks())
             .setFirstDay(pull.choice().firstDay())
             .setLastDay(pull.choice().lastDay())
-            .addAllGiven(policies.given(book.cluster()));
+            .addAllGiven(policies.replicatedNetworks(tracker.cluster()));
     return (storesEdits ? request.setEditsAfter(editsAfter) : request).build();
   }
 
-  private void keep(PassedPolicies told) {
-    policies.keep(book.cluster(), told.getNetworksList(), PassedCodec.sharing(told), null);
+  private void storePolicies(PassedPolicies message) {
+    policies.keep(tracker.cluster(), message.getNetworksList(), PassedCodec.sharing(message), null);
   }
 
-  private void store(PassedRows passed) throws InterruptedException {
-    if (passed.hasEdits()) {
-      List<Edit> received = PeerEditCodec.read(passed.getEdits().getEditsList(), book.cluster());
-      if (!edits.take(book.cluster(), received, PassedCodec.sharing(passed))) {
+  private void store(PassedRows message) throws InterruptedException {
+    if (message.hasEdits()) {
+      List<Edit> received =
+          PeerEditCodec.read(message.getEdits().getEditsList(), tracker.cluster());
+      if (!edits.take(tracker.cluster(), received, PassedCodec.sharing(message))) {
         throw new ApiException(ApiException.Reason.UNAVAILABLE, EditExchange.tooOld(cluster));
       }
       return;
     }
-    Taken taken =
+    Taken result =
         SingleResponseCalls.await(
-            intake.take(
-                book.cluster(), PassedCodec.read(passed), PassedCodec.sharing(passed), null));
-    rows.addAndGet(taken.stored() + taken.unchanged() + taken.corrected());
-    news.addAndGet(taken.stored() + taken.corrected());
+            sink.take(
+                tracker.cluster(), PassedCodec.read(message), PassedCodec.sharing(message), null));
+    rows.addAndGet(result.stored() + result.unchanged() + result.corrected());
+    newRows.addAndGet(result.stored() + result.corrected());
   }
 
-  private PassCursor anew() {
+  private PassCursor restart() {
     LOG.warn(
         "peer {} may have lost commits, changed its policies or released withheld rows since the last pull: pulling everything again",
-        book.cluster());
+        tracker.cluster());
     PassCursor start = PassCursor.start(ChoiceId.of(pull.choice()));
     mirrored = null;
     deletionsAfter = 0;
     editsAfter = 0;
-    log.move(start, true);
+    checkpoint.advance(start, true);
     return start;
   }
 

@@ -28,253 +28,256 @@ import org.slf4j.LoggerFactory;
 public final class PeerPush implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerPush.class);
 
-  /** Pause between two looks at the catalogue, as a rule, in milliseconds. */
-  public static final long LOOK_MS = 100;
+  /** Default interval of polling the catalogue. */
+  public static final long POLL_MS = 100;
 
-  /** Takes rows to the peer. */
-  public interface Way {
-    /** Sends some rows, by one call after the other; the last one may still be under way. */
+  /** The protocol by which rows are delivered to the peer. */
+  public interface Target {
+    /** Sends a batch in sequential calls; the last may still be in flight on return. */
     Future<Receipt> send(AnswerBatch rows) throws InterruptedException;
 
     /**
-     * Sends rows again that the peer has acknowledged and does not have, when it is time. While
-     * there are any, progress is not noted: whoever passes on next begins before them.
+     * Resends, if a retry is due, rows that the peer was sent but did not store. While there are
+     * any, the cursor is not persisted, so that the next leader resumes before them.
      */
-    default Receipt again() throws InterruptedException {
+    default Receipt retryBacklog() throws InterruptedException {
       return Receipt.NOTHING;
     }
 
-    /** Which rows those are, and why; empty: none. For any thread. */
-    default String owed() {
+    /** Describes the rows that await a retry; empty if none do. Callable from any thread. */
+    default String backlogStatus() {
       return "";
     }
 
-    /** Tells the peer who may be told of what it has got, where that has changed. */
-    default void tellPolicies() throws InterruptedException {}
+    /** Sends the access policy of the replicated networks, if it has changed. */
+    default void syncPolicies() throws InterruptedException {}
 
-    /** The peer has lost what it was told, and gets everything anew. */
-    default void anew() {}
+    /** Discards the record of what was sent, because the peer has lost its state. */
+    default void reset() {}
   }
 
   /**
-   * What the peer has acknowledged.
+   * The peer's acknowledgement of a batch.
    *
-   * @param news rows that it did not have
-   * @param commit last one there; 0 when it does not tell
+   * @param newRows the number of rows that were new or changed at the peer
+   * @param commit the peer's latest commit; 0 if it reports none
    */
-  public record Receipt(long rows, long news, long commit) {
+  public record Receipt(long rows, long newRows, long commit) {
     public static final Receipt NOTHING = new Receipt(0, 0, 0);
 
     Receipt plus(Receipt other) {
-      return new Receipt(rows + other.rows, news + other.news, other.commit);
+      return new Receipt(rows + other.rows, newRows + other.newRows, other.commit);
     }
   }
 
   private final LocalCommits commits;
   private final String cluster;
-  private final PeerTracker book;
-  private final CheckpointIdentity peer;
-  private final Way way;
+  private final PeerTracker tracker;
+  private final CheckpointIdentity identity;
+  private final Target target;
   private final @Nullable DeletionPush deletions;
   private final EditPush edits;
   private final Supplier<Choice> choice;
-  private volatile Passing passing;
+  private volatile Session session;
   private final ReplicationLoop loop;
-  private final SentAheadTracker ahead = new SentAheadTracker();
+  private final SentAheadTracker sentAhead = new SentAheadTracker();
   private final AtomicLong rows = new AtomicLong();
-  private final AtomicLong news = new AtomicLong();
+  private final AtomicLong newRows = new AtomicLong();
 
-  /** What is passed on, and how far: with another choice everything goes anew. */
-  private record Passing(Choice choice, ReplicationCheckpoint log) {}
+  /** A replication filter and its checkpoint. Replication restarts when the filter changes. */
+  private record Session(Choice choice, ReplicationCheckpoint checkpoint) {}
 
-  /** A digest may be this late. */
-  private static final long LATE_NANOS = 2_000_000_000L;
+  /** How far a peer's digest may lag behind its acknowledgements. */
+  private static final long DIGEST_LAG_NANOS = 2_000_000_000L;
 
-  private long toldNanos = System.nanoTime();
-  private long takerCommit;
+  private long lastAckNanos = System.nanoTime();
+  private long receiverCommit;
 
   /**
-   * @param cluster name of this one
-   * @param deletions null for a peer that cannot take any
-   * @param choice what is passed on; it may change
-   * @param lookMillis pause between two looks at the catalogue
+   * @param cluster the name of this cluster
+   * @param deletions null for a peer that does not support deletions
+   * @param choice supplies the replication filter, which may change
+   * @param pollMillis the interval of polling the catalogue
    */
   public PeerPush(
       LocalCommits commits,
       String cluster,
-      PeerTracker book,
-      Way way,
+      PeerTracker tracker,
+      Target target,
       @Nullable DeletionPush deletions,
       EditPush edits,
       Supplier<Choice> choice,
-      long lookMillis) {
+      long pollMillis) {
     this.commits = commits;
     this.cluster = cluster;
-    this.book = book;
-    this.peer = new CheckpointIdentity(commits, book, "push-to/" + book.cluster());
-    this.way = way;
+    this.tracker = tracker;
+    this.identity = new CheckpointIdentity(commits, tracker, "push-to/" + tracker.cluster());
+    this.target = target;
     this.deletions = deletions;
     this.edits = edits;
     this.choice = choice;
-    this.passing = passing(choice.get());
-    this.loop = new ReplicationLoop(book.cluster(), "push", lookMillis, this::round);
+    this.session = newSession(choice.get());
+    this.loop = new ReplicationLoop(tracker.cluster(), "push", pollMillis, this::round);
   }
 
-  private Passing passing(Choice now) {
-    return new Passing(
-        now, new ReplicationCheckpoint(commits, "push/" + book.cluster(), ChoiceId.of(now)));
+  private Session newSession(Choice current) {
+    return new Session(
+        current,
+        new ReplicationCheckpoint(commits, "push/" + tracker.cluster(), ChoiceId.of(current)));
   }
 
   public void start() {
     loop.start();
   }
 
-  /** Identity of the cluster that {@link #state} is of; empty: not known. For any thread. */
-  public String taker() {
-    return peer.noted();
+  /** The peer identity to which {@link #state} refers, or empty. Callable from any thread. */
+  public String receiverIdentity() {
+    return identity.stored();
   }
 
-  /** Days with deletions or edits that the peer has not applied; for any thread. */
+  /** Days with deletions or edits that the peer has not applied. Callable from any thread. */
   public List<DaysPart> gaps() {
-    var gaps = new ArrayList<>(edits.gaps(passing.choice));
+    var gaps = new ArrayList<>(edits.gaps(session.choice));
     if (deletions != null) {
-      gaps.addAll(deletions.gaps(commits.now(), passing.choice));
+      gaps.addAll(deletions.gaps(commits.now(), session.choice));
     }
     return DaysPart.covering(gaps);
   }
 
-  /** How far it is; for any thread. */
+  /** The progress, lag and last error of the push. Callable from any thread. */
   public Passed state() {
-    CatalogueState now = commits.now();
-    long reached = passing.log.reached(now, now.commit(), commits.leads());
-    long commit = peer.isAnother(reached > 0) ? 0 : reached;
-    String trouble = loop.trouble().isEmpty() && commits.leads() ? way.owed() : loop.trouble();
+    CatalogueState current = commits.now();
+    long reached = session.checkpoint.reached(current, current.commit(), commits.leads());
+    long commit = identity.hasChanged(reached > 0) ? 0 : reached;
+    String lastError =
+        loop.lastError().isEmpty() && commits.leads() ? target.backlogStatus() : loop.lastError();
     return new Passed(
         commit,
-        now.commit() - commit,
+        current.commit() - commit,
         rows.get(),
-        news.get(),
-        trouble.isEmpty() ? edits.trouble(passing.choice) : trouble);
+        newRows.get(),
+        lastError.isEmpty() ? edits.lastError(session.choice) : lastError);
   }
 
-  /** Passes on everything that was committed until now. */
+  /** Pushes everything that has been committed so far, if this node is the leader. */
   private void round() throws InterruptedException {
     if (!commits.leads()) {
       return;
     }
-    Choice chosen = choice.get();
-    if (!chosen.equals(passing.choice)) {
-      passing = passing(chosen);
+    Choice filter = choice.get();
+    if (!filter.equals(session.choice)) {
+      session = newSession(filter);
       resetCursors();
     }
-    ReplicationCheckpoint log = passing.log;
-    if (book.trouble().isEmpty()) { // what else there is need not wait after a failure
-      way.tellPolicies();
+    ReplicationCheckpoint checkpoint = session.checkpoint;
+    if (tracker.lastError().isEmpty()) { // a failed call would delay the rest of the round
+      target.syncPolicies();
     }
-    count(way.again());
+    count(target.retryBacklog());
     CatalogueState state = commits.now();
-    PassCursor at = log.current(state, state.commit());
-    if (at.takerCommit() != takerCommit) { // another node may have noted it just now
-      takerCommit = at.takerCommit();
-      toldNanos = System.nanoTime();
+    PassCursor cursor = checkpoint.current(state, state.commit());
+    if (cursor.takerCommit() != receiverCommit) { // another leader may have just persisted it
+      receiverCommit = cursor.takerCommit();
+      lastAckNanos = System.nanoTime();
     }
-    if (!at.isBegun()) {
-      peer.await();
+    if (!cursor.isBegun()) {
+      identity.await();
     }
-    if (peer.isAnother(at.isBegun()) || hasLostRows(at)) {
-      at = anew();
+    if (identity.hasChanged(cursor.isBegun()) || hasLostRows(cursor)) {
+      cursor = reset();
     }
-    peer.note(); // only now: the cursor is of this one
+    identity.save(); // only after the reset, when the cursor refers to this incarnation
     if (deletions != null) {
-      deletions.push(state, chosen);
+      deletions.push(state, filter);
     }
-    edits.push(state, chosen);
-    if (edits.needsRestart(chosen)) {
+    edits.push(state, filter);
+    if (edits.needsRestart(filter)) {
       LOG.info(
-          "peer {}: pushing everything again, for the rows that were withheld", book.cluster());
-      at = PassCursor.start(ChoiceId.of(chosen));
-      log.move(at, true);
+          "peer {}: pushing everything again, for the rows that were withheld", tracker.cluster());
+      cursor = PassCursor.start(ChoiceId.of(filter));
+      checkpoint.advance(cursor, true);
       edits.restarted();
     }
-    if (at.isBetweenRounds()) {
-      if (at.commit() == state.commit()) {
-        if (way.owed().isEmpty()) {
-          log.catchUp();
+    if (cursor.isBetweenRounds()) {
+      if (cursor.commit() == state.commit()) {
+        if (target.backlogStatus().isEmpty()) {
+          checkpoint.flushIfDue();
         }
         return;
       }
-      at = at.begin(state.commit());
+      cursor = cursor.begin(state.commit());
     }
-    boolean any = false;
+    boolean sentRows = false;
     Future<Receipt> sent = null;
     try (var round =
-        new ReplicationRoundReader(commits, chosen, cluster, book.cluster(), at, ahead)) {
+        new ReplicationRoundReader(
+            commits, filter, cluster, tracker.cluster(), cursor, sentAhead)) {
       for (ReplicationRoundReader.Part part = round.next(); part != null; part = round.next()) {
         AnswerBatch batch = part.rows();
-        if (batch != null) { // read while those before are on their way
+        if (batch != null) { // read while the previous batch is in flight
           AnswerBatch permitted = edits.permitted(batch);
           if (permitted != null) {
-            acknowledged(sent);
-            sent = way.send(permitted);
+            awaitAck(sent);
+            sent = target.send(permitted);
           }
         } else if (sent != null) {
-          long told = acknowledged(sent);
+          long ackedCommit = awaitAck(sent);
           sent = null;
-          any = true;
-          if (told < at.takerCommit()) {
-            anew();
+          sentRows = true;
+          if (ackedCommit < cursor.takerCommit()) {
+            reset();
             return;
           }
-          at = at.passed(part.epochDay(), told);
-          move(at, false);
+          cursor = cursor.passed(part.epochDay(), ackedCommit);
+          advance(cursor, false);
         }
       }
     }
-    move(at.ended(), any);
+    advance(cursor.ended(), sentRows);
   }
 
-  private void move(PassCursor to, boolean atOnce) {
-    ReplicationCheckpoint log = passing.log;
-    if (!way.owed().isEmpty()) {
-      log.hold(to);
-    } else if (atOnce) {
-      log.move(to, true);
+  private void advance(PassCursor to, boolean persistNow) {
+    ReplicationCheckpoint checkpoint = session.checkpoint;
+    if (!target.backlogStatus().isEmpty()) {
+      checkpoint.advanceInMemory(to);
+    } else if (persistNow) {
+      checkpoint.advance(to, true);
     } else {
-      log.move(to);
+      checkpoint.advance(to);
     }
   }
 
-  /** Waits for what was sent; gives the peer's last commit. */
-  private long acknowledged(@Nullable Future<Receipt> sent) throws InterruptedException {
+  /** Waits for the batch in flight, and returns the peer's latest commit; 0 without a batch. */
+  private long awaitAck(@Nullable Future<Receipt> sent) throws InterruptedException {
     if (sent == null) {
       return 0;
     }
     Receipt receipt = SingleResponseCalls.await(sent);
-    toldNanos = System.nanoTime();
+    lastAckNanos = System.nanoTime();
     count(receipt);
     return receipt.commit();
   }
 
   private void count(Receipt receipt) {
     rows.addAndGet(receipt.rows());
-    news.addAndGet(receipt.news());
+    newRows.addAndGet(receipt.newRows());
   }
 
-  /** Whether the peer has fewer commits than it told of, as after a restore. */
-  private boolean hasLostRows(PassCursor at) {
-    var view = book.view();
+  /** Whether the peer's version is below a commit that it acknowledged, as after a restore. */
+  private boolean hasLostRows(PassCursor cursor) {
+    var view = tracker.view();
     return view.digest() != null
-        && view.confirmedNanos() - toldNanos > LATE_NANOS
-        && view.version() < at.takerCommit();
+        && view.confirmedNanos() - lastAckNanos > DIGEST_LAG_NANOS
+        && view.version() < cursor.takerCommit();
   }
 
-  private PassCursor anew() {
+  private PassCursor reset() {
     LOG.warn(
         "peer {} may have lost commits since the last push: pushing everything again",
-        book.cluster());
-    PassCursor start = PassCursor.start(ChoiceId.of(passing.choice));
-    passing.log.move(start, true);
-    way.anew();
+        tracker.cluster());
+    PassCursor start = PassCursor.start(ChoiceId.of(session.choice));
+    session.checkpoint.advance(start, true);
+    target.reset();
     resetCursors();
     return start;
   }

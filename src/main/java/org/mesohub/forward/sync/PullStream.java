@@ -20,54 +20,54 @@ import org.mesohub.proto.v1.GivenRows;
  * PeerFailure}.
  */
 final class PullStream implements AutoCloseable {
-  /** Messages asked for ahead, of 4 MiB at most. */
+  /** Number of messages to prefetch, each of at most 4 MiB. */
   private static final int READ_AHEAD = 2;
 
-  /** Longest wait for the next message: a large day may have little that is wanted. */
+  /** Timeout for the next message; long, because a large day may have few matching rows. */
   private static final long WAIT_MS = 60_000;
 
-  /** Stands for the end, or what went wrong. */
+  /** A message, a failure, or the end of the stream if both are null. */
   private record Event(@Nullable GivenRows message, @Nullable PeerFailure failure) {}
 
   private final Context context;
   private final PeerClient client;
-  private final Endpoint at;
+  private final Endpoint endpoint;
   private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private @Nullable GrpcClientRequest<GiveRequest, GivenRows> request;
   private @Nullable GrpcClientResponse<GiveRequest, GivenRows> response;
   private boolean closed;
 
-  PullStream(Vertx vertx, PeerClient client, GiveRequest ask) {
+  PullStream(Vertx vertx, PeerClient client, GiveRequest pullRequest) {
     this.client = client;
-    this.at = client.endpoint();
+    this.endpoint = client.endpoint();
     this.context = vertx.getOrCreateContext();
     context.runOnContext(
-        turn ->
+        unused ->
             client
                 .<GiveRequest, GivenRows>open(FederationServiceGrpcClient.Give)
-                .onSuccess(opened -> ask(opened, ask))
+                .onSuccess(opened -> send(opened, pullRequest))
                 .onFailure(this::failed));
   }
 
-  private void ask(GrpcClientRequest<GiveRequest, GivenRows> opened, GiveRequest ask) {
+  private void send(GrpcClientRequest<GiveRequest, GivenRows> opened, GiveRequest pullRequest) {
     if (closed) {
       opened.cancel();
       return;
     }
     request = opened;
     opened.response().onSuccess(this::listen).onFailure(this::failed);
-    opened.end(ask);
+    opened.end(pullRequest);
   }
 
-  private void listen(GrpcClientResponse<GiveRequest, GivenRows> answer) {
-    response = answer;
-    answer.pause();
-    answer.handler(message -> events.add(new Event(message, null)));
-    answer.exceptionHandler(this::failed);
-    answer.errorHandler(
+  private void listen(GrpcClientResponse<GiveRequest, GivenRows> stream) {
+    response = stream;
+    stream.pause();
+    stream.handler(message -> events.add(new Event(message, null)));
+    stream.exceptionHandler(this::failed);
+    stream.errorHandler(
         error -> failed(new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
-    answer.endHandler(end -> events.add(new Event(null, PeerClient.failure(answer))));
-    answer.fetch(READ_AHEAD);
+    stream.endHandler(end -> events.add(new Event(null, PeerClient.failure(stream))));
+    stream.fetch(READ_AHEAD);
   }
 
   private void failed(Throwable e) {
@@ -78,7 +78,7 @@ final class PullStream implements AutoCloseable {
   @Nullable GivenRows next() throws InterruptedException {
     Event event = events.poll(WAIT_MS, TimeUnit.MILLISECONDS);
     if (event == null) {
-      client.giveUp(at);
+      client.abandon(endpoint);
       throw new PeerFailure(State.TIMEOUT, "no data received for " + WAIT_MS + " ms");
     }
     if (event.failure != null) {
@@ -86,7 +86,7 @@ final class PullStream implements AutoCloseable {
     }
     if (event.message != null) {
       context.runOnContext(
-          turn -> {
+          unused -> {
             if (response != null) {
               response.fetch(1);
             }
@@ -98,7 +98,7 @@ final class PullStream implements AutoCloseable {
   @Override
   public void close() {
     context.runOnContext(
-        turn -> {
+        unused -> {
           closed = true;
           if (request != null) {
             request.cancel();

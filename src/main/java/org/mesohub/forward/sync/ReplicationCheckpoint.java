@@ -14,20 +14,20 @@ import org.mesohub.routing.PassCursor.ChoiceId;
  * except for {@link #reached}.
  */
 final class ReplicationCheckpoint {
-  /** Progress is noted this often at most, but for the end of a round that passed rows on. */
-  private static final long PAUSE_NANOS = 1_000_000_000L;
+  /** Minimum interval between writes of the cursor, unless the caller forces one. */
+  private static final long PERSIST_INTERVAL_NANOS = 1_000_000_000L;
 
   private final LocalCommits commits;
   private final String register;
   private final ChoiceId choice;
   private long version = -1;
-  private long notedNanos;
-  private boolean behind;
+  private long persistedNanos;
+  private boolean dirty;
   private volatile PassCursor current;
 
   /**
-   * @param register where it is noted
-   * @param choice name of what is passed on
+   * @param register the name of the register that stores the cursor
+   * @param choice identifies the replication filter
    */
   ReplicationCheckpoint(LocalCommits commits, String register, ChoiceId choice) {
     this.commits = commits;
@@ -41,69 +41,68 @@ final class ReplicationCheckpoint {
   }
 
   /**
-   * Everything up to this commit is there; for any thread.
+   * The commit up to which the receiver has all rows. Callable from any thread.
    *
-   * @param lastCommit of the cluster whose rows are passed on; Long.MAX_VALUE: not known
-   * @param leads whether this node passes on, and may know more than what is noted
+   * @param lastCommit the source's latest commit; Long.MAX_VALUE if unknown
+   * @param leads whether this node runs replication, so that its unpersisted progress counts
    */
   long reached(CatalogueState state, long lastCommit, boolean leads) {
-    long agreed = noted(state, lastCommit).commit();
-    long known = current.commit();
-    return leads && known <= lastCommit ? Math.max(agreed, known) : agreed;
+    long durable = persisted(state, lastCommit).commit();
+    long inMemory = current.commit();
+    return leads && inMemory <= lastCommit ? Math.max(durable, inMemory) : durable;
   }
 
-  private PassCursor noted(CatalogueState state, long lastCommit) {
+  private PassCursor persisted(CatalogueState state, long lastCommit) {
     Registers.Value value = state.registers().get(register);
     return PassCursor.read(value == null ? null : value.bytes().toByteArray(), choice, lastCommit);
   }
 
-  /** Where to go on: what this node knows, unless another one has noted something since. */
+  /** The cursor to resume from: the one in memory, unless another node has since stored one. */
   PassCursor current(CatalogueState state, long lastCommit) {
-    long now = versionOf(state.registers().get(register));
-    if (now != version || current.round() > lastCommit) {
-      version = now;
-      current = noted(state, lastCommit);
+    long storedVersion = versionOf(state.registers().get(register));
+    if (storedVersion != version || current.round() > lastCommit) {
+      version = storedVersion;
+      current = persisted(state, lastCommit);
     }
     return current;
   }
 
-  /** Goes on; noted now and then. */
-  void move(PassCursor to) {
-    move(to, isDue());
+  /** Sets the cursor, and persists it if the interval has elapsed. */
+  void advance(PassCursor to) {
+    advance(to, isDue());
   }
 
   private boolean isDue() {
-    return System.nanoTime() - notedNanos > PAUSE_NANOS;
+    return System.nanoTime() - persistedNanos > PERSIST_INTERVAL_NANOS;
   }
 
-  /** Goes on; noted later. */
-  void hold(PassCursor to) {
-    move(to, false);
+  void advanceInMemory(PassCursor to) {
+    advance(to, false);
   }
 
-  /** Notes what is not noted yet, when it is time. */
-  void catchUp() {
-    if (behind && isDue()) {
-      move(current, true);
+  /** Persists unsaved progress if the interval has elapsed. */
+  void flushIfDue() {
+    if (dirty && isDue()) {
+      advance(current, true);
     }
   }
 
   /**
-   * @param note whether it is to be agreed on at once
+   * @param persist whether to commit the cursor to the register now, which blocks
    */
-  void move(PassCursor to, boolean note) {
+  void advance(PassCursor to, boolean persist) {
     current = to;
-    behind = !note;
-    if (!note) {
+    dirty = !persist;
+    if (!persist) {
       return;
     }
     ByteString bytes = ByteString.copyFrom(to.toBytes());
     if (!commits.set(register, version, bytes)) {
-      version = -1; // another node passes on: what it has noted counts
+      version = -1; // another node has written the register: reload its cursor
       current = PassCursor.start(choice);
       return;
     }
-    notedNanos = System.nanoTime();
+    persistedNanos = System.nanoTime();
     Registers.Value value = commits.now().registers().get(register);
     version = value != null && value.bytes().equals(bytes) ? value.version() : -1;
   }

@@ -18,49 +18,48 @@ final class ReplicationLoop implements AutoCloseable {
 
   private static final long FIRST_DELAY_MS = 500;
 
-  /** One turn. */
-  interface Turn {
+  interface Round {
     void run() throws InterruptedException;
   }
 
   private final String peer;
-  private final String what;
-  private final long everyMs;
-  private final Turn turn;
+  private final String operation;
+  private final long intervalMs;
+  private final Round round;
   private final ScheduledExecutorService thread;
-  private volatile String trouble = "";
+  private volatile String lastError = "";
   private final Backoff backoffMs = new Backoff(FIRST_DELAY_MS, 15_000);
 
   /**
-   * @param peer cluster that it is for
-   * @param what is done, as in "push"
-   * @param everyMs pause between two turns that went well
+   * @param peer the name of the peer
+   * @param operation "push" or "pull", for log messages and the thread's name
+   * @param intervalMs the pause after a successful round
    */
-  ReplicationLoop(String peer, String what, long everyMs, Turn turn) {
+  ReplicationLoop(String peer, String operation, long intervalMs, Round round) {
     this.peer = peer;
-    this.what = what;
-    this.everyMs = everyMs;
-    this.turn = turn;
-    this.thread = Threads.scheduler("mesohub-" + what + "-" + peer);
+    this.operation = operation;
+    this.intervalMs = intervalMs;
+    this.round = round;
+    this.thread = Threads.scheduler("mesohub-" + operation + "-" + peer);
   }
 
   void start() {
-    thread.schedule(this::run, Math.min(FIRST_DELAY_MS, everyMs), TimeUnit.MILLISECONDS);
+    thread.schedule(this::run, Math.min(FIRST_DELAY_MS, intervalMs), TimeUnit.MILLISECONDS);
   }
 
-  /** Why it does not go on; empty when it does. For any thread. */
-  String trouble() {
-    return trouble;
+  /** The error of the last round; empty if it succeeded. Callable from any thread. */
+  String lastError() {
+    return lastError;
   }
 
   private void run() {
-    long pause = everyMs;
+    long pause = intervalMs;
     try {
-      turn.run();
-      if (!trouble.isEmpty()) {
-        LOG.info("peer {}: {} resumed", peer, what);
+      round.run();
+      if (!lastError.isEmpty()) {
+        LOG.info("peer {}: {} resumed", peer, operation);
       }
-      trouble = "";
+      lastError = "";
       backoffMs.reset();
     } catch (InterruptedException e) {
       return;
@@ -68,7 +67,7 @@ final class ReplicationLoop implements AutoCloseable {
       if (Thread.currentThread().isInterrupted() || thread.isShutdown()) {
         return;
       }
-      troubled(e);
+      recordError(e);
       pause = backoffMs.next();
     }
     if (!thread.isShutdown()) {
@@ -76,13 +75,14 @@ final class ReplicationLoop implements AutoCloseable {
     }
   }
 
-  private void troubled(Throwable e) {
+  private void recordError(Throwable e) {
     boolean expected = e instanceof PeerFailure || e instanceof ApiException;
     String text = expected ? String.valueOf(e.getMessage()) : e.toString();
-    if (trouble.isEmpty()) {
-      LOG.warn("peer {}: {} is paused, no data is lost: {}", peer, what, text, expected ? null : e);
+    if (lastError.isEmpty()) {
+      LOG.warn(
+          "peer {}: {} is paused, no data is lost: {}", peer, operation, text, expected ? null : e);
     }
-    trouble = text;
+    lastError = text;
   }
 
   @Override

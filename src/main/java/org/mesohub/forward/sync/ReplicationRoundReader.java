@@ -24,59 +24,59 @@ import org.mesohub.store.StoreException;
  */
 final class ReplicationRoundReader implements AutoCloseable {
   /**
-   * A part of a round.
+   * A batch of a round, or the marker for the end of a day.
    *
-   * @param epochDay day that it is of
-   * @param rows null: this day has no more
+   * @param epochDay the day of the rows or marker
+   * @param rows null for the marker
    */
   record Part(int epochDay, @Nullable AnswerBatch rows) {}
 
-  /** A day that is still to be read, and the commits that are wanted of it. */
+  /** An unread day, and the range of commits to read from it. */
   private record Pending(Day day, CommittedRows.Span span) {}
 
   /**
-   * What is sent instead of the rest of a round, without ends of days, which would move the cursor
-   * past the damaged one.
+   * The state of a round that skips a damaged day. It emits no end-of-day markers, which would move
+   * the cursor past that day.
    */
-  private record Detour(SentAheadTracker.Stuck at, long upTo, StoreException cause) {}
+  private record Bypass(SentAheadTracker.Stuck position, long upTo, StoreException cause) {}
 
   private final LocalCommits commits;
   private final Choice choice;
-  private final PassCursor at;
-  private final SentAheadTracker ahead;
+  private final PassCursor position;
+  private final SentAheadTracker sentAhead;
   private final CommittedRows.Span span;
   private final Deque<Pending> days = new ArrayDeque<>();
-  private @Nullable Detour damage;
-  private LocalCommits.@Nullable Kept kept;
+  private @Nullable Bypass damage;
+  private LocalCommits.@Nullable Kept pinned;
   private @Nullable CommittedRows current;
 
   /**
    * @param from name of this cluster
-   * @param to name of the other
-   * @param at a round under way
+   * @param to name of the receiving cluster
+   * @param position the cursor of a round in progress
    */
   ReplicationRoundReader(
       LocalCommits commits,
       Choice choice,
       String from,
       String to,
-      PassCursor at,
-      SentAheadTracker ahead) {
+      PassCursor position,
+      SentAheadTracker sentAhead) {
     this.commits = commits;
     this.choice = choice;
-    this.at = at;
-    this.ahead = ahead;
-    this.span = new CommittedRows.Span(at.commit(), at.round(), choice::has, from, to);
-    days(commits.now(), at, choice).forEach(day -> days.add(new Pending(day, span)));
+    this.position = position;
+    this.sentAhead = sentAhead;
+    this.span = new CommittedRows.Span(position.commit(), position.round(), choice::has, from, to);
+    days(commits.now(), position, choice).forEach(day -> days.add(new Pending(day, span)));
   }
 
   /** Days that may have rows of a round, ascending. */
-  static List<Day> days(CatalogueState state, PassCursor at, Choice choice) {
+  static List<Day> days(CatalogueState state, PassCursor position, Choice choice) {
     var days = new ArrayList<Day>();
     for (Map.Entry<Day, DayEntry> day : state.days().entrySet()) {
       int epochDay = day.getKey().epochDay();
-      if (epochDay >= at.nextDay()
-          && day.getValue().version() > at.commit()
+      if (epochDay >= position.nextDay()
+          && day.getValue().version() > position.commit()
           && choice.has(epochDay, day.getValue().networks())) {
         days.add(day.getKey());
       }
@@ -99,7 +99,7 @@ final class ReplicationRoundReader implements AutoCloseable {
         }
         if (damage == null) {
           close();
-          goAhead(day.day, e);
+          skipDamagedDay(day.day, e);
           continue;
         }
       }
@@ -111,9 +111,9 @@ final class ReplicationRoundReader implements AutoCloseable {
         return new Part(day.day.epochDay(), rows);
       }
     }
-    Detour stuck = damage;
+    Bypass stuck = damage;
     if (stuck != null) {
-      ahead.sent(span.to(), stuck.at, stuck.upTo);
+      sentAhead.sent(span.to(), stuck.position, stuck.upTo);
       throw new ApiException(
           ApiException.Reason.CORRUPT,
           "other days are replicated, but " + stuck.cause.getMessage(),
@@ -123,30 +123,32 @@ final class ReplicationRoundReader implements AutoCloseable {
   }
 
   private @Nullable AnswerBatch read(Pending day) {
-    CommittedRows reading = current;
-    if (reading == null) {
+    CommittedRows reader = current;
+    if (reader == null) {
       LocalCommits.Kept state = commits.keep();
-      kept = state;
-      reading = new CommittedRows(commits.engine(), state.state(), day.day, day.span);
-      current = reading;
+      pinned = state;
+      reader = new CommittedRows(commits.engine(), state.state(), day.day, day.span);
+      current = reader;
     }
-    return reading.next();
+    return reader.next();
   }
 
   /**
    * Replaces the rest of the round by all that the other cluster lacks of intact days, newer
    * commits included.
    */
-  private void goAhead(Day damaged, StoreException cause) {
-    var stuck = new SentAheadTracker.Stuck(at.choice(), at.commit(), at.round(), damaged);
+  private void skipDamagedDay(Day damaged, StoreException cause) {
+    var stuck =
+        new SentAheadTracker.Stuck(position.choice(), position.commit(), position.round(), damaged);
     CatalogueState now = commits.now();
-    OptionalLong sent = ahead.upTo(span.to(), stuck);
-    damage = new Detour(stuck, now.commit(), cause);
+    OptionalLong sent = sentAhead.upTo(span.to(), stuck);
+    damage = new Bypass(stuck, now.commit(), cause);
     days.clear();
     now.days()
         .forEach(
             (day, entry) -> {
-              long after = sent.orElse(day.compareTo(damaged) <= 0 ? at.round() : at.commit());
+              long after =
+                  sent.orElse(day.compareTo(damaged) <= 0 ? position.round() : position.commit());
               if (entry.version() > after && choice.has(day.epochDay(), entry.networks())) {
                 days.add(
                     new Pending(
@@ -157,18 +159,18 @@ final class ReplicationRoundReader implements AutoCloseable {
             });
   }
 
-  /** Lets go of the day that is read. */
+  /** Closes the reader of the current day, and unpins its snapshot. */
   @Override
   public void close() {
-    CommittedRows reading = current;
-    if (reading != null) {
-      reading.close();
+    CommittedRows reader = current;
+    if (reader != null) {
+      reader.close();
       current = null;
     }
-    LocalCommits.Kept state = kept;
+    LocalCommits.Kept state = pinned;
     if (state != null) {
       state.close();
-      kept = null;
+      pinned = null;
     }
   }
 }

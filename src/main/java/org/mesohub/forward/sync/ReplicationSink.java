@@ -19,29 +19,26 @@ import org.mesohub.segment.VersionBatch;
 /** Applies rows replicated from other clusters. Thread-safe. */
 public final class ReplicationSink {
   /**
-   * Rows of a clock that is ahead wait for this one, so that whatever is put here after them is
-   * later than they are; not longer than this, microseconds.
+   * Maximum tolerated clock skew. Rows stamped in the future wait until the local clock passes
+   * them, so that later local puts win; rows further ahead than this are rejected.
    */
   private static final long AHEAD_MICROS_MAX = 2_000_000;
 
   private final Vertx vertx;
   private final String cluster;
   private final LocalCommits commits;
-  private final ReplicatedDays notes;
+  private final ReplicatedDays replicatedDays;
   private final SharingPolicies policies;
   private final LongSupplier clockMicros;
 
-  /**
-   * @param cluster name of this one
-   */
   public ReplicationSink(
       Vertx vertx,
       String cluster,
       LocalCommits commits,
-      ReplicatedDays notes,
+      ReplicatedDays replicatedDays,
       SharingPolicies policies,
       LongSupplier clockMicros) {
-    this.notes = notes;
+    this.replicatedDays = replicatedDays;
     this.policies = policies;
     this.vertx = vertx;
     this.cluster = cluster;
@@ -50,9 +47,11 @@ public final class ReplicationSink {
   }
 
   /**
-   * @param from cluster that passes them on
-   * @param sharing who may be told of them
-   * @param caller as it has proved; null where nobody has to
+   * Stores a replicated batch as one commit.
+   *
+   * @param from the name of the sending cluster
+   * @param sharing the sender's access policy for the rows
+   * @param caller the authenticated principal; null if authentication is not required
    */
   public Future<Taken> take(
       String from, VersionBatch rows, Sharing sharing, @Nullable String caller) {
@@ -85,40 +84,40 @@ public final class ReplicationSink {
   }
 
   private Future<Taken> store(VersionBatch rows, String from, Sharing sharing) {
-    VersionBatch others = others(rows);
-    if (others.rows().rows() == 0) {
+    VersionBatch remote = withoutLocalOrigin(rows);
+    if (remote.rows().rows() == 0) {
       return Future.succeededFuture(new Taken(0, rows.rows().rows(), 0, commits.now().commit()));
     }
-    long own = (long) rows.rows().rows() - others.rows().rows();
-    // Noted first: whoever finds a copy must know that it may not be all.
+    long localRows = (long) rows.rows().rows() - remote.rows().rows();
+    // Record first: a reader that finds a copy must know that its day may be incomplete.
     return vertx
         .executeBlocking(
             () -> {
-              policies.keep(from, others.rows(), sharing);
-              notes.add(others.rows());
-              return others;
+              policies.keep(from, remote.rows(), sharing);
+              replicatedDays.add(remote.rows());
+              return remote;
             },
             false)
-        .compose(noted -> commits.take(noted, from))
+        .compose(recorded -> commits.take(recorded, from))
         .map(
             outcome ->
                 new Taken(
                     outcome.stored(),
-                    outcome.unchanged() + own,
+                    outcome.unchanged() + localRows,
                     outcome.corrected(),
                     commits.now().commit()));
   }
 
-  /** Without what is of this cluster: it is here, or was deleted here. */
-  private VersionBatch others(VersionBatch rows) {
-    var picks = new int[rows.rows().rows()];
+  /** Drops the rows that originated here: they are either still stored or were deleted. */
+  private VersionBatch withoutLocalOrigin(VersionBatch rows) {
+    var indexes = new int[rows.rows().rows()];
     int count = 0;
-    for (int row = 0; row < picks.length; row++) {
+    for (int row = 0; row < indexes.length; row++) {
       if (!rows.origins().get(rows.origin()[row]).cluster().equals(cluster)) {
-        picks[count++] = row;
+        indexes[count++] = row;
       }
     }
-    return count == picks.length ? rows : Batches.gather(rows, picks, count);
+    return count == indexes.length ? rows : Batches.gather(rows, indexes, count);
   }
 
   private static Future<Taken> refused(Reason reason, String text) {

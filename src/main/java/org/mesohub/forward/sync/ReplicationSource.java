@@ -16,14 +16,14 @@ import org.mesohub.station.Edit;
 
 /** Serves the rows that another cluster pulls, reading them on workers on demand. */
 public final class ReplicationSource implements Given {
-  /** Longest silence, well below the timeout of the pulling cluster. */
-  private static final long SILENCE_NANOS = 10_000_000_000L;
+  /** Maximum time spent skipping empty days, well below the timeout of the pulling cluster. */
+  private static final long IDLE_NANOS_MAX = 10_000_000_000L;
 
   /**
    * How a puller learns of rules and renames.
    *
-   * @param gaps instead of edits, if it cannot store them
-   * @param withheld null if it can
+   * @param gaps the days that edits affect, for a puller that cannot store edits
+   * @param withheld filters the rows for such a puller; null if it stores edits
    */
   public record Curation(List<Edit> edits, List<DaysPart> gaps, @Nullable WithheldRows withheld) {}
 
@@ -37,10 +37,10 @@ public final class ReplicationSource implements Given {
   private boolean closed;
 
   /**
-   * @param cluster name of this one
-   * @param to the one that fetches
-   * @param at how far that one is
-   * @param lastCommit of this cluster
+   * @param cluster the name of this cluster
+   * @param to the name of the pulling cluster
+   * @param cursor the cursor of the pulling cluster
+   * @param lastCommit the latest commit of this cluster
    */
   public ReplicationSource(
       LocalCommits commits,
@@ -48,18 +48,18 @@ public final class ReplicationSource implements Given {
       String cluster,
       String to,
       Choice choice,
-      PassCursor at,
+      PassCursor cursor,
       long lastCommit,
-      SentAheadTracker ahead,
+      SentAheadTracker sentAhead,
       Curation curation) {
     this.curation = curation;
     this.workers = workers;
     this.withholds = !choice.closed().isEmpty();
-    boolean lost = at.round() > lastCommit; // by this cluster, and it is told so
-    PassCursor under = lost || !at.isBetweenRounds() ? at : at.begin(lastCommit);
-    this.round = lost ? lastCommit : under.round();
+    boolean lost = cursor.round() > lastCommit; // the lower round makes the puller restart
+    PassCursor active = lost || !cursor.isBetweenRounds() ? cursor : cursor.begin(lastCommit);
+    this.round = lost ? lastCommit : active.round();
     this.rows =
-        lost ? null : new ReplicationRoundReader(commits, choice, cluster, to, under, ahead);
+        lost ? null : new ReplicationRoundReader(commits, choice, cluster, to, active, sentAhead);
   }
 
   @Override
@@ -79,14 +79,14 @@ public final class ReplicationSource implements Given {
 
   @Override
   public <T> Future<@Nullable T> next(Function<GivenPart, T> encode) {
-    ReplicationRoundReader from = rows;
-    if (from == null || closed) {
+    ReplicationRoundReader reader = rows;
+    if (reader == null || closed) {
       return Future.succeededFuture(null);
     }
     Future<@Nullable T> next =
         workers.executeBlocking(
             () -> {
-              ReplicationRoundReader.Part part = nextVisible(from);
+              ReplicationRoundReader.Part part = nextVisible(reader);
               return part == null
                   ? null
                   : encode.apply(new GivenPart(part.epochDay(), part.rows()));
@@ -97,24 +97,24 @@ public final class ReplicationSource implements Given {
   }
 
   /** Skips the ends of days without rows, which would reveal changes of withheld networks. */
-  private ReplicationRoundReader.@Nullable Part nextVisible(ReplicationRoundReader from) {
+  private ReplicationRoundReader.@Nullable Part nextVisible(ReplicationRoundReader reader) {
     long begunNanos = System.nanoTime();
-    ReplicationRoundReader.Part part = nextPermitted(from);
+    ReplicationRoundReader.Part part = nextPermitted(reader);
     while (withholds
         && !dayHasRows
         && part != null
         && part.rows() == null
-        && System.nanoTime() - begunNanos < SILENCE_NANOS) {
-      part = nextPermitted(from);
+        && System.nanoTime() - begunNanos < IDLE_NANOS_MAX) {
+      part = nextPermitted(reader);
     }
     dayHasRows = part != null && part.rows() != null;
     return part;
   }
 
-  private ReplicationRoundReader.@Nullable Part nextPermitted(ReplicationRoundReader from) {
+  private ReplicationRoundReader.@Nullable Part nextPermitted(ReplicationRoundReader reader) {
     WithheldRows withheld = curation.withheld;
     while (true) {
-      ReplicationRoundReader.Part part = from.next();
+      ReplicationRoundReader.Part part = reader.next();
       AnswerBatch all = part == null ? null : part.rows();
       if (withheld == null || part == null || all == null) {
         return part;
@@ -128,16 +128,16 @@ public final class ReplicationSource implements Given {
 
   @Override
   public void close() {
-    ReplicationRoundReader from = rows;
-    if (closed || from == null) {
+    ReplicationRoundReader reader = rows;
+    if (closed || reader == null) {
       return;
     }
     closed = true;
     Future<?> running = reading;
     if (running == null) {
-      from.close();
+      reader.close();
     } else {
-      running.onComplete(done -> from.close());
+      running.onComplete(done -> reader.close());
     }
   }
 }

@@ -12,7 +12,7 @@ import org.mesohub.routing.PassCursor;
  * Thread-safe.
  */
 public final class SentAheadTracker {
-  /** Clusters that are remembered. */
+  /** Maximum number of tracked peers; at the limit, all entries are dropped. */
   private static final int PEERS_MAX = 1_024;
 
   /** A round and the day that it is stuck at. */

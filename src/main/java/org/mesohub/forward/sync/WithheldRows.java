@@ -43,7 +43,7 @@ public record WithheldRows(LocalCommits commits, String register) {
     return rest;
   }
 
-  /** Whether some may be sent now: the receiver stores edits, or a rule may have been lifted. */
+  /** Whether withheld rows are due: the receiver stores edits, or a rule may have been lifted. */
   public boolean areDue(Choice choice, boolean storesEdits) {
     CatalogueState state = commits.now();
     Registers.Value value = state.registers().get(register);
@@ -66,8 +66,8 @@ public record WithheldRows(LocalCommits commits, String register) {
         || (change instanceof Change.Flag flag && flag.grade() != Change.Grade.BAD);
   }
 
-  /** To be called once the cursor is at its start. */
-  public void forget() {
+  /** Clears the register; call it once the cursor has been reset to its start. */
+  public void clear() {
     Registers.Value value = commits.now().registers().get(register);
     if (value != null) {
       commits.set(register, value.version(), ByteString.EMPTY);

@@ -42,21 +42,21 @@ public final class TunnelClient {
   private static final long PING_MS = 1_000;
 
   /**
-   * A ping that is not answered by then, and the connection is given up; later when much was sent
-   * shortly before, behind which it waits.
+   * The connection is closed if a ping gets no response within this time. After recent writes,
+   * behind which the ping may queue, {@link #PONG_BUSY_MS} applies instead.
    */
   private static final long PONG_MS = 2_500;
 
   private static final long PONG_BUSY_MS = 10_000;
 
-  /** A connection that is not made, or a link that is not answered, by then is tried anew. */
+  /** Timeout of connecting, and of the tunnel handshake; a retry follows. */
   private static final long DIAL_MS = 5_000;
 
-  /** One that has lasted so long was a good one. */
-  private static final long LASTING_NANOS = 10_000_000_000L;
+  /** A spare tunnel that stayed open for this long resets the backoff. */
+  private static final long STABLE_NANOS = 10_000_000_000L;
 
-  /** Most that are open at once, whatever the peer does with them. */
-  private static final int LINES_MAX = 16;
+  /** Maximum number of open tunnels, regardless of the peer's behaviour. */
+  private static final int TUNNELS_MAX = 16;
 
   private static final int PING_BYTES = 8;
   private static final int CONNECT_MS = 2_000;
@@ -68,25 +68,25 @@ public final class TunnelClient {
   private final Peer peer;
   private final PeerClient client;
   private final NetClient sockets;
-  private final Endpoint own;
-  private final Set<Line> lines = new HashSet<>();
+  private final Endpoint localEndpoint;
+  private final Set<Tunnel> tunnels = new HashSet<>();
   private @Nullable HttpConnection connection;
   private long epoch;
   private final Backoff backoffMs = new Backoff(200, 5_000);
-  private long again = -1;
-  private boolean waits;
+  private long retryTimer = -1;
+  private boolean backingOff;
   private boolean dialling;
   private long sentNanos = System.nanoTime() - 1_000_000 * PONG_BUSY_MS;
-  private long pinging = -1;
-  private String trouble = "";
+  private long pingTimer = -1;
+  private String lastError = "";
   private boolean closed;
   private volatile int count;
 
   /**
-   * @param cluster name of this one
+   * @param cluster the name of this cluster
    * @param node id of this node
-   * @param identity what is shown to a peer that asks for a certificate; null: nothing
-   * @param own where the public port of this node is
+   * @param identity the client certificate presented to the peer; null for none
+   * @param localEndpoint the address of this node's public port
    */
   public TunnelClient(
       Vertx vertx,
@@ -94,38 +94,38 @@ public final class TunnelClient {
       String node,
       Peer peer,
       @Nullable PublicTls identity,
-      Endpoint own) {
+      Endpoint localEndpoint) {
     this.vertx = vertx;
     this.context = vertx.getOrCreateContext();
     this.cluster = cluster;
     this.node = node;
     this.peer = peer;
-    this.own = own;
+    this.localEndpoint = localEndpoint;
     this.client = new PeerClient(vertx, peer, identity);
     this.sockets = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MS));
   }
 
-  /** One connection; until something comes through it, the spare one. */
-  private final class Line implements LinkEnd {
+  /** One tunnelled connection. It is the spare until the peer first sends data through it. */
+  private final class Tunnel implements LinkEnd {
     private final GrpcClientRequest<LinkMessage, LinkMessage> request;
     private @Nullable TunnelSocket socket;
-    private boolean greeted;
+    private boolean established;
 
-    /** Whether something has come through it, so that another one is the spare one. */
+    /** Whether the peer has sent data through this tunnel, which is then no longer the spare. */
     private boolean used;
 
     private boolean ended;
     private final long openedNanos = System.nanoTime();
 
-    Line(GrpcClientRequest<LinkMessage, LinkMessage> request) {
+    Tunnel(GrpcClientRequest<LinkMessage, LinkMessage> request) {
       this.request = request;
     }
 
     void open() {
       vertx.setTimer(
           DIAL_MS,
-          late -> {
-            if (!greeted) {
+          timeoutId -> {
+            if (!established) {
               ended(
                   new PeerFailure(
                       State.TIMEOUT, "it has not responded on the tunnel for " + DIAL_MS + " ms"));
@@ -145,23 +145,24 @@ public final class TunnelClient {
     }
 
     private void listen(GrpcClientResponse<LinkMessage, LinkMessage> response) {
-      response.handler(message -> told(response, message));
+      response.handler(message -> onMessage(response, message));
       response.exceptionHandler(e -> ended(PeerClient.failure(e)));
       response.errorHandler(
           error -> ended(new PeerFailure(State.UNREACHABLE, "it reset the tunnel: " + error)));
       response.endHandler(end -> ended(PeerClient.failure(response)));
     }
 
-    private void told(GrpcClientResponse<LinkMessage, LinkMessage> response, LinkMessage message) {
-      if (!greeted) {
-        greeted(message.getHello());
+    private void onMessage(
+        GrpcClientResponse<LinkMessage, LinkMessage> response, LinkMessage message) {
+      if (!established) {
+        onHello(message.getHello());
         return;
       }
       response.pause();
-      socket(message.getData())
+      writeToSocket(message.getData())
           .onComplete(
-              taken -> {
-                if (taken.succeeded()) {
+              written -> {
+                if (written.succeeded()) {
                   response.resume();
                 } else {
                   ended(null);
@@ -169,7 +170,7 @@ public final class TunnelClient {
               });
     }
 
-    private void greeted(LinkHello hello) {
+    private void onHello(LinkHello hello) {
       if (!hello.getCluster().equals(peer.cluster())) {
         ended(
             new PeerFailure(
@@ -178,50 +179,50 @@ public final class TunnelClient {
                     .formatted(client.endpoint(), hello.getCluster())));
         return;
       }
-      greeted = true;
-      count = lines.size();
-      if (!trouble.isEmpty() || lines.size() == 1) {
-        trouble = "";
+      established = true;
+      count = tunnels.size();
+      if (!lastError.isEmpty() || tunnels.size() == 1) {
+        lastError = "";
         LOG.info("reverse tunnel to peer {} is open at {}", peer.cluster(), client.endpoint());
       }
     }
 
-    /** The first bytes make the connection to the public port, and another spare one. */
-    private Future<Void> socket(ByteString data) {
+    /** Writes to the public port. The first write connects to it and opens a new spare tunnel. */
+    private Future<Void> writeToSocket(ByteString data) {
       Buffer bytes = Buffer.buffer(data.toByteArray());
-      TunnelSocket known = socket;
-      if (known != null) {
-        return here(known.write(bytes));
+      TunnelSocket existing = socket;
+      if (existing != null) {
+        return onContext(existing.write(bytes));
       }
       used = true;
       backoffMs.reset();
-      spare();
+      ensureSpare();
       return sockets
-          .connect(own.port(), own.host())
+          .connect(localEndpoint.port(), localEndpoint.host())
           .compose(
-              made -> {
+              connected -> {
                 if (ended) {
-                  made.close();
+                  connected.close();
                   return Future.failedFuture("the tunnel is closed");
                 }
-                TunnelSocket joined = TunnelSocket.join(context, made, this);
+                TunnelSocket joined = TunnelSocket.join(context, connected, this);
                 socket = joined;
-                return here(joined.write(bytes));
+                return onContext(joined.write(bytes));
               });
     }
 
-    /** Completes on the context of the calls. */
-    private Future<Void> here(Future<Void> elsewhere) {
-      return Future.fromCompletionStage(elsewhere.toCompletionStage(), context);
+    /** Returns a future that completes on this client's context. */
+    private Future<Void> onContext(Future<Void> future) {
+      return Future.fromCompletionStage(future.toCompletionStage(), context);
     }
 
     @Override
     public Future<Void> write(Buffer bytes) {
-      Promise<Void> welcome = Promise.promise();
+      Promise<Void> writable = Promise.promise();
       context.runOnContext(
-          turn -> {
+          unused -> {
             if (ended) {
-              welcome.fail("the tunnel is closed");
+              writable.fail("the tunnel is closed");
               return;
             }
             sentNanos = System.nanoTime();
@@ -230,17 +231,17 @@ public final class TunnelClient {
                     .setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes()))
                     .build());
             if (request.writeQueueFull()) {
-              request.drainHandler(drained -> welcome.tryComplete());
+              request.drainHandler(drained -> writable.tryComplete());
             } else {
-              welcome.complete();
+              writable.complete();
             }
           });
-      return welcome.future();
+      return writable.future();
     }
 
     @Override
     public void end() {
-      context.runOnContext(turn -> ended(null));
+      context.runOnContext(unused -> ended(null));
     }
 
     private void ended(@Nullable PeerFailure failure) {
@@ -248,59 +249,58 @@ public final class TunnelClient {
         return;
       }
       ended = true;
-      lines.remove(this);
-      count = lines.size();
+      tunnels.remove(this);
+      count = tunnels.size();
       TunnelSocket joined = socket;
       if (joined != null) {
         joined.end();
       }
       if (used && failure == null && !closed) {
-        request.end(); // what was sent before still arrives
+        request.end(); // unlike cancelling, this delivers the pending writes
       } else {
         request.cancel();
       }
       if (used) {
-        spare();
+        ensureSpare();
       } else {
-        if (System.nanoTime() - openedNanos > LASTING_NANOS) {
+        if (System.nanoTime() - openedNanos > STABLE_NANOS) {
           backoffMs.reset();
         }
-        lost(
+        scheduleRetry(
             failure == null ? new PeerFailure(State.UNREACHABLE, "it closed the tunnel") : failure);
       }
     }
   }
 
   public void start() {
-    spare();
+    ensureSpare();
   }
 
-  /** How many are open. */
-  public int lines() {
+  public int tunnelCount() {
     return count;
   }
 
-  /** Sees to it that one is open which is not in use. */
-  private void spare() {
+  /** Opens a spare tunnel unless one exists, an attempt is pending, or the limit is reached. */
+  private void ensureSpare() {
     if (closed
-        || waits
+        || backingOff
         || dialling
-        || lines.size() >= LINES_MAX
-        || lines.stream().anyMatch(line -> !line.used)) {
+        || tunnels.size() >= TUNNELS_MAX
+        || tunnels.stream().anyMatch(tunnel -> !tunnel.used)) {
       return;
     }
     dialling = true;
-    long late = vertx.setTimer(DIAL_MS, timer -> client.renew(0));
+    long timeoutId = vertx.setTimer(DIAL_MS, timer -> client.reconnect(0));
     client
         .<LinkMessage, LinkMessage>open(FederationServiceGrpcClient.Link)
         .onComplete(
             opened -> {
-              vertx.cancelTimer(late);
+              vertx.cancelTimer(timeoutId);
               dialling = false;
               if (opened.succeeded()) {
                 opened(opened.result());
               } else {
-                lost(opened.cause());
+                scheduleRetry(opened.cause());
               }
             });
   }
@@ -312,63 +312,65 @@ public final class TunnelClient {
     }
     if (request.connection() != connection) {
       connection = request.connection();
-      // Nobody's clock but the own: it need only rise, across restarts as well.
+      // The epoch need only increase, also across restarts, so the local clock suffices.
       epoch = Math.max(epoch + 1, System.currentTimeMillis());
       ping(request.connection());
     }
-    var line = new Line(request);
-    lines.add(line);
-    line.open();
+    var tunnel = new Tunnel(request);
+    tunnels.add(tunnel);
+    tunnel.open();
   }
 
-  private void ping(HttpConnection over) {
-    vertx.cancelTimer(pinging);
-    pinging =
+  private void ping(HttpConnection target) {
+    vertx.cancelTimer(pingTimer);
+    pingTimer =
         vertx.setTimer(
             PING_MS,
             next -> {
-              if (over != connection || closed) {
+              if (target != connection || closed) {
                 return;
               }
               boolean busy = System.nanoTime() - sentNanos < 1_000_000 * PONG_BUSY_MS;
-              long late = vertx.setTimer(busy ? PONG_BUSY_MS : PONG_MS, timer -> over.close());
-              over.ping(Buffer.buffer(new byte[PING_BYTES]))
+              long timeoutId =
+                  vertx.setTimer(busy ? PONG_BUSY_MS : PONG_MS, timer -> target.close());
+              target
+                  .ping(Buffer.buffer(new byte[PING_BYTES]))
                   .onComplete(
                       pong -> {
-                        vertx.cancelTimer(late);
+                        vertx.cancelTimer(timeoutId);
                         if (pong.succeeded()) {
-                          ping(over);
+                          ping(target);
                         }
                       });
             });
   }
 
-  private void lost(Throwable failure) {
+  private void scheduleRetry(Throwable failure) {
     if (closed) {
       return;
     }
     String text = String.valueOf(failure.getMessage());
-    if (!text.equals(trouble)) {
+    if (!text.equals(lastError)) {
       LOG.warn("no tunnel to peer {}: {}; trying again", peer.cluster(), text);
     }
-    trouble = text;
+    lastError = text;
     long pause = backoffMs.nextWithJitter();
-    vertx.cancelTimer(again);
-    waits = true;
-    again =
+    vertx.cancelTimer(retryTimer);
+    backingOff = true;
+    retryTimer =
         vertx.setTimer(
             pause,
             timer -> {
-              waits = false;
-              spare();
+              backingOff = false;
+              ensureSpare();
             });
   }
 
   public void close() {
     closed = true;
-    vertx.cancelTimer(again);
-    vertx.cancelTimer(pinging);
-    Set.copyOf(lines).forEach(line -> line.ended(null));
+    vertx.cancelTimer(retryTimer);
+    vertx.cancelTimer(pingTimer);
+    Set.copyOf(tunnels).forEach(tunnel -> tunnel.ended(null));
     sockets.close();
   }
 }

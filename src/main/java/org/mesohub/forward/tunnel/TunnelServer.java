@@ -25,43 +25,41 @@ import org.mesohub.forward.FederationSettings.Peer;
  * #attach}.
  */
 public final class TunnelServer {
-  /** Most connections held at once; further ones are refused. */
-  private static final int LINES_MAX = 32;
+  /** Maximum number of open tunnels; further ones are rejected. */
+  private static final int TUNNELS_MAX = 32;
 
-  /**
-   * Most calls that wait for one at once, and how long: the next one is dialled when one is used.
-   */
-  private static final int CALLS_MAX = 16;
+  /** Maximum local connections waiting for a tunnel; the peer opens another when one is used. */
+  private static final int PENDING_MAX = 16;
 
-  private static final long CALL_MS = 2_000;
+  private static final long PENDING_TIMEOUT_MS = 2_000;
 
   private static final String LOOPBACK = "127.0.0.1";
 
   private final Vertx vertx;
   private final Context context;
   private final Peer peer;
-  private final Set<Line> lines = new LinkedHashSet<>();
-  private final Deque<Line> waiting = new ArrayDeque<>();
-  private final Deque<NetSocket> calls = new ArrayDeque<>();
-  private Runnable arrived = () -> {};
+  private final Set<Tunnel> tunnels = new LinkedHashSet<>();
+  private final Deque<Tunnel> idle = new ArrayDeque<>();
+  private final Deque<NetSocket> pendingSockets = new ArrayDeque<>();
+  private Runnable tunnelListener = () -> {};
   private volatile int count;
   private @Nullable NetServer server;
 
-  /** One of the connections. */
-  private final class Line implements LinkEnd {
+  /** One connection that the peer holds open. */
+  private final class Tunnel implements LinkEnd {
     private final String node;
     private final long epoch;
-    private final LinkEnd other;
+    private final LinkEnd remote;
 
-    /** What is being joined to it, or was. */
-    private @Nullable NetSocket call;
+    /** The local connection assigned to this tunnel; null while it is idle. */
+    private @Nullable NetSocket localSocket;
 
     private volatile @Nullable TunnelSocket socket;
 
-    Line(String node, long epoch, LinkEnd other) {
+    Tunnel(String node, long epoch, LinkEnd remote) {
       this.node = node;
       this.epoch = epoch;
-      this.other = other;
+      this.remote = remote;
     }
 
     @Override
@@ -77,7 +75,7 @@ public final class TunnelServer {
 
     @Override
     public void end() {
-      context.runOnContext(turn -> drop(this));
+      context.runOnContext(unused -> drop(this));
     }
   }
 
@@ -91,119 +89,119 @@ public final class TunnelServer {
     return peer;
   }
 
-  /** Opens the port; where it is. */
+  /** Listens on a free loopback port, and returns its address. */
   public Future<Endpoint> start() {
-    NetServer open = vertx.createNetServer().connectHandler(this::called);
+    NetServer open = vertx.createNetServer().connectHandler(this::onLocalConnect);
     server = open;
-    return open.listen(0, LOOPBACK).map(at -> new Endpoint(LOOPBACK, at.actualPort()));
+    return open.listen(0, LOOPBACK).map(bound -> new Endpoint(LOOPBACK, bound.actualPort()));
   }
 
-  /** Is told of each connection that comes. */
-  public void onLine(Runnable listener) {
-    arrived = listener;
+  /** Sets the listener that runs after each accepted tunnel. */
+  public void onTunnel(Runnable listener) {
+    tunnelListener = listener;
   }
 
-  /** Takes a connection in; callable from any thread. */
-  public LinkEnd attach(String node, long epoch, LinkEnd other) {
-    var line = new Line(node, epoch, other);
-    context.runOnContext(turn -> add(line));
-    return line;
+  /** Accepts a tunnel, and drops its node's tunnels of earlier epochs. Callable from any thread. */
+  public LinkEnd attach(String node, long epoch, LinkEnd remote) {
+    var tunnel = new Tunnel(node, epoch, remote);
+    context.runOnContext(unused -> add(tunnel));
+    return tunnel;
   }
 
-  private void add(Line line) {
-    for (Line known : new ArrayList<>(lines)) {
-      if (known.node.equals(line.node) && known.epoch < line.epoch) {
-        known.other.reset();
-        drop(known);
+  private void add(Tunnel tunnel) {
+    for (Tunnel existing : new ArrayList<>(tunnels)) {
+      if (existing.node.equals(tunnel.node) && existing.epoch < tunnel.epoch) {
+        existing.remote.reset();
+        drop(existing);
       }
     }
-    if (lines.size() >= LINES_MAX) {
-      line.other.refuse(
+    if (tunnels.size() >= TUNNELS_MAX) {
+      tunnel.remote.refuse(
           new ApiException(
               Reason.OVERLOADED,
               "%d tunnels from %s are already open, which is the limit"
-                  .formatted(LINES_MAX, peer.cluster())));
+                  .formatted(TUNNELS_MAX, peer.cluster())));
       return;
     }
-    lines.add(line);
-    count = lines.size();
-    NetSocket call = calls.poll();
-    if (call == null) {
-      waiting.add(line);
+    tunnels.add(tunnel);
+    count = tunnels.size();
+    NetSocket localSocket = pendingSockets.poll();
+    if (localSocket == null) {
+      idle.add(tunnel);
     } else {
-      join(call, line);
+      join(localSocket, tunnel);
     }
-    arrived.run();
+    tunnelListener.run();
   }
 
-  private void drop(Line line) {
-    if (lines.remove(line)) {
-      waiting.remove(line);
-      count = lines.size();
-      TunnelSocket socket = line.socket;
-      NetSocket call = line.call;
+  private void drop(Tunnel tunnel) {
+    if (tunnels.remove(tunnel)) {
+      idle.remove(tunnel);
+      count = tunnels.size();
+      TunnelSocket socket = tunnel.socket;
+      NetSocket localSocket = tunnel.localSocket;
       if (socket != null) {
         socket.end();
-      } else if (call != null) {
-        called(call); // nothing of it went through: another line will do
+      } else if (localSocket != null) {
+        onLocalConnect(localSocket); // nothing was forwarded yet, so another tunnel can serve it
       }
-      line.other.end();
+      tunnel.remote.end();
     }
   }
 
-  private void called(NetSocket socket) {
-    Line line = waiting.pollLast();
-    if (line != null) {
-      join(socket, line);
-    } else if (calls.size() >= CALLS_MAX) {
+  private void onLocalConnect(NetSocket socket) {
+    Tunnel tunnel = idle.pollLast();
+    if (tunnel != null) {
+      join(socket, tunnel);
+    } else if (pendingSockets.size() >= PENDING_MAX) {
       socket.close();
     } else {
       socket.pause();
-      calls.add(socket);
+      pendingSockets.add(socket);
       vertx.setTimer(
-          CALL_MS,
-          late -> {
-            if (calls.remove(socket)) {
+          PENDING_TIMEOUT_MS,
+          timeoutId -> {
+            if (pendingSockets.remove(socket)) {
               socket.close();
             }
           });
     }
   }
 
-  /** Begins with nothing, so that the other side knows at once that this one is in use. */
-  private void join(NetSocket socket, Line line) {
+  /** Joins a socket to a tunnel. An empty first message signals at once that it is in use. */
+  private void join(NetSocket socket, Tunnel tunnel) {
     socket.pause();
-    line.call = socket;
-    line.other
+    tunnel.localSocket = socket;
+    tunnel
+        .remote
         .write(Buffer.buffer())
         .onComplete(
             sent ->
                 context.runOnContext(
-                    turn -> {
+                    unused -> {
                       if (sent.failed()) {
-                        drop(line);
-                      } else if (lines.contains(line)) {
-                        line.socket = TunnelSocket.join(context, socket, line.other);
-                        socket.endHandler(end -> drop(line));
+                        drop(tunnel);
+                      } else if (tunnels.contains(tunnel)) {
+                        tunnel.socket = TunnelSocket.join(context, socket, tunnel.remote);
+                        socket.endHandler(end -> drop(tunnel));
                         socket.resume();
                       }
                     }));
   }
 
-  /** Lets go of connections that no call uses. */
-  public void leave() {
-    new ArrayList<>(waiting).forEach(this::drop);
+  /** Closes the tunnels that no local connection uses. */
+  public void closeIdle() {
+    new ArrayList<>(idle).forEach(this::drop);
   }
 
-  /** How many are held. */
-  public int lines() {
+  public int tunnelCount() {
     return count;
   }
 
   public void close() {
-    new ArrayList<>(lines).forEach(this::drop);
-    calls.forEach(NetSocket::close);
-    calls.clear();
+    new ArrayList<>(tunnels).forEach(this::drop);
+    pendingSockets.forEach(NetSocket::close);
+    pendingSockets.clear();
     NetServer open = server;
     if (open != null) {
       open.close();

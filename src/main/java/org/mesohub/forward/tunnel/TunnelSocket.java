@@ -27,7 +27,7 @@ final class TunnelSocket implements LinkEnd {
   /**
    * Joins a socket and another end.
    *
-   * @param context the socket's, which is the present one
+   * @param context the socket's context, on which this method must be called
    */
   static TunnelSocket join(Context context, NetSocket socket, LinkEnd other) {
     socket.handler(
@@ -36,10 +36,10 @@ final class TunnelSocket implements LinkEnd {
           other
               .write(bytes)
               .onComplete(
-                  taken ->
+                  written ->
                       context.runOnContext(
-                          turn -> {
-                            if (taken.succeeded()) {
+                          unused -> {
+                            if (written.succeeded()) {
                               socket.resume();
                             } else {
                               socket.close();
@@ -47,29 +47,29 @@ final class TunnelSocket implements LinkEnd {
                           }));
         });
     socket.exceptionHandler(e -> socket.close());
-    socket.endHandler(end -> other.end()); // after what was read before
+    socket.endHandler(end -> other.end()); // ordered after the data already read
     return new TunnelSocket(context, socket);
   }
 
   @Override
   public Future<Void> write(Buffer bytes) {
-    Promise<Void> welcome = Promise.promise();
+    Promise<Void> writable = Promise.promise();
     context.runOnContext(
-        turn -> {
+        unused -> {
           socket
               .write(bytes)
-              .onFailure(e -> welcome.tryFail(new ApiException(Reason.UNAVAILABLE, ENDED)));
+              .onFailure(e -> writable.tryFail(new ApiException(Reason.UNAVAILABLE, ENDED)));
           if (socket.writeQueueFull()) {
-            socket.drainHandler(drained -> welcome.tryComplete());
+            socket.drainHandler(drained -> writable.tryComplete());
           } else {
-            welcome.tryComplete();
+            writable.tryComplete();
           }
         });
-    return welcome.future();
+    return writable.future();
   }
 
   @Override
   public void end() {
-    context.runOnContext(turn -> socket.end());
+    context.runOnContext(unused -> socket.end());
   }
 }

@@ -37,7 +37,7 @@ class ReadBackCheckTest {
 
   private static boolean isThere(String own, String answer) {
     var back = new ReadBackCheck(rows(own));
-    back.take(rows(answer));
+    back.accept(rows(answer));
     return back.missing() == 0;
   }
 
@@ -62,7 +62,7 @@ class ReadBackCheckTest {
   void what_is_missing_is_named_with_what_is_in_its_place() {
     String other = ROW.formatted("None", "None").replace("KSLC", "KBUN");
     var back = new ReadBackCheck(rows(ROW.formatted("None", "None"), other));
-    back.take(rows(other, ROW.formatted("None", "None").replace("50.25", "49.0")));
+    back.accept(rows(other, ROW.formatted("None", "None").replace("50.25", "49.0")));
     assertThat(back.missing()).isEqualTo(1);
     assertThat(back.missingRows().stationAt(0)).hasToString("1/KSLC");
     assertThat(back.firstMissing())

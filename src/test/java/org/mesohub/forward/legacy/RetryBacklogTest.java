@@ -31,7 +31,7 @@ class RetryBacklogTest {
         IntStream.range(0, tried.rows())
             .filter(row -> !stays.test(tried.timeMicros()[row]))
             .toArray();
-    owed.told(tried, Batches.gather(tried, missing, missing.length));
+    owed.recordResult(tried, Batches.gather(tried, missing, missing.length));
     return tried.rows();
   }
 
@@ -72,7 +72,7 @@ class RetryBacklogTest {
     for (; owed.size() > 1; tries++) {
       ObservationBatch tried = owed.next();
       boolean spoilt = LongStream.of(tried.timeMicros()).anyMatch(time -> time == 1_234);
-      owed.told(tried, spoilt ? tried : rows(0, 0));
+      owed.recordResult(tried, spoilt ? tried : rows(0, 0));
     }
     assertThat(tries).isLessThan(100);
     assertThat(owed.next().timeMicros()).containsExactly(1_234);

@@ -128,7 +128,7 @@ class AskedByOthersTest {
     var policies = new SharingPolicies(settings, List::of, commits);
     var query = new RelayedQuery(TICKET, Query.of(Selection.ALL), false, List.of(), 0, false);
     new ForwardedQueryHandler(settings, local, new InboundPeerGuard(settings), policies)
-        .answer(query, null, new Reach(Scope.ALL, 77_000_000_000L), null, null);
+        .serve(query, null, new Reach(Scope.ALL, 77_000_000_000L), null, null);
     assertThat(callers).containsExactly(new Caller("asker", 77_000_000_000L));
   }
 
@@ -151,10 +151,10 @@ class AskedByOthersTest {
     keeper.set(17_000, new TreeSet<>(List.of("8")));
     long now = System.nanoTime();
     var told = new Told(1, 0, keeper.digest("spoke", 1, 1), null, List.of(), null);
-    book.told(told, now, now);
+    book.onDigest(told, now, now);
     Listed<NodeApi.StationInfo> stations =
         lister(List.of(book), Map.of())
-            .answer(
+            .serve(
                 STATIONS,
                 local,
                 new RelayedList(TICKET, ofNetwork("meso"), 0),

@@ -106,20 +106,20 @@ class OverflowLocationsTest {
   void what_a_peer_does_not_have_is_forgotten_when_nothing_can_be_on_its_way() {
     notes.add("peer", day(1, "11", "12"), 5);
     notes.add("gone", day(1, "11"), 5);
-    notes.tidy(List.of(peer(QUIET)), QUIET);
+    notes.prune(List.of(peer(QUIET)), QUIET);
     assertThat(notes.of("peer").has(1, "12")).isTrue(); // put there less than an hour ago
     commits.leads = false;
-    notes.tidy(List.of(peer(2 * QUIET)), 2 * QUIET);
+    notes.prune(List.of(peer(2 * QUIET)), 2 * QUIET);
     commits.leads = true;
-    notes.tidy(List.of(peer(2 * QUIET + 1)), 2 * QUIET + 1);
+    notes.prune(List.of(peer(2 * QUIET + 1)), 2 * QUIET + 1);
     assertThat(notes.of("peer").has(1, "12")).isTrue(); // another node led until now
     PeerView silent = peer(2 * QUIET);
-    notes.tidy(List.of(silent), 3 * QUIET);
+    notes.prune(List.of(silent), 3 * QUIET);
     assertThat(notes.of("peer").has(1, "12")).isTrue(); // its "no" does not count
-    notes.tidy(List.of(peer(3 * QUIET)), 3 * QUIET);
+    notes.prune(List.of(peer(3 * QUIET)), 3 * QUIET);
     assertThat(notes.of("peer").days()).isEqualTo(day(1, "11"));
     assertThat(notes.of("gone").has(1, "11")).isTrue();
-    assertThat(notes.unasked(Set.of("peer")))
+    assertThat(notes.removedPeerWarnings(Set.of("peer")))
         .singleElement()
         .asString()
         .startsWith("gone holds overflow rows");
@@ -137,7 +137,7 @@ class OverflowLocationsTest {
             Thread.onSpinWait();
           }
         };
-    notes.tidy(List.of(peer(QUIET)), QUIET);
+    notes.prune(List.of(peer(QUIET)), QUIET);
     put.join();
     assertThat(notes.of("peer").has(1, "12")).isTrue();
   }

@@ -112,7 +112,7 @@ class PeerCallsIT {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
     vertx.runOnContext(
         turn ->
-            peers.ask(
+            peers.request(
                 book,
                 FederationServiceGrpcClient.Stations,
                 FederationCodec.write(new RelayedList(TICKET, TWO_DAYS, 0)),
@@ -141,7 +141,7 @@ class PeerCallsIT {
         100,
         look -> {
           if (book.breaker().isOpen()) {
-            PeerProbe.tryNow(vertx, "here", book, client);
+            PeerProbe.probeIfDue(vertx, "here", book, client);
           } else {
             vertx.cancelTimer(look); // no call is to begin while Vert.x closes
             answers.complete(null);

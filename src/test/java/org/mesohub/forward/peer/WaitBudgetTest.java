@@ -23,7 +23,7 @@ class WaitBudgetTest {
   void a_long_answer_may_take_longer_than_the_patience() {
     for (int batch = 0; batch < 100; batch++) {
       assertThat(patience.spend(8 * SECOND)).isTrue();
-      patience.came(8_192);
+      patience.creditRows(8_192);
     }
   }
 
@@ -31,7 +31,7 @@ class WaitBudgetTest {
   void a_row_now_and_then_uses_it_up() {
     int seconds = 0;
     while (patience.spend(SECOND)) {
-      patience.came(1);
+      patience.creditRows(1);
       seconds++;
     }
     assertThat(seconds).isEqualTo(10);
@@ -39,7 +39,7 @@ class WaitBudgetTest {
 
   @Test
   void who_stops_after_many_rows_is_waited_for_no_longer_than_who_never_began() {
-    patience.came(1_000_000);
+    patience.creditRows(1_000_000);
     assertThat(patience.spend(10 * SECOND)).isFalse();
   }
 }
