@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.directory.ListedChunks;
 import org.mesohub.query.plan.OpenSlice;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.Origin;

@@ -30,6 +30,7 @@ import org.mesohub.query.filter.BoundingBoxPredicate;
 import org.mesohub.query.filter.PredicateCompiler;
 import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.latest.LatestKeyScan;
+import org.mesohub.query.latest.LatestKeySearch;
 import org.mesohub.query.latest.LatestResultCursor;
 import org.mesohub.query.latest.LatestScan;
 import org.mesohub.query.plan.ChunkSlice;

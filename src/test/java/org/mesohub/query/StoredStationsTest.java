@@ -26,6 +26,7 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.directory.SummaryCodec;
 import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;

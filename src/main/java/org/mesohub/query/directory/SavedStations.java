@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.directory;
 
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -11,7 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.hash.Sha256;
-import org.mesohub.query.ListedChunks.Entry;
+import org.mesohub.query.ChunkStations;
+import org.mesohub.query.StationSummary;
+import org.mesohub.query.SummaryStore;
+import org.mesohub.query.directory.ListedChunks.Entry;
 import org.mesohub.segment.ChunkId;
 
 /**
@@ -20,7 +23,7 @@ import org.mesohub.segment.ChunkId;
  * of it, and {@code FIRST-COUNT-HASH} for a segment, after the {@link Entry#name}s of its chunks.
  * Thread-safe.
  */
-final class SavedStations {
+public final class SavedStations {
   /** A smaller chunk is decoded about as quickly as a file is read, and soon compacted. */
   private static final int CHUNK_ROWS_MIN = 8_192;
 
@@ -32,15 +35,15 @@ final class SavedStations {
 
   private final SummaryStore store;
 
-  SavedStations(SummaryStore store) {
+  public SavedStations(SummaryStore store) {
     this.store = store;
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return store.names().isEmpty();
   }
 
-  boolean has(Entry chunk) {
+  public boolean has(Entry chunk) {
     return store.names().contains(chunk.id().hex());
   }
 
@@ -49,7 +52,7 @@ final class SavedStations {
    *
    * @param name the chunk's id or name
    */
-  ChunkStations chunk(Entry chunk, ChunkId name, Supplier<ChunkStations> decode) {
+  public ChunkStations chunk(Entry chunk, ChunkId name, Supplier<ChunkStations> decode) {
     if (chunk.rows() < CHUNK_ROWS_MIN) {
       return decode.get();
     }
@@ -77,7 +80,7 @@ final class SavedStations {
    *
    * @param onRead takes the stations of each; may throw
    */
-  List<StationSegment> segments(List<Entry> entries, Consumer<List<StationSummary>> onRead) {
+  public List<StationSegment> segments(List<Entry> entries, Consumer<List<StationSummary>> onRead) {
     var segments = new ArrayList<StationSegment>();
     validSegments(entries)
         .forEach(
@@ -124,7 +127,7 @@ final class SavedStations {
    *
    * @param units of all chunks of a catalogue
    */
-  void update(List<SegmentPlan.Unit> units) {
+  public void update(List<SegmentPlan.Unit> units) {
     var wanted = new HashSet<String>();
     var unsummed = new ArrayList<Entry>();
     var segments = new HashMap<String, StationSegment>();

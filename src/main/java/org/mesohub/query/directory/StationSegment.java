@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.directory;
 
 import com.github.benmanes.caffeine.cache.Interner;
 import java.util.Collection;
@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.StationPlace;
+import org.mesohub.query.StationSummary;
 import org.mesohub.segment.ChunkId;
 
 /** The summed stations of consecutive {@link ListedChunks}, in 28 bytes each. Immutable. */
-final class StationSegment {
+public final class StationSegment {
   private static final Interner<StationSummary> TEMPLATES = Interner.newWeakInterner();
 
   private final List<ChunkId> names;
@@ -21,7 +23,7 @@ final class StationSegment {
   private final long[] lastMicros;
   private final long[] rows;
 
-  StationSegment(List<ChunkId> names, Collection<StationSummary> stations) {
+  public StationSegment(List<ChunkId> names, Collection<StationSummary> stations) {
     this.names = names;
     this.templates =
         stations.stream()
@@ -33,11 +35,11 @@ final class StationSegment {
   }
 
   /** The names of its chunks; it is valid while these follow each other in the catalogue. */
-  List<ChunkId> names() {
+  public List<ChunkId> names() {
     return names;
   }
 
-  void forEach(Predicate<StationKey> wanted, Consumer<StationSummary> action) {
+  public void forEach(Predicate<StationKey> wanted, Consumer<StationSummary> action) {
     for (int i = 0; i < templates.length; i++) {
       if (wanted.test(templates[i].key())) {
         action.accept(moved(templates[i], firstMicros[i], lastMicros[i], rows[i]));

@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.directory;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +22,7 @@ import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.ChunkSource;
 import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.plan.ResultFingerprint;
 import org.mesohub.segment.ChunkId;
@@ -31,19 +32,19 @@ import org.mesohub.segment.Tombstone;
  * Lists the chunks of a catalogue in the order in which their stations are summed. Reads each
  * manifest once. Thread-safe.
  */
-final class ListedChunks {
+public final class ListedChunks {
   /** Estimates the rows of an inline chunk without opening it. */
   private static final int ROW_BYTES = 8;
 
   private static final int PREFETCHED = 64;
 
   /** Days since 1970, as offsets from the first. */
-  record Days(int first, BitSet offsets) {
+  public record Days(int first, BitSet offsets) {
     int last() {
       return first + offsets.length() - 1;
     }
 
-    Set<Day> toSet() {
+    public Set<Day> toSet() {
       return offsets.stream().mapToObj(day -> new Day(first + day)).collect(Collectors.toSet());
     }
 
@@ -65,7 +66,7 @@ final class ListedChunks {
    * @param rank its first day, or the highest rank of an earlier chunk with one of its days
    * @param commit versions of later commits do not count
    */
-  record Entry(
+  public record Entry(
       RunRef run,
       ChunkId id,
       int rows,
@@ -75,7 +76,7 @@ final class ListedChunks {
       int rank,
       long commit) {
     /** This chunk without the versions and deletions of later commits. */
-    Entry asOf(long last) {
+    public Entry asOf(long last) {
       List<Tombstone> earlier = deletions.stream().filter(one -> one.commit() <= last).toList();
       return run.commit() <= last && earlier.size() == deletions.size()
           ? this
@@ -83,7 +84,7 @@ final class ListedChunks {
     }
 
     /** This chunk as if the rows of some stations outside a period were deleted. */
-    Entry within(List<StationSelector> stations, TimeRange period) {
+    public Entry within(List<StationSelector> stations, TimeRange period) {
       var hiding = new ArrayList<>(deletions);
       for (TimeRange outside :
           List.of(
@@ -100,7 +101,7 @@ final class ListedChunks {
   }
 
   /** What a manifest says of a chunk; days since 1970. */
-  record Extent(ChunkId id, int rows, int firstDay, int lastDay) {}
+  public record Extent(ChunkId id, int rows, int firstDay, int lastDay) {}
 
   private static final class Run {
     final RunRef ref;
@@ -126,7 +127,7 @@ final class ListedChunks {
 
   private volatile @Nullable Listing last;
 
-  ListedChunks(ChunkSource chunks) {
+  public ListedChunks(ChunkSource chunks) {
     this.chunks = chunks;
   }
 
@@ -137,7 +138,7 @@ final class ListedChunks {
    *
    * @param unreadable takes the failure to read a manifest, and its days
    */
-  List<Entry> of(
+  public List<Entry> of(
       CatalogueState state, KeyScope scope, BiConsumer<RuntimeException, Set<Day>> unreadable) {
     Listing before = last;
     if (before != null && before.days == state.days() && before.tombstones == state.tombstones()) {
@@ -207,7 +208,7 @@ final class ListedChunks {
   }
 
   /** An inline chunk is not opened, and may have any day. */
-  List<Extent> extents(RunRef run) {
+  public List<Extent> extents(RunRef run) {
     if (run.body() instanceof RunRef.Body.Inline inline) {
       int rows = 1 + inline.chunk().length / ROW_BYTES;
       return List.of(

@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.latest;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +11,7 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.StationSummary;
 import org.mesohub.query.plan.DayWindows;
 import org.mesohub.query.plan.KeyScope;
 
@@ -21,14 +22,14 @@ import org.mesohub.query.plan.KeyScope;
  * @param isPlain whether every row matches
  * @param stations the summaries of at least the scope's stations; null if they are not at hand
  */
-record LatestKeySearch(
+public record LatestKeySearch(
     CatalogueState at,
     KeyScope scope,
     Scan scan,
     boolean isPlain,
     Supplier<@Nullable Collection<StationSummary>> stations) {
   /** Finds the latest times in parts of the scope, which are given from the newest backwards. */
-  interface Scan {
+  public interface Scan {
     /** Returns what it has found in all parts so far. */
     NavigableMap<StationKey, Long> find(KeyScope part);
   }
@@ -37,7 +38,7 @@ record LatestKeySearch(
   private static final int SUMMED_DAYS_MIN = 32;
 
   /** For stations that are named with their networks, which mostly have rows on the newest day. */
-  NavigableMap<StationKey, Long> named(long wanted) {
+  public NavigableMap<StationKey, Long> named(long wanted) {
     var windows = new DayWindows(at, scope);
     DayWindows.Window window = windows.next();
     if (window == null) {
@@ -55,7 +56,7 @@ record LatestKeySearch(
   }
 
   /** For any stations. */
-  NavigableMap<StationKey, Long> any() {
+  public NavigableMap<StationKey, Long> any() {
     Collection<StationSummary> summaries = summaries();
     return summaries == null
         ? scan.find(scope)

@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.directory;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -13,12 +13,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.ChunkStations;
+import org.mesohub.query.StationPlace;
+import org.mesohub.query.StationSummary;
+import org.mesohub.query.SummaryStore;
 
 /**
  * The bytes of {@link ChunkStations} in a {@link SummaryStore}, which compresses and verifies them.
  * A text or a list of variables is written where it first occurs, and later only as its number.
  */
-final class SummaryCodec {
+public final class SummaryCodec {
   /**
    * Files outlive a release. Increase this when their layout changes, or when {@link
    * StationSummary} would make other summaries of the same chunks.
@@ -29,7 +33,7 @@ final class SummaryCodec {
 
   private SummaryCodec() {}
 
-  static byte[] encode(ChunkStations summary) {
+  public static byte[] encode(ChunkStations summary) {
     var bytes = new ByteArrayOutputStream();
     try {
       new Writer(new DataOutputStream(bytes)).write(summary);
@@ -40,7 +44,7 @@ final class SummaryCodec {
   }
 
   /** Null for another format. */
-  static @Nullable ChunkStations decode(byte[] bytes) {
+  public static @Nullable ChunkStations decode(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     return in.getInt() == FORMAT ? new Reader(in).read() : null;
   }

@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.directory;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.segment.ChunkId;
 
 /** Decides which {@link StationSegment}s are still valid, and which are to be summed into one. */
-final class SegmentPlan {
+public final class SegmentPlan {
   /** Segments that a catalogue is cut into, if its chunks are small enough. */
   private static final int SEGMENTS = 24;
 
   /** The chunks of a valid segment, or one chunk that must be read. */
-  record Unit(List<ListedChunks.Entry> entries, @Nullable StationSegment segment) {
-    long rows() {
+  public record Unit(List<ListedChunks.Entry> entries, @Nullable StationSegment segment) {
+    public long rows() {
       return entries.stream().mapToLong(ListedChunks.Entry::rows).sum();
     }
   }
@@ -21,7 +21,7 @@ final class SegmentPlan {
   private SegmentPlan() {}
 
   /** Covers each entry once, in order. */
-  static List<Unit> units(List<ListedChunks.Entry> entries, List<StationSegment> segments) {
+  public static List<Unit> units(List<ListedChunks.Entry> entries, List<StationSegment> segments) {
     var byFirst = new HashMap<ChunkId, StationSegment>();
     segments.forEach(segment -> byFirst.put(segment.names().get(0), segment));
     List<ChunkId> names = entries.stream().map(ListedChunks.Entry::name).toList();
@@ -43,7 +43,7 @@ final class SegmentPlan {
    * square root of the rows after it: recent days change most, so they are the cheapest to read
    * again, and the oldest group has a twelfth of the rows.
    */
-  static List<List<Unit>> groups(List<Unit> units) {
+  public static List<List<Unit>> groups(List<Unit> units) {
     if (units.size() <= 2 * SEGMENTS) {
       return units.stream().map(List::of).toList();
     }
