@@ -107,6 +107,7 @@ public final class FoundRows {
       List<Day> days = untouched.stream().map(key -> Day.of(key.timeMicros())).distinct().toList();
       for (Day day : days) {
         engine
+            .storedReads()
             .keys()
             .forEach(
                 at,

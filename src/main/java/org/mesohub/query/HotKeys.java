@@ -165,7 +165,10 @@ public final class HotKeys {
     // A run that compaction has made may bring some of them once more, which changes no fold.
     try (var all =
         new Merge(
-            List.of(kept, engine.versions(at, hot, commit), engine.versions(at, heated, 0)))) {
+            List.of(
+                kept,
+                engine.storedReads().versions(at, hot, commit),
+                engine.storedReads().versions(at, heated, 0)))) {
       for (VersionBatch batch = all.next(); batch != null; batch = all.next()) {
         VersionBatch left = showing.apply(batch);
         cells += (long) left.rows().rows() * left.rows().columns().size();

@@ -146,7 +146,8 @@ public final class KnownKeys {
   private OfDay at(CatalogueState basis, Day day, long fromMicros) {
     OfDay known = best(day);
     if (known == null || !catchUp(basis, day, known)) {
-      known = new OfDay(basis.dayVersion(day), engine.keys().latestMicros(basis, day));
+      known =
+          new OfDay(basis.dayVersion(day), engine.storedReads().keys().latestMicros(basis, day));
     }
     if (fromMicros <= known.horizonMicros) {
       OfDay whole = whole(basis, day);
@@ -204,6 +205,7 @@ public final class KnownKeys {
   private long read(CatalogueState at, Day day, OfDay known, long rowsMax) {
     var left = new long[] {rowsMax};
     engine
+        .storedReads()
         .keys()
         .forEach(
             at,

@@ -134,7 +134,7 @@ public final class PutKeys {
             }
             return --left[0] >= 0 && touched.size() <= touchedMax;
           };
-      if (!engine.keys().forEach(now, day, after, note)) {
+      if (!engine.storedReads().keys().forEach(now, day, after, note)) {
         return null;
       }
     }

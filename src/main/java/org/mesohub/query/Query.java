@@ -184,7 +184,8 @@ public record Query(
   }
 
   /** Returns a copy, with the same hint, of other rows. */
-  Query selecting(Selection other) {
+  @Internal
+  public Query selecting(Selection other) {
     return toBuilder().selection(other).hint(hint).build();
   }
 

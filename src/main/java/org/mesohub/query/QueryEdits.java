@@ -117,7 +117,8 @@ public final class QueryEdits {
   }
 
   /** Whether moves can change the result of a query: it returns or tests coordinates. */
-  static boolean heedsMoves(Query query) {
+  @Internal
+  public static boolean heedsMoves(Query query) {
     return query.rules() != RuleMode.RAW
         && !query.history()
         && (query.variables().isEmpty()

@@ -43,7 +43,7 @@ record RenamedVersions(QueryEngine engine, CatalogueState at, Renames renames)
     KeyScope scope =
         KeyScope.of(Selection.ALL.withStations(named).withStoredIds(renames)).within(range);
     var parts = new ArrayList<VersionBatch>();
-    try (VersionCursor versions = engine.allVersions(at, scope)) {
+    try (VersionCursor versions = engine.storedReads().allVersions(at, scope)) {
       for (VersionBatch batch; (batch = versions.next()) != null; ) {
         ObservationBatch keys = batch.rows();
         int[] picks =

@@ -299,7 +299,8 @@ public final class StoredStations {
   }
 
   /** As {@link #of}; null unless all stations were summed, and few chunks have changed since. */
-  @Nullable Collection<StationSummary> ifSummed(CatalogueState state, Selection selection) {
+  @Internal
+  public @Nullable Collection<StationSummary> ifSummed(CatalogueState state, Selection selection) {
     if (total == null) {
       return null;
     }

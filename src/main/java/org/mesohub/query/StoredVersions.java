@@ -26,7 +26,7 @@ import org.mesohub.station.Renames;
 public record StoredVersions(QueryEngine engine, CatalogueState at) {
   /** The versions of some keys, perhaps among others. */
   public VersionCursor of(SortedSet<RowKey> keys) {
-    return engine.versions(at, keys, 0);
+    return engine.storedReads().versions(at, keys, 0);
   }
 
   public VersionCursor of(Day day, DayEntry entry) {
@@ -49,7 +49,8 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
 
   /** Passes on a day's versions of some networks (none: all), including the deleted ones. */
   public void forEachWithDeleted(Day day, Set<String> networks, Consumer<VersionBatch> action) {
-    try (VersionCursor versions = engine.allVersions(at, KeyScope.of(keys(day, networks)))) {
+    try (VersionCursor versions =
+        engine.storedReads().allVersions(at, KeyScope.of(keys(day, networks)))) {
       for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
         action.accept(batch);
       }
@@ -59,7 +60,7 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
   /** False only if none of those versions is of some origins, all of which are after a commit. */
   public boolean mayHaveWithDeleted(
       Day day, Set<String> networks, long after, Predicate<Origin> wanted) {
-    return engine.listsOrigin(at, keys(day, networks), after, wanted);
+    return engine.storedReads().listsOrigin(at, keys(day, networks), after, wanted);
   }
 
   private static Selection keys(Day day, Set<String> networks) {

@@ -62,7 +62,8 @@ public record VersionRead(List<Days> unfiltered) {
       this(deletions, InsideStations.of(listed));
     }
 
-    Context(List<Tombstone> deletions, InsideStations inside) {
+    @Internal
+    public Context(List<Tombstone> deletions, InsideStations inside) {
       this(deletions, inside.always(), inside.moved(), List.of());
     }
 
@@ -88,7 +89,8 @@ public record VersionRead(List<Days> unfiltered) {
     }
 
     /** Only what concerns the selected networks; an empty set selects all. */
-    Context within(Set<String> networks) {
+    @Internal
+    public Context within(Set<String> networks) {
       return networks.isEmpty() ? this : filtered(networks::contains);
     }
 

@@ -43,6 +43,12 @@ public record ScanContext(
         keeps);
   }
 
+  public ScanContext withHistory(boolean versions) {
+    return new ScanContext(
+        source, scope, predicate, existence, fold, trim, columns, versions, stamped, unfolded,
+        keeps);
+  }
+
   public ScanContext keeping(boolean decoded) {
     return new ScanContext(
         source, scope, predicate, existence, fold, trim, columns, history, stamped, unfolded,

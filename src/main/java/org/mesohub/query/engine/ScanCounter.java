@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.engine;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -7,6 +7,7 @@ import java.util.function.ObjLongConsumer;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.ReadProfile;
 import org.mesohub.query.ReadProfile.Count;
 import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.KeyScope;
@@ -15,7 +16,7 @@ import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.query.scan.ScanTask;
 
 /** Reports the days and chunks that scans are planned over to a {@link ReadProfile}. */
-record ScanCounter(ObjLongConsumer<Count> counts) {
+public record ScanCounter(ObjLongConsumer<Count> counts) {
   static final ScanCounter NONE = new ScanCounter((count, amount) -> {});
 
   /** Counts a scan of chunks, and returns its plan. */

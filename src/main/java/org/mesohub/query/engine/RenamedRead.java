@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.engine;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +14,9 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Rules;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.plan.DayWindows;
 import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.plan.QueryPlan;
@@ -46,7 +49,7 @@ import org.mesohub.station.StoredId;
  *
  * @param scan of all selected stations
  */
-record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanContext scan) {
+record RenamedRead(Scans scans, CatalogueState at, RenamedIds ids, ScanContext scan) {
   /** The ordinary scan of tiles. */
   interface Tiles {
     List<ScanTask> tasks(RenamedIds.Part part, TimeRange range, ScanHint hint);
@@ -76,7 +79,7 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
 
   private ScanTask task(List<KeyScope> scopes, UnaryOperator<VersionBatch> stored) {
     return new ScanTask(
-        () -> new MergeScan(scan.ofExisting(engine.rank()), merge(scopes, stored)),
+        () -> new MergeScan(scan.ofExisting(scans.rank()), merge(scopes, stored)),
         false,
         List.of());
   }
@@ -107,11 +110,11 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
   }
 
   private VersionCursor existing(KeyScope scope) {
-    var plan = new QueryPlan(engine.plan(at, scope).units(), scan.columns());
+    var plan = new QueryPlan(scans.plan(at, scope).units(), scan.columns());
     return new RetainedVersionCursor(
         new PlanCursor(plan, scan.withScope(scope)::open),
         scan.fold(),
-        scan.history() ? scan.trim() : new HistoryTrim(0, engine.rank()));
+        scan.history() ? scan.trim() : new HistoryTrim(0, scans.rank()));
   }
 
   /**
@@ -131,10 +134,9 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
             var others = new ArrayList<ScanTask>();
             for (RenamedIds.Part part : ids.others()) {
               KeyScope scope = part.scope().within(window);
-              others.addAll(
-                  QueryEngine.tasks(query, engine.plan(at, scope), scan.withScope(scope)));
+              others.addAll(Scans.tasks(query, scans.plan(at, scope), scan.withScope(scope)));
             }
-            Cursor<AnswerBatch> renamed = engine.answer(List.of(renamed(window)), projection);
+            Cursor<AnswerBatch> renamed = scans.answer(List.of(renamed(window)), projection);
             return combine(others, renamed, projection, sums, true);
           });
       first = at.days().ceilingKey(end);
@@ -162,13 +164,13 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
           return Cursor.concat(
               List.of(
                   () -> relabelled(tiles, before, projection),
-                  () -> engine.answer(List.of(renamed(shared)), projection),
+                  () -> scans.answer(List.of(renamed(shared)), projection),
                   () -> relabelled(tiles, after, projection)));
         };
     var cursors = new ArrayList<>(List.of(Cursor.concat(List.of(renamed))));
     // A hint keeps the rows of one station id in key order, whatever their networks.
     for (RenamedIds.Part part : ordered ? List.<RenamedIds.Part>of() : ids.namesakes()) {
-      cursors.add(engine.answer(tiles.tasks(part, TimeRange.ALL, ScanHint.NONE), projection));
+      cursors.add(scans.answer(tiles.tasks(part, TimeRange.ALL, ScanHint.NONE), projection));
     }
     return combine(
         others, new Interleave(cursors), projection, PartialSums.of(query, projection), ordered);
@@ -180,7 +182,7 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
       Projection projection,
       @Nullable PartialSums sums,
       boolean ordered) {
-    Cursor<AnswerBatch> first = engine.output(others, projection, sums);
+    Cursor<AnswerBatch> first = scans.output(others, projection, sums);
     return sums == null && ordered
         ? new Interleave(List.of(first, renamed))
         : Cursor.concat(
@@ -192,7 +194,7 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
     for (List<StoredId> chain : ids.chains()) {
       if (!range.intersect(ids.chain(chain).scope().range()).isEmpty()) {
         chains.add(
-            engine
+            scans
                 .answer(tiles.tasks(ids.chain(chain), range, ScanHint.NONE), projection)
                 .map(this::relabelled));
       }
@@ -271,7 +273,7 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
     RenamedIds left = ids;
     for (DayWindows.Window window; !left.isEmpty() && (window = windows.next()) != null; ) {
       HitCursor cursor =
-          new RenamedRead(engine, at, left, scan).renamed(window.scope().range()).cursor().get();
+          new RenamedRead(scans, at, left, scan).renamed(window.scope().range()).cursor().get();
       for (Hits hits; (hits = cursor.next()) != null; ) {
         addPeriods(hits, periods);
       }

@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.engine;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,6 +7,9 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.query.HistoryColumns;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Query;
 import org.mesohub.segment.RevertDiff;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;

@@ -1,0 +1,181 @@
+package org.mesohub.query.engine;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.CellLimits;
+import org.mesohub.observation.Column;
+import org.mesohub.query.Answer;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.AnswerHeader;
+import org.mesohub.query.HistoryColumns;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Query;
+import org.mesohub.query.engine.ResultShapes.Shape;
+import org.mesohub.query.filter.RowPredicate;
+import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.plan.QueryPlan;
+import org.mesohub.query.plan.RenamedIds;
+import org.mesohub.query.result.PartialSums;
+import org.mesohub.query.result.Projection;
+import org.mesohub.query.scan.Cursor;
+import org.mesohub.query.scan.RowCounter;
+import org.mesohub.query.scan.ScanContext;
+import org.mesohub.query.scan.ScanResultCursor;
+import org.mesohub.query.scan.ScanTask;
+import org.mesohub.query.series.SeriesPlanner;
+
+/** Reads or counts the rows of a query in a pinned state, from tiles or from chunks. */
+public final class RowRead {
+  private final Scans scans;
+  private final CatalogueState at;
+  private final ResultShapes shapes;
+
+  public RowRead(Scans scans, CatalogueState at) {
+    this.scans = scans;
+    this.at = at;
+    this.shapes = new ResultShapes(scans, at);
+  }
+
+  public static Answer open(Scans scans, CatalogueState state, Query asked) {
+    long commit = Scans.commit(state, asked.asOfCommit());
+    DeletedHistory deleted = asked.deletions() ? DeletedHistory.of(state, asked, commit) : null;
+    CatalogueState at = deleted == null ? state : deleted.state();
+    return new RowRead(scans, at).open(asked, commit, deleted);
+  }
+
+  private Answer open(Query asked, long commit, @Nullable DeletedHistory deleted) {
+    RenamedIds renamed = RenamedIds.of(at, asked);
+    Query filtered = asked.selecting(renamed.selection());
+    Query query = filtered.hinting(filtered.hint().unfiltered());
+    if (query.limit() < 0) {
+      throw new InvalidQueryException("limit " + query.limit() + ": use 0 for no limit");
+    }
+    KeyScope scope = KeyScope.of(query.selection());
+    SeriesPlanner series = scans.series();
+    if (series != null && series.suits(at, filtered, scope)) {
+      List<Column> columns = scans.caches().planColumns().of(at, query.selection());
+      if (columns.size() <= CellLimits.RESULT_COLUMNS_MAX) {
+        var plan = new QueryPlan(List.of(), columns);
+        return openSeries(series, query, renamed, scope, plan, scans.predicate(at, filtered, plan));
+      }
+    }
+    QueryPlan plan = scans.countedPlan(at, scope);
+    RowPredicate stated = scans.predicate(at, filtered, plan);
+    Shape shape =
+        shapes.shape(
+            query,
+            plan,
+            scope,
+            stated,
+            some -> shapes.emptyColumns(query, renamed, plan, scope, stated, some));
+    RowPredicate predicate = shape.predicate();
+    Projection projection = shape.projection();
+    ScanContext scan =
+        query.history() && at.floor() > 0
+            ? scans.history(at, scope, predicate, plan, commit)
+            : scans
+                .folded(at, scope, plan, predicate, projection.stored(), commit)
+                .withHistory(query.history())
+                .keeping(scans.keeps(plan, scope, projection.stored().size()))
+                .returning(query);
+    var read = new RenamedRead(scans, at, renamed, scan);
+    if (deleted != null) {
+      Projection marked = projection.prepending(HistoryColumns.DELETED);
+      return new ScanResultCursor(
+          new AnswerHeader(commit, marked.columns()),
+          scans.answer(List.of(read.merged(deleted::mark)), marked),
+          query.limit());
+    }
+    PartialSums sums = PartialSums.of(query, projection);
+    return result(
+        query,
+        shape.header(commit),
+        sums,
+        renamed.isEmpty()
+            ? scans.output(Scans.tasks(query, plan, scan), projection, sums)
+            : read.rows(query, projection));
+  }
+
+  /**
+   * @param columns a plan without chunks, which are planned only for days without tiles
+   */
+  private Answer openSeries(
+      SeriesPlanner tiles,
+      Query query,
+      RenamedIds renamed,
+      KeyScope scope,
+      QueryPlan columns,
+      RowPredicate predicate) {
+    Shape shape =
+        shapes.shape(
+            query,
+            columns,
+            scope,
+            predicate,
+            some -> shapes.emptyInSeries(tiles, scope, query, columns, predicate, some));
+    Projection projection = shape.projection();
+    PartialSums sums = PartialSums.of(query, projection);
+    AnswerHeader header = shape.header(at.commit());
+    if (renamed.isEmpty()) {
+      List<ScanTask> tasks =
+          scans.seriesTasks(tiles, at, query, scope, columns, predicate, projection);
+      return result(query, header, sums, scans.output(tasks, projection, sums));
+    }
+    BiFunction<RowPredicate, Projection, RenamedRead.Tiles> tileScans =
+        (tested, returned) ->
+            (part, range, hint) ->
+                scans.seriesTasks(
+                    tiles,
+                    at,
+                    query.selecting(part.selection()).hinting(hint),
+                    part.scope().within(range),
+                    columns,
+                    tested,
+                    returned);
+    ScanContext scan =
+        scans.folded(at, scope, columns, predicate, projection.stored(), at.commit());
+    Cursor<AnswerBatch> rows =
+        new RenamedRead(scans, at, renamed, scan)
+            .series(
+                query,
+                projection,
+                tileScans.apply(predicate, projection),
+                tileScans.apply(RowPredicate.TRUE, Projection.identity(List.of())));
+    return result(query, header, sums, rows);
+  }
+
+  private static Answer result(
+      Query query, AnswerHeader header, @Nullable PartialSums sums, Cursor<AnswerBatch> rows) {
+    return new ScanResultCursor(
+        sums == null ? header : new AnswerHeader(header.commit(), sums.hint().columns()),
+        rows,
+        query.limit());
+  }
+
+  /** The number of keys that a query returns, whatever its limit. */
+  public long count(Query query, RenamedIds renamed) {
+    long commit = Scans.commit(at, query.asOfCommit());
+    KeyScope scope = KeyScope.of(renamed.selection());
+    QueryPlan plan = scans.countedPlan(at, scope);
+    Query keys =
+        query.toBuilder().selection(renamed.selection()).variables(Query.KEYS_ONLY).build();
+    RowPredicate predicate = scans.predicate(at, keys, plan);
+    ScanContext scan =
+        scans
+            .folded(at, scope, plan, predicate, Set.of(), commit)
+            .keeping(scans.keeps(plan, scope, 0));
+    long stored = RowCounter.count(plan, scan, scans.workers(), scans.lookAhead());
+    if (renamed.isEmpty()) {
+      return stored;
+    }
+    // Chunks that match entirely are still counted from their manifests.
+    KeyScope ids = renamed.all().scope();
+    return stored
+        - RowCounter.count(
+            scans.plan(at, ids), scan.withScope(ids), scans.workers(), scans.lookAhead())
+        + new RenamedRead(scans, at, renamed, scan).count();
+  }
+}

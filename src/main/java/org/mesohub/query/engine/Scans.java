@@ -1,0 +1,316 @@
+package org.mesohub.query.engine;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.BoundingBox;
+import org.mesohub.query.ChunkSource;
+import org.mesohub.query.Condition;
+import org.mesohub.query.Conditions;
+import org.mesohub.query.HistoryExpiredException;
+import org.mesohub.query.InsideStations;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.ListedStations;
+import org.mesohub.query.Query;
+import org.mesohub.query.QueryEdits;
+import org.mesohub.query.RuleMode;
+import org.mesohub.query.Selection;
+import org.mesohub.query.StoredStations;
+import org.mesohub.query.TileSettings;
+import org.mesohub.query.TileStore;
+import org.mesohub.query.filter.PredicateCompiler;
+import org.mesohub.query.filter.RowPredicate;
+import org.mesohub.query.plan.ChunkSlice;
+import org.mesohub.query.plan.DayHashCache;
+import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.plan.MergeGroup;
+import org.mesohub.query.plan.PlanColumns;
+import org.mesohub.query.plan.Planner;
+import org.mesohub.query.plan.QueryPlan;
+import org.mesohub.query.plan.RenamedIds;
+import org.mesohub.query.plan.ResultColumns;
+import org.mesohub.query.plan.ResultFingerprint;
+import org.mesohub.query.plan.StationMatcher;
+import org.mesohub.query.result.ColumnList;
+import org.mesohub.query.result.Moves;
+import org.mesohub.query.result.PartialSums;
+import org.mesohub.query.result.Projection;
+import org.mesohub.query.result.ResultBatches;
+import org.mesohub.query.result.Review;
+import org.mesohub.query.scan.Cursor;
+import org.mesohub.query.scan.JoinedTasks;
+import org.mesohub.query.scan.ScanContext;
+import org.mesohub.query.scan.ScanPipeline;
+import org.mesohub.query.scan.ScanTask;
+import org.mesohub.query.scan.VisibilityFilter;
+import org.mesohub.query.series.ChunkScans;
+import org.mesohub.query.series.PeriodFiles;
+import org.mesohub.query.series.SeriesPlanner;
+import org.mesohub.segment.Fold;
+import org.mesohub.segment.HistoryTrim;
+import org.mesohub.segment.VersionRank;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Renames;
+
+/**
+ * What all reads of one engine share, and the steps of a scan: plan, predicate, context, pipeline.
+ * Thread-safe.
+ *
+ * @param workers threads that compute ahead of the reader; null for none
+ * @param lookAhead the most tasks of one result that are computed ahead
+ * @param series null without tiles
+ * @param stations null without a station directory
+ */
+public record Scans(
+    ChunkSource chunks,
+    VersionRank rank,
+    ListedStations listed,
+    @Nullable Executor workers,
+    int lookAhead,
+    @Nullable SeriesPlanner series,
+    @Nullable StoredStations stations,
+    Caches caches,
+    ScanCounter counter) {
+  /** The typical size of a decoded cell in the cache. */
+  private static final int PACKED_CELL_BYTES = 2;
+
+  /** The planners and hashes, which outlive a single read. */
+  record Caches(
+      Planner planner,
+      PlanColumns planColumns,
+      ResultColumns resultColumns,
+      DayHashCache dayHashes) {
+    static Caches of(ChunkSource chunks) {
+      var planner = new Planner(chunks);
+      return new Caches(
+          planner, new PlanColumns(planner, chunks), new ResultColumns(chunks), new DayHashCache());
+    }
+  }
+
+  public Scans(
+      ChunkSource chunks,
+      VersionRank rank,
+      ListedStations listed,
+      @Nullable Executor workers,
+      int lookAhead) {
+    this(chunks, rank, listed, workers, lookAhead, null, null, Caches.of(chunks), ScanCounter.NONE);
+  }
+
+  public Scans counting(ScanCounter other) {
+    return new Scans(chunks, rank, listed, workers, lookAhead, series, stations, caches, other);
+  }
+
+  public Scans withTiles(TileStore store, TileSettings settings) {
+    var files = new PeriodFiles(store, settings, chunks, new TileInput(this));
+    return with(new SeriesPlanner(files, settings), stations);
+  }
+
+  public Scans withStations(StoredStations stored) {
+    return with(series, stored);
+  }
+
+  private Scans with(@Nullable SeriesPlanner tiles, @Nullable StoredStations stored) {
+    return new Scans(
+        chunks,
+        rank,
+        listed,
+        workers,
+        lookAhead,
+        tiles,
+        stored,
+        Caches.of(chunks),
+        ScanCounter.NONE);
+  }
+
+  private record TileInput(Scans scans) implements ChunkScans {
+    @Override
+    public String fingerprint(CatalogueState at, TimeRange range) {
+      var all = new Selection(range, List.of(), Set.of(), null, List.of());
+      Query raw = Query.builder(all).rules(RuleMode.RAW).build();
+      RenamedIds none = RenamedIds.of(Renames.NONE, all);
+      return ResultFingerprint.of(
+          at,
+          raw,
+          /* latest= */ false,
+          scans.rank.owned(),
+          scans.caches.dayHashes,
+          none,
+          List.of());
+    }
+
+    @Override
+    public List<ScanTask> currentRows(CatalogueState at, TimeRange range, Set<Column> columns) {
+      KeyScope scope = KeyScope.of(range);
+      QueryPlan plan = scans.plan(at, scope);
+      return ScanTask.of(
+          plan, scans.folded(at, scope, plan, RowPredicate.TRUE, columns, at.commit()));
+    }
+  }
+
+  public String fingerprint(CatalogueState at, Query query, boolean latest) {
+    RenamedIds renamed = RenamedIds.of(at, query);
+    return ResultFingerprint.of(
+        at, query, latest, rank.owned(), caches.dayHashes, renamed, moves(at, query));
+  }
+
+  public List<Edit> moves(CatalogueState at, Query query) {
+    return stations == null || at.edits().isEmpty() || !QueryEdits.heedsMoves(query)
+        ? List.of()
+        : listed.moves(
+            at,
+            query.asOfCommit() == 0 ? at.commit() : query.asOfCommit(),
+            query.selection(),
+            stations);
+  }
+
+  Review review(CatalogueState at, Query query, QueryPlan plan) {
+    List<Edit> moves = Moves.concern(plan.columns()) ? moves(at, query) : List.of();
+    Review review = Review.of(at, query);
+    return moves.isEmpty()
+        ? review
+        : review.with(
+            new Moves(moves, at.edits().ledgerAsOf(commit(at, query.asOfCommit())).renames()));
+  }
+
+  public static long commit(CatalogueState at, long asOfCommit) {
+    if (asOfCommit == Long.MAX_VALUE) {
+      return at.commit();
+    }
+    if (asOfCommit < 0 || asOfCommit > at.commit()) {
+      throw new InvalidQueryException(
+          "as of commit %d: the newest commit is %d; use %d to %d, or 0 for the newest"
+              .formatted(asOfCommit, at.commit(), Math.max(1, at.floor()), at.commit()));
+    }
+    if (asOfCommit != 0 && asOfCommit < at.floor()) {
+      throw new HistoryExpiredException(asOfCommit, at.floor());
+    }
+    return asOfCommit == 0 ? at.commit() : asOfCommit;
+  }
+
+  QueryPlan plan(CatalogueState at, KeyScope scope) {
+    return caches.planner.plan(at, scope);
+  }
+
+  /** Plans a scan and reports its days and chunks to the counter. */
+  QueryPlan countedPlan(CatalogueState at, KeyScope scope) {
+    return counter.chunks(at, plan(at, scope));
+  }
+
+  RowPredicate predicate(CatalogueState at, Query query, QueryPlan plan) {
+    Selection selection = query.selection();
+    caches.planner.demandKnown(
+        at,
+        selection.where().stream().filter(Conditions::isOwn).map(Condition::variable).toList(),
+        plan);
+    BoundingBox box = selection.bbox();
+    InsideStations inside =
+        box == null
+            ? InsideStations.NONE
+            : listed.periodsInside(
+                at,
+                commit(at, query.asOfCommit()),
+                box,
+                selection.range().intersect(TimeRange.ALL));
+    Review review = review(at, query, plan);
+    return PredicateCompiler.compile(selection, plan.columns(), inside)
+        .checking(review, plan.columns())
+        .withHint(query, review, at.edits().ledger().renames(), plan.columns());
+  }
+
+  /** A scan that folds the versions of each key as of a commit, and caches no decoded cells. */
+  ScanContext folded(
+      CatalogueState at,
+      KeyScope scope,
+      QueryPlan plan,
+      RowPredicate predicate,
+      Collection<Column> returned,
+      long commit) {
+    var columns = new LinkedHashSet<>(predicate.columns());
+    columns.addAll(returned);
+    columns.addAll(plan.counterparts(columns));
+    // The newest state needs no look at commits: the catalogue lists no run of a later one.
+    long asOf = commit == at.commit() ? Long.MAX_VALUE : commit;
+    VisibilityFilter existence = VisibilityFilter.of(asOf, at.tombstones(), scope);
+    Fold fold = new Fold(asOf, existence.tombstones(), rank);
+    var trim = new HistoryTrim(at.floor(), rank);
+    return new ScanContext(
+        chunks,
+        scope,
+        predicate,
+        existence,
+        fold,
+        trim,
+        ColumnList.of(columns),
+        /* history= */ false,
+        /* stamped= */ false,
+        /* unfolded= */ false,
+        /* keeps= */ false);
+  }
+
+  /** A scan of versions with all columns, which are needed to recognize expired versions. */
+  ScanContext history(
+      CatalogueState at, KeyScope scope, RowPredicate predicate, QueryPlan plan, long commit) {
+    return folded(at, scope, plan, predicate, plan.columns(), commit).withHistory(true);
+  }
+
+  /** Whether to cache what a scan decodes: not if it would evict itself before it is reused. */
+  boolean keeps(QueryPlan plan, KeyScope scope, int columns) {
+    StationMatcher matcher =
+        scope.stations() instanceof StationMatcher.Without most ? most.all() : scope.stations();
+    if (matcher != StationMatcher.EVERY) {
+      return true;
+    }
+    long cells = 0;
+    for (MergeGroup unit : plan.units()) {
+      for (ChunkSlice slice : unit.slices()) {
+        cells += (long) slice.part().summary().rows() * (columns + 1);
+      }
+    }
+    return cells * PACKED_CELL_BYTES <= chunks.decodedBytesMax();
+  }
+
+  /** Rows within a limit must not wait for later chunks, or fail because one is lost. */
+  static List<ScanTask> tasks(Query query, QueryPlan plan, ScanContext scan) {
+    return query.limit() > 0 ? ScanTask.of(plan, scan) : JoinedTasks.of(plan, scan);
+  }
+
+  List<ScanTask> seriesTasks(
+      SeriesPlanner tiles,
+      CatalogueState at,
+      Query query,
+      KeyScope scope,
+      QueryPlan columns,
+      RowPredicate predicate,
+      Projection projection) {
+    Set<Column> returned = projection.stored();
+    ScanContext scan = folded(at, scope, columns, predicate, returned, at.commit());
+    Function<KeyScope, List<ScanTask>> fromChunks =
+        part -> {
+          QueryPlan plan = countedPlan(at, part);
+          return tasks(
+              query, plan, scan.withScope(part).keeping(keeps(plan, part, returned.size())));
+        };
+    return counter.tiles(
+        at, scope.range(), fromChunks, rest -> tiles.tasks(at, query, scan, projection, rest));
+  }
+
+  Cursor<AnswerBatch> output(
+      List<ScanTask> tasks, Projection projection, @Nullable PartialSums sums) {
+    return sums == null
+        ? answer(tasks, projection)
+        : new ScanPipeline<>(tasks, chunks, sums::apply, workers, lookAhead);
+  }
+
+  ScanPipeline<AnswerBatch> answer(List<ScanTask> tasks, Projection projection) {
+    return new ScanPipeline<>(
+        tasks, chunks, hits -> ResultBatches.of(hits, projection), workers, lookAhead);
+  }
+}
