@@ -2,11 +2,14 @@ package org.mesohub.statistics;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -33,6 +36,9 @@ public final class Aggregation {
   private static final int KEY_BYTES = Long.BYTES + Integer.BYTES;
   private static final int CELL_BYTES = Long.BYTES + 1;
   private static final int TEXT_BYTES = 48;
+  private static final String SKIPPED =
+      "totals leave out precipitation of station %s: with a flag of MADIS and no interval, its period is unknown;"
+          + " if the file is not from MADIS, put it again with a --mapping that has the line 'passed : CODE, CODE'";
 
   private final StatisticsRequest request;
   private final List<Column> columns;
@@ -192,7 +198,15 @@ public final class Aggregation {
     removed = partitions().stream().mapToLong(Partition::removedValues).sum();
     var unadjustable = new Unadjustable();
     partitions().forEach(one -> unadjustable.addAll(one.unadjustable));
-    notices = unadjustable.notices();
+    notices = Stream.concat(unadjustable.notices().stream(), skippedAmounts().stream()).toList();
+  }
+
+  private Optional<String> skippedAmounts() {
+    List<StationKey> all = partitions().stream().flatMap(one -> one.skipped.stream()).toList();
+    String others = all.size() > 1 ? " and " + (all.size() - 1) + " more" : "";
+    return all.stream()
+        .min(Comparator.naturalOrder())
+        .map(first -> SKIPPED.formatted(first + others));
   }
 
   /** Sentences that name the stations whose values are unknown; valid after {@link #next}. */

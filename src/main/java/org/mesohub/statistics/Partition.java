@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -39,6 +40,9 @@ final class Partition {
   private static final int STATION_BYTES = 200;
 
   final Unadjustable unadjustable = new Unadjustable();
+
+  /** The stations with amounts that are in no total because their period is unknown. */
+  final Set<StationKey> skipped = new HashSet<>();
 
   private final StatisticsRequest request;
   private final SharedWorkspace workspace;
@@ -145,6 +149,9 @@ final class Partition {
       if (series != null) {
         series.add(from, to);
         stateBytes += series.bytes();
+        if (inputs.get(i).skips(from, to, () -> periods(station).range())) {
+          skipped.add(station);
+        }
       }
     }
   }

@@ -45,6 +45,7 @@ final class Observations {
   int spills;
   long nowMicros;
   long removedValues;
+  List<String> notices = List.of();
 
   static long micros(String time) {
     return Timestamps.parse(time);
@@ -128,6 +129,7 @@ final class Observations {
       page.forEach(row -> result.add(showsBases ? row : withoutBases(request, row)));
     }
     removedValues = aggregation.removedValues();
+    notices = aggregation.notices();
     return result;
   }
 

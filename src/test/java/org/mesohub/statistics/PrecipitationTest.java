@@ -525,6 +525,18 @@ class PrecipitationTest {
     data.add(AMOUNT, "1T08:10=1.8 1T08:20=1.8")
         .add("lwe_thickness_of_precipitation_amount_qc[]!text", "1T08:10=C 1T08:20=C");
     assertThat(data.run("var=precipitation")).isEmpty();
+    assertThat(data.notices).singleElement().asString().contains("station n/S:", "MADIS");
+    data.run("var=precipitation&from=2020-03-02");
+    assertThat(data.notices).isEmpty();
+  }
+
+  @Test
+  void amountsWithALetterOfAnotherSourceCount() {
+    data.add(AMOUNT, "1T08:10=2 1T08:20=2")
+        .add(
+            "lwe_thickness_of_precipitation_amount_qc[]!text", "1T08:10=passed:G 1T08:20=passed:V");
+    assertThat(data.run("var=precipitation&stat=sum").get(0).values()).containsExactly(4);
+    assertThat(data.notices).isEmpty();
   }
 
   @Test

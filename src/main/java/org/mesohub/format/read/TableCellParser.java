@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.text.DecimalParser;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.MadisAmounts;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
@@ -124,7 +125,8 @@ public final class TableCellParser {
       if (to - from > TEXT_BYTES_MAX) {
         return cell.name + " is longer than " + TEXT_BYTES_MAX + " bytes";
       }
-      filler.text(cell.index, new String(b, from, to - from, StandardCharsets.UTF_8));
+      var text = new String(b, from, to - from, StandardCharsets.UTF_8);
+      filler.text(cell.index, MadisAmounts.stored(cell.name, cell.column, text));
       return null;
     }
     int state = number.parse(b, from, to);

@@ -2,6 +2,7 @@ package org.mesohub.format.table;
 
 import java.util.Set;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.MadisAmounts;
 
 /** A column of text. An empty cell is absent. */
 public final class TextField implements FieldReader {
@@ -13,6 +14,7 @@ public final class TextField implements FieldReader {
   private final String heading;
   private final int index;
   private final int slot;
+  private final Column column;
   private final MissingCodes codes;
   private boolean verbatim;
 
@@ -22,6 +24,7 @@ public final class TextField implements FieldReader {
   public TextField(TableContext context, String heading, int index, Column column) {
     this.heading = heading;
     this.index = index;
+    this.column = column;
     this.slot = context.cells.slot(column);
     this.codes = new MissingCodes(context.settings().missing());
   }
@@ -53,7 +56,8 @@ public final class TextField implements FieldReader {
     if (isMissing(text)) {
       out.missing(slot);
     } else {
-      out.text(slot, heading, verbatim ? text : text.replace("\r\n", "\n"));
+      String stored = MadisAmounts.stored(heading, column, text);
+      out.text(slot, heading, verbatim ? stored : stored.replace("\r\n", "\n"));
     }
   }
 

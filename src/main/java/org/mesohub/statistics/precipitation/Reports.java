@@ -4,17 +4,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.DryReports;
+import org.mesohub.observation.MadisAmounts;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
@@ -43,9 +45,6 @@ public final class Reports {
 
   /** Microseconds before and after a range whose reports the decoders need. */
   public static final long MARGIN = 2 * Micros.DAY;
-
-  private static final Set<String> MADIS_FLAGS =
-      Set.of("Z", "C", "S", "V", "X", "Q", "K", "k", "G", "B");
 
   /** The better source first: the first gauge, and amounts before counters. */
   static final Comparator<Column> AUTHORITY =
@@ -103,11 +102,11 @@ public final class Reports {
       Column column = header.get(position);
       if (usable.test(column)) {
         Column flags = VariableDictionary.flags(column);
-        boolean vague = column.intervalSeconds() == 0 && flags.variable().equals(FLAGS);
+
         stored.add(
             new Stored(
                 position,
-                vague ? header.indexOf(flags) : -1,
+                MadisAmounts.mayMark(flags) ? header.indexOf(flags) : -1,
                 distinct.headSet(column).size(),
                 Units.conversion(column.unit(), unit)));
       }
@@ -195,7 +194,24 @@ public final class Reports {
     return column.flags >= 0
         && vectors.get(column.flags) instanceof ColumnVector.Texts flags
         && flags.isPresent(row)
-        && MADIS_FLAGS.contains(flags.dictionary()[flags.codes()[row]]);
+        && MadisAmounts.isMark(flags.dictionary()[flags.codes()[row]]);
+  }
+
+  /**
+   * Whether the rows {@code from} to {@code to - 1} have an amount of unknown period in a range.
+   */
+  @Internal
+  public boolean skips(int from, int to, Supplier<TimeRange> range) {
+    for (Stored column : stored) {
+      for (int row = from; column.flags >= 0 && row < to; row++) {
+        if (hasUnknownPeriod(column, row)
+            && vectors.get(column.position).isPresent(row)
+            && range.get().contains(times[row])) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   public long[] times() {

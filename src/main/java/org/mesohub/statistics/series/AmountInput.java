@@ -111,6 +111,11 @@ final class AmountInput implements SeriesInput {
   }
 
   @Override
+  public boolean skips(int from, int to, Supplier<TimeRange> range) {
+    return reports.skips(from, to, range);
+  }
+
+  @Override
   public long removed() {
     return removed;
   }

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.time.Periods;
@@ -45,6 +46,13 @@ public interface SeriesInput {
   /** The amounts without a stated interval that it left out because they are impossible. */
   default long removed() {
     return 0;
+  }
+
+  /**
+   * Whether it leaves out an amount of these rows, within a range, because its period is unknown.
+   */
+  default boolean skips(int from, int to, Supplier<TimeRange> range) {
+    return false;
   }
 
   /** Starts the series of a station; null if these rows of it have no value. */
