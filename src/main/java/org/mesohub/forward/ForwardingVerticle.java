@@ -256,20 +256,20 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   /** Replaces the set of peers. Queries in flight continue with the previous set. */
-  public Future<?> meet(List<Peer> others) {
+  public Future<?> meet(List<Peer> newPeers) {
     return Future.future(
-        current ->
+        promise ->
             started(loop)
                 .runOnContext(
-                    unused ->
-                        applyPeers(started(peers), others).<Void>mapEmpty().onComplete(current)));
+                    v ->
+                        applyPeers(started(peers), newPeers).<Void>mapEmpty().onComplete(promise)));
   }
 
-  private Future<?> applyPeers(PeerConnections connections, List<Peer> others) {
+  private Future<?> applyPeers(PeerConnections connections, List<Peer> newPeers) {
     return connections
-        .update(others)
+        .update(newPeers)
         .map(
-            current -> {
+            updated -> {
               var planner = new RoutePlanner(settings, commits, overflowLocations, workers);
               var lists = new PeerListClient(vertx, settings.cluster(), connections.clients());
               lister.set(
@@ -292,7 +292,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
                       planner,
                       connections.trackers(),
                       connections.clients()));
-              return current;
+              return updated;
             });
   }
 
@@ -361,8 +361,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
                     state -> {
                       started(loop)
                           .runOnContext(
-                              unused ->
-                                  started(publisher).flush(request.ticket().caller(), downstream));
+                              v -> started(publisher).flush(request.ticket().caller(), downstream));
                       var versions = new HashMap<>(downstream);
                       versions.put(settings.cluster(), state.commit());
                       return versions;
@@ -450,9 +449,9 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   @Override
   public Future<?> stop() {
-    PeerConnections current = peers.get();
-    if (current != null) {
-      current.close();
+    PeerConnections connections = peers.get();
+    if (connections != null) {
+      connections.close();
     }
     DigestPublisher digestPublisher = publisher.get();
     if (digestPublisher != null) {
@@ -466,12 +465,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     Context own = loop.get();
     if (own != null) {
       own.runOnContext(
-          unused -> {
+          v -> {
             started(publisher)
                 .end(new ApiException(Reason.UNAVAILABLE, "this node is shutting down"));
-            PeerConnections current = peers.get();
-            if (current != null) {
-              current.leave();
+            PeerConnections connections = peers.get();
+            if (connections != null) {
+              connections.leave();
             }
           });
     }
@@ -548,8 +547,10 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   @Override
   public Future<Void> foreignAnswered(Selection selection) {
-    PeerConnections current = peers.get();
-    return current == null ? Future.succeededFuture() : current.awaitLegacyQueries(selection);
+    PeerConnections connections = peers.get();
+    return connections == null
+        ? Future.succeededFuture()
+        : connections.awaitLegacyQueries(selection);
   }
 
   @Override
@@ -610,11 +611,11 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   /** A view of the local objects that falls back to other clusters. */
   ObjectApi objects(ObjectApi own, Reach reach) {
-    ObjectLocator others = started(objects);
+    ObjectLocator locator = started(objects);
     return new FederatedObjects(
         own,
-        others,
-        () -> confirmDigests(reach.deadlineNanos()).map(passed -> others.newRequester(reach)));
+        locator,
+        () -> confirmDigests(reach.deadlineNanos()).map(passed -> locator.newRequester(reach)));
   }
 
   @Override
@@ -654,8 +655,8 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   List<PeerTracker> trackers() {
-    PeerConnections current = peers.get();
-    return current == null ? List.of() : current.trackers();
+    PeerConnections connections = peers.get();
+    return connections == null ? List.of() : connections.trackers();
   }
 
   private static <T> T started(AtomicReference<@Nullable T> component) {

@@ -14,7 +14,7 @@ import org.mesohub.station.Edit;
 
 /** The local catalogue and storage, as replication between clusters needs them. Thread-safe. */
 public interface LocalCommits {
-  /** Whether this node runs replication: it is the leader, and all members support registers. */
+  /** Whether this node runs replication: it is the leader, and all voters support registers. */
   boolean leads();
 
   /** The catalogue state that this node has applied. */

@@ -304,9 +304,7 @@ final class PeerConnections implements PeerDirectory {
     return new Subscribed(tracker, client, link, stopReplication);
   }
 
-  /**
-   * Starts push, pull and overflow, each on its own connection; returns the action to stop them.
-   */
+  /** Starts push, pull and overflow, each on its own connection; returns their stop action. */
   private Runnable startReplication(Peer peer, Peer dialled, PeerTracker tracker) {
     List<Runnable> cleanups = new ArrayList<>();
     Choice pushed = peer.push();

@@ -56,7 +56,7 @@ public final class MemberStats implements Holders, AutoCloseable {
     this.holders = holders;
     this.local = local;
     this.peers = peers;
-    this.timer = vertx.setPeriodic(0, PERIOD_MS, unused -> pollAll());
+    this.timer = vertx.setPeriodic(0, PERIOD_MS, v -> pollAll());
   }
 
   private void pollAll() {

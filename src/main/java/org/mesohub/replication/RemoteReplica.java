@@ -144,12 +144,12 @@ final class RemoteReplica implements Replica {
   /** Closes the connection; calls in flight fail. */
   void close() {
     closed = true;
-    loop.runOnContext(unused -> disconnect());
+    loop.runOnContext(v -> disconnect());
   }
 
   private <Q, R> Future<R> call(ServiceMethod<R, Q> method, Q message) {
     Promise<R> result = Promise.promise();
-    loop.runOnContext(unused -> begin(method, message, result));
+    loop.runOnContext(v -> begin(method, message, result));
     return result.future();
   }
 

@@ -184,8 +184,8 @@ public final class Repair {
     for (ChunkId id : page) {
       if (!referencedIds.contains(id)
           && present.values().stream().noneMatch(storedIds -> storedIds.contains(id))) {
-        progress =
-            progress.plusChecked(0, unreachableMembers); // in flight, or on unreachable members
+        // This uncommitted chunk is in flight, or only on unreachable members.
+        progress = progress.plusChecked(0, unreachableMembers);
         continue;
       }
       int copiesPresent = copies(id, holders, present);

@@ -380,7 +380,7 @@ public final class ReplicatedChunkStore implements ChunkStore {
           if (caller == Vertx.currentContext()) {
             promise.handle(done);
           } else {
-            caller.runOnContext(unused -> promise.handle(done));
+            caller.runOnContext(v -> promise.handle(done));
           }
         });
     return promise.future();

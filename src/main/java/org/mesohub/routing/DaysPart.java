@@ -41,9 +41,7 @@ public record DaysPart(int firstDay, int lastDay, SortedSet<String> networks) {
     return List.copyOf(parts);
   }
 
-  /**
-   * At most {@link #PARTS_MAX} ascending parts of all networks that cover the days of some parts.
-   */
+  /** Covers the input's days with at most {@link #PARTS_MAX} ascending parts of all networks. */
   public static List<DaysPart> covering(Collection<DaysPart> input) {
     List<DaysPart> parts = new ArrayList<>();
     for (DaysPart next :

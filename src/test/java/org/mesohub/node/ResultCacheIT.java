@@ -221,7 +221,7 @@ class ResultCacheIT {
       mesohub(node, "get");
       mesohub(node, "get");
       assertThat(node.status().getCache().getHits()).isEqualTo(1);
-      assertThat(mesohub(node, "status")).contains("1 hits, 0 shared, 4 misses", "on the heap");
+      assertThat(mesohub(node, "status")).contains("1 hits, 0 coalesced, 4 misses", "on the heap");
     }
   }
 

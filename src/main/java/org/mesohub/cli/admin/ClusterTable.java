@@ -62,9 +62,9 @@ final class ClusterTable {
     return (member.getRole().isEmpty()
             ? UNKNOWN
             : member.getRole().toLowerCase(java.util.Locale.ROOT))
-        + (member.getContact() ? "" : ", no contact")
+        + (member.getContact() ? "" : ", not a contact point")
         + (member.getLeaving() ? ", leaving" : "")
-        + (member.getVoter() ? "" : ", no vote");
+        + (member.getVoter() ? "" : ", non-voter");
   }
 
   private static String seen(MemberStatus member) {
@@ -86,6 +86,6 @@ final class ClusterTable {
   private static String line(LeaderChange change) {
     Instant when =
         Instant.EPOCH.plus(change.getTimeUs(), ChronoUnit.MICROS).truncatedTo(ChronoUnit.MILLIS);
-    return "term " + change.getTerm() + ": " + change.getNode() + " leads since " + when + "\n";
+    return "term " + change.getTerm() + ": " + change.getNode() + " is leader since " + when + "\n";
   }
 }

@@ -33,7 +33,7 @@ final class PeerStatusText {
         + tree(peers.getPeersList())
         + "\n"
         + counts(peers.getPeersList())
-        + passed(peers.getPeersList())
+        + replication(peers.getPeersList())
         + overflow(peers.getPeersList())
         + notices(peers.getNoticesList());
   }
@@ -44,7 +44,7 @@ final class PeerStatusText {
       PeerStatus peer = peers.get(i);
       boolean last = i == peers.size() - 1;
       table.row(
-          (last ? "└" : "├") + way(peer) + " " + peer.getCluster(),
+          (last ? "└" : "├") + arrow(peer) + " " + peer.getCluster(),
           where(peer),
           state(peer),
           peer.getTrouble().isEmpty()
@@ -63,8 +63,8 @@ final class PeerStatusText {
     return table.render();
   }
 
-  /** An arrow to whoever is dialled by the other. */
-  private static String way(PeerStatus peer) {
+  /** An arrow in the direction in which a reverse tunnel is dialled; a line without a tunnel. */
+  private static String arrow(PeerStatus peer) {
     return switch (peer.getDial()) {
       case "in" -> "◄──";
       case "out" -> "──►";
@@ -85,7 +85,7 @@ final class PeerStatusText {
     return switch (peer.getDial()) {
       case "in" -> "dials in, " + links;
       case "out" -> at + ", dialled, " + links;
-      case "contract" -> at + ", contract of 2018";
+      case "contract" -> at + ", 2018 contract";
       default -> at;
     };
   }
@@ -95,11 +95,11 @@ final class PeerStatusText {
       return "paused: it did not respond";
     }
     return peer.getDial().equals("contract")
-        ? peer.getLastContactMs() < 0 ? "never reached" : "answers"
+        ? peer.getLastContactMs() < 0 ? "never reached" : "reached"
         : age(peer.getConfirmedMs());
   }
 
-  /** How old a digest is, and whether its "no" counts. */
+  /** The age of a digest, and whether it is fresh enough to rule its cluster out. */
   private static String age(long millis) {
     if (millis < 0) {
       return "never reached";
@@ -122,7 +122,7 @@ final class PeerStatusText {
 
   private static String counts(List<PeerStatus> peers) {
     var table = new TextTable(true);
-    table.row("peer", "asked", "spared", "in vain", "failed", "rows", "filter");
+    table.row("peer", "queries", "skipped", "false positives", "failed", "rows", "filter");
     for (PeerStatus peer : peers) {
       table.row(
           peer.getCluster(),
@@ -142,10 +142,10 @@ final class PeerStatusText {
     return table.render();
   }
 
-  /** How far clusters have what is passed on between them. */
-  private static String passed(List<PeerStatus> peers) {
+  /** The table of push and pull progress; empty if neither is configured. */
+  private static String replication(List<PeerStatus> peers) {
     var table = new TextTable(true);
-    table.row("rows passed on", "up to commit", "behind", "rows", "news", "");
+    table.row("replication", "up to commit", "behind", "rows", "new or changed", "");
     for (PeerStatus peer : peers) {
       if (peer.hasPush()) {
         row(table, "to " + peer.getCluster(), peer.getPush());
@@ -158,15 +158,15 @@ final class PeerStatusText {
     return any ? "\n" + table.render() : "";
   }
 
-  /** What clusters have of the rows that were put to this one. */
+  /** The table of puts that peers stored while this cluster was full; empty without overflow. */
   static String overflow(List<PeerStatus> peers) {
     var table = new TextTable(true);
-    table.row("put elsewhere for lack of room", "puts", "rows", "days", "networks", "");
+    table.row("overflow", "puts", "rows", "days", "networks", "");
     for (PeerStatus peer : peers) {
       if (peer.hasOverflow()) {
         OverflowStatus overflow = peer.getOverflow();
         table.row(
-            "to " + peer.getCluster() + (overflow.getOn() ? "" : " once"),
+            "to " + peer.getCluster() + (overflow.getOn() ? "" : " (now off)"),
             Numbers.grouped(overflow.getPuts()),
             Numbers.grouped(overflow.getRows()),
             Numbers.grouped(overflow.getDays()),
@@ -177,14 +177,14 @@ final class PeerStatusText {
     return peers.stream().anyMatch(PeerStatus::hasOverflow) ? "\n" + table.render() : "";
   }
 
-  private static void row(TextTable table, String way, PassStatus passed) {
+  private static void row(TextTable table, String direction, PassStatus status) {
     table.row(
-        way,
-        Numbers.grouped(passed.getCommit()),
-        Numbers.grouped(passed.getBehind()),
-        Numbers.grouped(passed.getRows()),
-        Numbers.grouped(passed.getNews()),
-        passed.getTrouble());
+        direction,
+        Numbers.grouped(status.getCommit()),
+        Numbers.grouped(status.getBehind()),
+        Numbers.grouped(status.getRows()),
+        Numbers.grouped(status.getNews()),
+        status.getTrouble());
   }
 
   private static String notices(List<String> notices) {

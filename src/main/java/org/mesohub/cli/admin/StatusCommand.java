@@ -149,7 +149,7 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private static String cache(CacheStatus c) {
-    return "%s hits, %s shared, %s misses; %s sent, %s saved; %s on the heap, %s evictions"
+    return "%s hits, %s coalesced, %s misses; %s sent, %s saved; %s on the heap, %s evictions"
             .formatted(
                 Numbers.grouped(c.getHits()),
                 Numbers.grouped(c.getShared()),

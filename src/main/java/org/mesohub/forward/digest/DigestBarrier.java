@@ -66,7 +66,7 @@ public final class DigestBarrier {
   public Future<Void> await(long deadlineNanos) {
     var passed = new CompletableFuture<Void>();
     loop.runOnContext(
-        unused -> {
+        v -> {
           waiting.add(passed);
           nextRound();
         });

@@ -168,8 +168,8 @@ public final class DigestPublisher {
             inner.set(
                 listen(
                     subscriber,
-                    update -> caller.runOnContext(unused -> onUpdate.accept(update)),
-                    failure -> caller.runOnContext(unused -> onEnd.accept(failure))));
+                    update -> caller.runOnContext(v -> onUpdate.accept(update)),
+                    failure -> caller.runOnContext(v -> onEnd.accept(failure))));
           }
         });
     return () -> {
@@ -232,8 +232,8 @@ public final class DigestPublisher {
     Future.<Void>succeededFuture()
         .compose(started -> confirmed.get())
         .onComplete(
-            state -> loop.runOnContext(unused -> onConfirmed(roundNumber, state, before, nanos)),
-            failure -> loop.runOnContext(unused -> onConfirmFailure(roundNumber, failure)));
+            state -> loop.runOnContext(v -> onConfirmed(roundNumber, state, before, nanos)),
+            failure -> loop.runOnContext(v -> onConfirmFailure(roundNumber, failure)));
   }
 
   /** Publishes a confirmed state, unless {@link #end} has invalidated its round. */

@@ -51,7 +51,7 @@ final class PutCall implements AutoCloseable {
   static PutCall open(Context context, PeerClient client) throws InterruptedException {
     Promise<PutCall> opened = Promise.promise();
     context.runOnContext(
-        unused ->
+        v ->
             client
                 .<PutRequest, PutResponse>open(ObservationServiceGrpcClient.Put)
                 .map(request -> new PutCall(context, request))
@@ -96,7 +96,7 @@ final class PutCall implements AutoCloseable {
   /** Writes a message; throws {@link PeerFailure} if the peer rejects the put or is unreachable. */
   void send(PutRequest message) throws InterruptedException {
     Promise<Void> written = Promise.promise();
-    context.runOnContext(unused -> request.write(message).onComplete(written));
+    context.runOnContext(v -> request.write(message).onComplete(written));
     Promise<Void> either = Promise.promise();
     written.future().onComplete(done -> either.tryComplete());
     result.future().onComplete(done -> either.tryComplete());
@@ -119,7 +119,7 @@ final class PutCall implements AutoCloseable {
    */
   PutResponse finish() throws InterruptedException {
     ended = true;
-    context.runOnContext(unused -> request.end());
+    context.runOnContext(v -> request.end());
     boolean done = awaitCompletion(result.future(), COMMIT_MS);
     if (result.future().succeeded()) {
       return result.future().result();
@@ -156,7 +156,7 @@ final class PutCall implements AutoCloseable {
   @Override
   public void close() {
     if (!ended || !result.future().isComplete()) {
-      context.runOnContext(unused -> request.cancel());
+      context.runOnContext(v -> request.cancel());
     }
   }
 }

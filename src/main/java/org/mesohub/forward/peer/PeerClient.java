@@ -43,9 +43,7 @@ public final class PeerClient {
 
   private static final int STREAM_WINDOW_BYTES = 1 << 20;
 
-  /**
-   * Flow-control window of digest streams; small, so that heartbeats queue little on slow links.
-   */
+  /** Flow-control window of digest streams; small, to limit heartbeat delay on slow links. */
   public static final int DIGEST_WINDOW_BYTES = 1 << 16;
 
   private static final int CONNECT_MS = 2_000;

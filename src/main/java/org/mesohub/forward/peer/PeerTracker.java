@@ -308,9 +308,7 @@ public final class PeerTracker {
     markHealthy(nowNanos);
   }
 
-  /**
-   * How often the digest stream has begun, as it does after every change of the peer's policies.
-   */
+  /** How often the digest stream has begun, as it does whenever the peer's policies change. */
   public long connects() {
     return connects.get();
   }

@@ -36,11 +36,11 @@ public final class SingleResponseCalls {
   /** Runs an operation on the context of these calls. */
   public <T> Future<T> onContext(Supplier<Future<T>> work) {
     Promise<T> done = Promise.promise();
-    context.runOnContext(unused -> work.get().onComplete(done));
+    context.runOnContext(v -> work.get().onComplete(done));
     return done.future();
   }
 
-  /** Begins a call of one message; fails as {@link PeerFailure}. */
+  /** Begins a unary call; fails as {@link PeerFailure}. */
   public <Q, R> Future<R> begin(ServiceMethod<R, Q> method, Q message) {
     return begin(method, List.of(message));
   }
@@ -54,7 +54,7 @@ public final class SingleResponseCalls {
     Promise<R> result = Promise.promise();
     var opened = new AtomicReference<@Nullable GrpcClientRequest<Q, R>>();
     context.runOnContext(
-        unused -> {
+        v -> {
           Endpoint endpoint = client.endpoint();
           long timer =
               vertx.setTimer(

@@ -89,9 +89,7 @@ public final class FanOut {
     }
   }
 
-  /**
-   * How often a read starts over because of the edits that peers report; each can reveal more ids.
-   */
+  /** Maximum restarts of a read for edits that peers report; each can reveal more station ids. */
   private static final int RESTARTS_MAX = 3;
 
   private final Vertx vertx;

@@ -227,7 +227,7 @@ record ReadSplitter(
           new PeerStream<>(
               clients.apply(cluster), FederationServiceGrpcClient.Query, message, budget);
       Context context = vertx.getOrCreateContext();
-      onCancel.accept(() -> context.runOnContext(unused -> stream.close()));
+      onCancel.accept(() -> context.runOnContext(v -> stream.close()));
       return new StatisticsCall(cluster, stream, budget, planner.workers(), spool, rows, values)
           .receive()
           .recover(

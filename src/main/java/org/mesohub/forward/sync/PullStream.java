@@ -42,7 +42,7 @@ final class PullStream implements AutoCloseable {
     this.endpoint = client.endpoint();
     this.context = vertx.getOrCreateContext();
     context.runOnContext(
-        unused ->
+        v ->
             client
                 .<GiveRequest, GivenRows>open(FederationServiceGrpcClient.Give)
                 .onSuccess(opened -> send(opened, pullRequest))
@@ -86,7 +86,7 @@ final class PullStream implements AutoCloseable {
     }
     if (event.message != null) {
       context.runOnContext(
-          unused -> {
+          v -> {
             if (response != null) {
               response.fetch(1);
             }
@@ -98,7 +98,7 @@ final class PullStream implements AutoCloseable {
   @Override
   public void close() {
     context.runOnContext(
-        unused -> {
+        v -> {
           closed = true;
           if (request != null) {
             request.cancel();

@@ -220,7 +220,7 @@ public final class TunnelClient {
     public Future<Void> write(Buffer bytes) {
       Promise<Void> writable = Promise.promise();
       context.runOnContext(
-          unused -> {
+          v -> {
             if (ended) {
               writable.fail("the tunnel is closed");
               return;
@@ -241,7 +241,7 @@ public final class TunnelClient {
 
     @Override
     public void end() {
-      context.runOnContext(unused -> ended(null));
+      context.runOnContext(v -> ended(null));
     }
 
     private void ended(@Nullable PeerFailure failure) {

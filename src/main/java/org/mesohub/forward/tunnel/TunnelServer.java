@@ -75,7 +75,7 @@ public final class TunnelServer {
 
     @Override
     public void end() {
-      context.runOnContext(unused -> drop(this));
+      context.runOnContext(v -> drop(this));
     }
   }
 
@@ -104,7 +104,7 @@ public final class TunnelServer {
   /** Accepts a tunnel, and drops its node's tunnels of earlier epochs. Callable from any thread. */
   public LinkEnd attach(String node, long epoch, LinkEnd remote) {
     var tunnel = new Tunnel(node, epoch, remote);
-    context.runOnContext(unused -> add(tunnel));
+    context.runOnContext(v -> add(tunnel));
     return tunnel;
   }
 
@@ -178,7 +178,7 @@ public final class TunnelServer {
         .onComplete(
             sent ->
                 context.runOnContext(
-                    unused -> {
+                    v -> {
                       if (sent.failed()) {
                         drop(tunnel);
                       } else if (tunnels.contains(tunnel)) {

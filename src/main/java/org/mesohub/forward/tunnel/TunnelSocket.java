@@ -38,7 +38,7 @@ final class TunnelSocket implements LinkEnd {
               .onComplete(
                   written ->
                       context.runOnContext(
-                          unused -> {
+                          v -> {
                             if (written.succeeded()) {
                               socket.resume();
                             } else {
@@ -55,7 +55,7 @@ final class TunnelSocket implements LinkEnd {
   public Future<Void> write(Buffer bytes) {
     Promise<Void> writable = Promise.promise();
     context.runOnContext(
-        unused -> {
+        v -> {
           socket
               .write(bytes)
               .onFailure(e -> writable.tryFail(new ApiException(Reason.UNAVAILABLE, ENDED)));
@@ -70,6 +70,6 @@ final class TunnelSocket implements LinkEnd {
 
   @Override
   public void end() {
-    context.runOnContext(unused -> socket.end());
+    context.runOnContext(v -> socket.end());
   }
 }
