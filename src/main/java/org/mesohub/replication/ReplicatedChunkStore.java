@@ -256,13 +256,13 @@ public final class ReplicatedChunkStore implements ChunkStore {
   }
 
   private Future<Set<ChunkId>> present(
-      Collection<ChunkId> ids, Predicate<String> targets, int quorum) {
+      Collection<ChunkId> ids, Predicate<String> isTarget, int quorum) {
     Map<ChunkId, Integer> counts = new HashMap<>();
     return onCallerContext(
         broadcast(
                 channel ->
                     Futures.oneByOne(
-                        targets.test(channel.id()) ? messages(ids) : List.of(),
+                        isTarget.test(channel.id()) ? messages(ids) : List.of(),
                         part ->
                             channel
                                 .replica()

@@ -154,7 +154,7 @@ public final class ObjectLocator {
     var request =
         ObjectCodec.write(
             new RelayedObject(ticket, id, hash, 0, 0, requester.timeout().toMillis()));
-    List<Future<Listed<Holder>>> queried =
+    List<Future<Listed<Holder>>> lookups =
         candidates.stream()
             .map(
                 tracker ->
@@ -166,8 +166,8 @@ public final class ObjectLocator {
                         call -> {},
                         parts -> holders(tracker, id, hash, parts)))
             .toList();
-    return (queried.isEmpty() ? Future.succeededFuture() : Future.join(queried))
-        .map(all -> found(queried.stream().map(Future::result).toList()));
+    return (lookups.isEmpty() ? Future.succeededFuture() : Future.join(lookups))
+        .map(all -> found(lookups.stream().map(Future::result).toList()));
   }
 
   private static Listed<Holder> holders(

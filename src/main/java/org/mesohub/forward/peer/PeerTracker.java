@@ -359,9 +359,9 @@ public final class PeerTracker {
    * peers are exempt because they are slow: only their failed calls count.
    */
   public void tripIfHung() {
-    long current = System.nanoTime();
-    if (peer.dial() != Dial.CONTRACT && silence.nanos(current) >= HUNG_NANOS) {
-      breaker.trip(current);
+    long now = System.nanoTime();
+    if (peer.dial() != Dial.CONTRACT && silence.nanos(now) >= HUNG_NANOS) {
+      breaker.trip(now);
     }
   }
 
