@@ -1,7 +1,4 @@
-/**
- * Backup, restore, repair and recover commands, and the format of a {@link
- * org.mesohub.backup.folder.BackupFolder}.
- */
+/** Backup, restore, repair and recover commands. */
 @NullMarked
 package org.mesohub.cli.backup;
 

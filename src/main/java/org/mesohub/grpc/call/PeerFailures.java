@@ -34,8 +34,7 @@ public final class PeerFailures {
   }
 
   /**
-   * Those in a response message. Outcomes never share one with rows or items, so these are not
-   * parsed.
+   * Those in a response message. Messages with rows or items have no outcomes, and are not parsed.
    */
   public static List<PeerOutcome> in(MethodDescriptor method, byte[] message)
       throws InvalidProtocolBufferException {

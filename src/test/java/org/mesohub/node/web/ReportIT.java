@@ -51,7 +51,9 @@ class ReportIT {
           - {network: uni, institution: 'Physics & <Co>', licence: CC-BY-4.0, doi: 10.1234/uni}
       security:
         anonymous: [read]
-        tokens: [{principal: ops, token: ops-token, rights: [read, put, curate]}]
+        tokens:
+          - {principal: ops, token: ops-token, rights: [read, put, curate]}
+          - {principal: guest, token: guest-token, rights: [read], networks: [other]}
       """;
   private static final String[] OPS = {"authorization", "Bearer ops-token"};
   private static final String RAIN = "lwe_thickness_of_precipitation_amount[mm]";
@@ -293,6 +295,17 @@ class ReportIT {
     assertThat(rain(days.getJsonObject(3)).getMap())
         .containsEntry("value", 0.0)
         .containsEntry("has_trace", false);
+  }
+
+  @Test
+  void aLimitedTokenGetsOnlyItsNetworks() {
+    var guest = new Client(node.port(), "guest-token", List.of());
+    cli.ok("report -s A --month 2024-05");
+    assertThat(guest.refused("report -s A --month 2024-05", ""))
+        .contains("--station: 'A' is unknown");
+    assertThat(guest.ok("report -s G --month 2024-04")).contains("Station other/G");
+    http.get("/report.json?station=A", "authorization", "Bearer guest-token").expect(404);
+    http.get("/report.json?station=uni/A", "authorization", "Bearer guest-token").expect(403);
   }
 
   private static JsonObject rain(JsonObject period) {
