@@ -115,4 +115,26 @@ public final class DerivedReads {
     }
     return elevations;
   }
+
+  /** Prepares a query whose variables are as a client named them, and derives them if requested. */
+  @Internal(shared = true)
+  public static Future<PreparedRead> prepareNamed(
+      NodeApi node, Query asked, boolean latest, boolean derive) {
+    return StoredNames.resolveVariables(node, asked)
+        .compose(query -> prepare(node, query, latest, derived(query, derive)));
+  }
+
+  /** The derivable variables that a query returns or tests. */
+  @Internal(shared = true)
+  public static List<Derived> derived(Query query, boolean derive) {
+    if (!derive) {
+      return List.of();
+    }
+    Derivation.check(query, List.of(Derived.values()));
+    return Stream.concat(
+            Derived.among(query.variables()).stream(),
+            query.selection().where().stream().flatMap(one -> Derived.testedBy(one).stream()))
+        .distinct()
+        .toList();
+  }
 }

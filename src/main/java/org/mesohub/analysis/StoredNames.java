@@ -2,6 +2,7 @@ package org.mesohub.analysis;
 
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.mesohub.Internal;
@@ -130,13 +131,13 @@ public final class StoredNames {
   }
 
   /** One read at a time, so that a request never holds several query slots. */
-  private static <A, B> Future<List<B>> inSequence(List<A> items, Function<A, Future<B>> step) {
+  static <A, B> Future<List<B>> inSequence(List<A> items, Function<A, Future<B>> step) {
     var results = new ArrayList<B>();
     Future<?> done = Future.succeededFuture();
     for (A item : items) {
       done = done.compose(previous -> step.apply(item)).map(results::add);
     }
-    return done.map(all -> List.copyOf(results));
+    return done.map(all -> Collections.unmodifiableList(results));
   }
 
   /** Fails with suggestions that include the selection's own columns, if those can be listed. */
@@ -170,7 +171,7 @@ public final class StoredNames {
     return columns.stream().anyMatch(column -> column.variable().equals(variable));
   }
 
-  private static boolean isInvalid(Throwable failure) {
+  static boolean isInvalid(Throwable failure) {
     return failure instanceof ApiException e && e.reason() == ApiException.Reason.INVALID;
   }
 }

@@ -296,4 +296,13 @@ public record PutOptions(
           series);
     }
   }
+
+  /**
+   * A reference time as the field {@code about_us}, where 0 means none; its precision is
+   * immaterial.
+   */
+  @Internal(shared = true)
+  public static long aboutField(long micros) {
+    return micros == 0 ? 1 : micros;
+  }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.mesohub.Internal;
 import org.mesohub.http.pages.StaticAssets;
 import org.mesohub.statistics.StatisticsOption;
+import org.mesohub.web.table.OutputFormat;
 
 /** The OpenAPI description: {@code openapi.json} with its placeholders expanded. */
 @Internal
@@ -19,6 +20,7 @@ public final class OpenApi {
     try {
       return new String(
               StaticAssets.resource("/org/mesohub/http/openapi.json"), StandardCharsets.UTF_8)
+          .replace("OUTPUT_FORMATS", String.join("\", \"", OutputFormat.names()))
           .replace("{\"x-options\": \"stats\"}", parameters(false))
           .replace("{\"x-options\": \"indices\"}", parameters(true));
     } catch (IOException e) {

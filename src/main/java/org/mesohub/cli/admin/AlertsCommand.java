@@ -3,13 +3,12 @@ package org.mesohub.cli.admin;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
-import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.cli.terminal.ProtoJson;
 import org.mesohub.config.Units;
@@ -23,6 +22,7 @@ import org.mesohub.proto.v1.ListAlertsRequest;
 import org.mesohub.proto.v1.ListAlertsResponse;
 import org.mesohub.proto.v1.TestAlertsRequest;
 import org.mesohub.proto.v1.TestAlertsResponse;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,17 +35,12 @@ import picocli.CommandLine.Parameters;
         "List the alert rules with their firing stations and undelivered messages, or send a test"
             + " message. The rules are under alerts in the configuration.")
 public final class AlertsCommand implements Callable<Integer> {
-  /** Named as on the command line. */
-  enum Format {
-    table,
-    csv,
-    json
-  }
 
   private final Console console;
 
   @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
+  @Mixin ListFormat format = new ListFormat();
 
   @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this rule.")
   String name = "";
@@ -54,12 +49,6 @@ public final class AlertsCommand implements Callable<Integer> {
       names = "--test",
       description = "Send a test message to each destination; exit with 1 if one fails.")
   boolean test;
-
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description = "table (the default on a terminal), csv (the default elsewhere) or json.")
-  @Nullable Format format;
 
   @Option(names = "--json", description = "The same as --format json.")
   boolean json;
@@ -70,10 +59,8 @@ public final class AlertsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (json && format != null && format != Format.json) {
-      throw CliException.usage("--json contradicts --format " + format + "; use one of them");
-    }
-    json |= format == Format.json;
+    format.applyJson(json);
+    json = format.value(console) == OutputFormat.json;
     try (NodeClient client = connection.connect(console)) {
       return test ? test(client) : list(client);
     }
@@ -87,10 +74,11 @@ public final class AlertsCommand implements Callable<Integer> {
       console.line(ProtoJson.object(response).toString());
     } else {
       ListOutput list =
-          output(
-              "alert", "when", "for", "state", "network", "station", "since", "pending", "failed");
+          new ListOutput(
+              format.value(console),
+              "alert,when,for,state,network,station,since:time,pending:number,failed");
       response.getRulesList().forEach(rule -> addRows(list, rule));
-      console.print(list.render(guard.value()));
+      list.print(console, guard.value());
     }
     if (response.getRulesCount() == 0) {
       console.message("there are no alert rules; add some under alerts in the configuration");
@@ -147,19 +135,15 @@ public final class AlertsCommand implements Callable<Integer> {
     if (json) {
       console.line(ProtoJson.object(response).toString());
     } else {
-      ListOutput list = output("alert", "destination", "result", "cause");
+      ListOutput list = new ListOutput(format.value(console), "alert,destination,result,cause");
       for (AlertTestResult one : response.getResultsList()) {
         String result = one.getFailure().isEmpty() ? "delivered" : "failed";
         list.row(one.getAlert(), one.getDestination(), result, one.getFailure());
       }
-      console.print(list.render(guard.value()));
+      list.print(console, guard.value());
     }
     return response.getResultsList().stream().allMatch(one -> one.getFailure().isEmpty())
         ? ExitCode.OK
         : ExitCode.PARTIAL;
-  }
-
-  private ListOutput output(String... heading) {
-    return new ListOutput(console, format == null ? null : format.name(), heading);
   }
 }

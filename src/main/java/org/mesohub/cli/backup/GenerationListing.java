@@ -3,16 +3,17 @@ package org.mesohub.cli.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.backup.folder.BackupLabel;
 import org.mesohub.backup.folder.Generation;
 import org.mesohub.backup.folder.Generations;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.format.FormulaGuard;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The option {@code --list} of {@code backup} and {@code restore}. */
@@ -20,14 +21,10 @@ final class GenerationListing {
   @Option(names = "--list", description = "Only list the folder's generations; needs no node.")
   boolean list;
 
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description = "Format of --list: table (the default on a terminal) or csv.")
-  @Nullable String format;
+  @Mixin ListFormat format = new ListFormat();
 
   boolean isRequested() {
-    if (format != null && !list) {
+    if (format.given != null && !list) {
       throw CliException.usage("--format requires --list");
     }
     return list;
@@ -37,15 +34,8 @@ final class GenerationListing {
   int print(Console console, Path folder) {
     var output =
         new ListOutput(
-            console,
-            format,
-            "generation",
-            "taken",
-            "cluster",
-            "commit",
-            "chunks",
-            "bytes",
-            "complete");
+            format.value(console),
+            "generation:number,taken:time,cluster,commit:number,chunks:number,bytes:number,complete:bool");
     int exitCode = ExitCode.OK;
     try {
       for (Generations.Entry entry : Generations.readExisting(folder).all()) {
@@ -59,7 +49,7 @@ final class GenerationListing {
     } catch (IOException e) {
       throw CliException.usage(folder + ": cannot be read: " + e);
     }
-    console.print(output.render(FormulaGuard.ON));
+    output.print(console, FormulaGuard.ON);
     return exitCode;
   }
 

@@ -13,7 +13,6 @@ import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.read.ReadNotices;
 import org.mesohub.cli.read.ReadOptions;
 import org.mesohub.cli.read.ResultContents;
-import org.mesohub.cli.read.ResultFormat;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
@@ -24,6 +23,7 @@ import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -120,11 +120,11 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
     if (root == null || (output != null && folder != null)) {
       throw CliException.usage("name the folder of the data set once, as DIR or with -o");
     }
-    ResultFormat format = read.output.format;
+    OutputFormat format = read.output.format;
     if (format == null && output != null) {
-      format = ResultFormat.ofFile(output).orElse(null);
+      format = OutputFormat.ofFile(output.toString()).orElse(null);
     }
-    if (format != null && format != ResultFormat.parquet) {
+    if (format != null && format != OutputFormat.parquet) {
       throw CliException.usage("export writes a folder of Parquet files, not " + format + USE_GET);
     }
     return root;

@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
@@ -14,6 +13,7 @@ import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RangeOptions;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StaleOption;
+import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.ProtoJson;
@@ -24,6 +24,7 @@ import org.mesohub.proto.v1.ListObjectsResponse;
 import org.mesohub.proto.v1.ObjectInfo;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,6 +40,7 @@ public final class ObjectsCommand implements Callable<Integer> {
 
   @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
+  @Mixin ListFormat format = new ListFormat();
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
   @Mixin RangeOptions range = new RangeOptions();
@@ -55,12 +57,6 @@ public final class ObjectsCommand implements Callable<Integer> {
       description = "Media type, such as image/jpeg, or image/ for all images.")
   String mediaType = "";
 
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description = "table (the default on a terminal), csv or ndjson.")
-  @Nullable String format;
-
   public ObjectsCommand(Console console) {
     this.console = console;
   }
@@ -75,26 +71,26 @@ public final class ObjectsCommand implements Callable<Integer> {
             .setMaxStalenessMs(stale.millis())
             .setScope(scope.value());
     request.setFromUs(bounds.fromMicros()).setToUs(bounds.toMicros());
-    boolean json = "ndjson".equals(format);
     var listing =
-        new ListOutput(
-            console, json ? "csv" : format, "time", "bytes", "type", "id", "tree_hash", "cluster");
+        new ListOutput(format.value(console), "time:time,bytes:number,type,id,tree_hash,cluster");
+    List<ObjectInfo> objects = new ArrayList<>();
     List<PeerOutcome> peers = new ArrayList<>();
     try (NodeClient client = connection.connect(console);
         var answer = ResponseReader.open(client, ObjectServiceGrpcClient.List, request.build())) {
       for (ListObjectsResponse some = answer.next(); some != null; some = answer.next()) {
-        for (ObjectInfo object : some.getObjectsList()) {
-          if (json) {
-            console.line(json(object).toString());
-          } else {
-            row(listing, object);
-          }
+        if (format.given == OutputFormat.ndjson) {
+          console.print(listing.json(some.getObjectsList().stream().map(ObjectsCommand::json)));
+        } else {
+          objects.addAll(some.getObjectsList());
         }
         peers.addAll(some.getPeersList());
       }
     }
-    if (!json) {
-      console.print(listing.render(guard.value()));
+    if (listing.isJson()) {
+      console.print(listing.json(objects.stream().map(ObjectsCommand::json)));
+    } else {
+      objects.forEach(object -> row(listing, object));
+      listing.print(console, guard.value());
     }
     return PeerOutcomeText.tell(console, peers, true);
   }

@@ -18,7 +18,6 @@ import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StationOptions;
 import org.mesohub.cli.read.OutputOptions;
-import org.mesohub.cli.read.ResultFormat;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
@@ -31,6 +30,7 @@ import org.mesohub.proto.v1.OverviewResponse;
 import org.mesohub.proto.v1.OverviewServiceGrpcClient;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.web.overview.OverviewWriter;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -111,7 +111,7 @@ public final class OverviewCommand implements Callable<Integer>, RefusesOptions 
 
   @Override
   public Integer call() {
-    ResultFormat format = output.summaryFormat(console);
+    OutputFormat format = output.summaryFormat(console);
     OverviewRequest request = request();
     Overview overview;
     try (NodeClient client = connection.connect(console)) {
@@ -167,9 +167,9 @@ public final class OverviewCommand implements Callable<Integer>, RefusesOptions 
     return OverviewCodec.read(header, rows);
   }
 
-  private Overview write(Overview overview, ResultFormat format, OutputStream out)
+  private Overview write(Overview overview, OutputFormat format, OutputStream out)
       throws IOException {
-    if (format == ResultFormat.table) {
+    if (format == OutputFormat.table) {
       out.write(OverviewText.render(overview).getBytes(StandardCharsets.UTF_8));
       return overview;
     }

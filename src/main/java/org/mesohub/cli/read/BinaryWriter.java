@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.mesohub.cli.terminal.TypedTable;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -15,22 +17,22 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.web.table.Cells;
-import org.mesohub.web.table.ParquetWriter;
+import org.mesohub.web.table.OutputFormat;
+import org.mesohub.web.table.OutputFormat.Trait;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
-import org.mesohub.web.table.XlsxWriter;
 
-/** Writes rows as a workbook or a Parquet file, with the columns of their CSV. */
+/** Writes rows in any registered format, with the columns of their CSV. */
 final class BinaryWriter implements BatchWriter {
   private final List<Column> columns;
   private final TypedTable table;
   private final TableWriter writer;
 
-  BinaryWriter(ResultFormat format, List<Column> columns, RowStyle style) {
+  BinaryWriter(OutputFormat format, List<Column> columns, FormulaGuard guard, RowStyle style) {
     this.columns = columns.stream().distinct().toList();
     this.table = new TypedTable(format, style);
-    boolean parquet = format == ResultFormat.parquet;
+
     var all = new ArrayList<TableColumn>();
     all.add(TypedTable.column("network", ValueKind.TEXT));
     all.add(TypedTable.column("station", ValueKind.TEXT));
@@ -39,9 +41,9 @@ final class BinaryWriter implements BatchWriter {
       // A workbook would append the unit to a heading that has it already.
       all.add(
           TypedTable.column(style.heading(column), column.kind())
-              .withUnits(parquet ? column.unit() : ""));
+              .withUnits(format.has(Trait.SCHEMA) ? column.unit() : ""));
     }
-    this.writer = parquet ? new ParquetWriter(all, Map.of()) : new XlsxWriter(all);
+    this.writer = format.writer(all, guard);
   }
 
   @Override

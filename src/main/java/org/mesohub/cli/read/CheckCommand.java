@@ -14,6 +14,7 @@ import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.format.RowStyle;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -27,6 +28,7 @@ import org.mesohub.quality.check.FailedRead;
 import org.mesohub.query.VariableNames;
 import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -81,17 +83,18 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
             .setQuality(read.filter.summaryQuality(Quality.QUALITY_KEEP))
             .build();
     OutputOptions output = read.output;
-    ResultFormat format = output.summaryFormat(console);
+    OutputFormat format = output.summaryFormat(console);
     RowStyle style = output.style(format, read.filter.keys.zone());
     var contents = new ResultContents(query);
     try (NodeClient client = read.connect(console, query)) {
       var node = new NodeObservations(client, query, contents);
       CheckOutcomes outcomes = run(node, query, variables);
-      SpanListing listing =
+      var spans = new SpanListing(format, style);
+      ListOutput listing =
           unchecked
-              ? SpanListing.ofUnchecked(outcomes.unchecked(), style)
-              : SpanListing.ofFindings(outcomes.findings(), style);
-      output.write(console, listing.render(console, format, output.guard()));
+              ? spans.ofUnchecked(outcomes.unchecked())
+              : spans.ofFindings(outcomes.findings());
+      output.write(console, listing.renderLikeStatistics(style, output.guard()));
       if (!output.quiet) {
         outcomes.summary(!unchecked).forEach(console::message);
       }

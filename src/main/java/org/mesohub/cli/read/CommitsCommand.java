@@ -2,11 +2,9 @@ package org.mesohub.cli.read;
 
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
@@ -17,12 +15,14 @@ import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.station.CommitEdits;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.cli.terminal.ProtoJson;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.CommitInfo;
 import org.mesohub.proto.v1.CommitsRequest;
 import org.mesohub.proto.v1.CommitsResponse;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,22 +34,16 @@ import picocli.CommandLine.Option;
         "List commits, newest first, with time, principal, source and row counts. Each put of a"
             + " shared commit has its own line. Commits of stations, flags and adjustments count edits.")
 public final class CommitsCommand implements Callable<Integer> {
-  /** Named as on the command line. */
-  enum Format {
-    table,
-    csv,
-    json,
-    ndjson
-  }
 
   private static final String HEADING =
-      "commit,time,kind,principal,source,stored,corrected,unchanged,rejected,deleted,put,reverts,"
-          + "reverted_by";
+      "commit:number,time:time,kind,principal,source,stored:number,corrected:number,"
+          + "unchanged:number,rejected:number,deleted:number,put,reverts,reverted_by:number";
 
   private final Console console;
 
   @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
+  @Mixin ListFormat format = new ListFormat();
 
   @Option(names = "--commit", paramLabel = "N", description = "Only this commit.")
   @Nullable Long commit;
@@ -81,13 +75,6 @@ public final class CommitsCommand implements Callable<Integer> {
       description = "Stop after N commits; 0 for all (default: 50 in a table, otherwise all).")
   @Nullable Long limit;
 
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description =
-          "table (the default on a terminal), csv (the default elsewhere), json or ndjson.")
-  @Nullable Format format;
-
   @Option(names = "--json", description = "The same as --format json.")
   boolean json;
 
@@ -100,17 +87,18 @@ public final class CommitsCommand implements Callable<Integer> {
     if ((limit != null && limit < 0) || (commit != null && commit < 1)) {
       throw CliException.usage("--limit and --commit: expected a positive number");
     }
-    Format chosen = format();
-    long wanted = limit != null ? limit : chosen == Format.table ? 50 : 0;
+    format.applyJson(json);
+    OutputFormat chosen = format.value(console);
+    long wanted = limit != null ? limit : chosen == OutputFormat.table ? 50 : 0;
     CommitsRequest request = request();
     List<CommitInfo> commits = new ArrayList<>();
     CommitsResponse last;
     Map<Long, String> edits;
     try (NodeClient client = connection.connect(console)) {
       last = CommitPages.read(client, request, wanted == 0 ? Long.MAX_VALUE : wanted, commits::add);
-      edits = chosen == Format.table ? CommitEdits.describe(client, commits) : Map.of();
+      edits = chosen == OutputFormat.table ? CommitEdits.describe(client, commits) : Map.of();
     }
-    console.print(render(commits, chosen, edits));
+    print(commits, chosen, edits);
     if (last.getNextCommit() > 0) {
       console.message("earlier commits match too; --limit 0 lists all");
     } else if (last.getRecordedFrom() > Math.max(1, request.getFirstCommit())) {
@@ -119,16 +107,6 @@ public final class CommitsCommand implements Callable<Integer> {
               .formatted(last.getRecordedFrom()));
     }
     return ExitCode.OK;
-  }
-
-  private Format format() {
-    if (format == null) {
-      return json ? Format.json : console.outTerminal() ? Format.table : Format.csv;
-    }
-    if (json && format != Format.json) {
-      throw CliException.usage("--json contradicts --format " + format + "; use one of them");
-    }
-    return format;
   }
 
   private CommitsRequest request() {
@@ -150,42 +128,35 @@ public final class CommitsCommand implements Callable<Integer> {
     return request.build();
   }
 
-  private String render(List<CommitInfo> commits, Format chosen, Map<Long, String> edits) {
-    if (chosen == Format.json) {
-      return commits.stream()
-          .map(CommitsCommand::json)
-          .collect(Collectors.joining(",\n", "[", "]\n"));
+  private void print(List<CommitInfo> commits, OutputFormat chosen, Map<Long, String> edits) {
+    var list = new ListOutput(chosen, HEADING + (edits.isEmpty() ? "" : ",edits"));
+    if (list.isJson()) {
+      console.print(list.json(commits.stream().map(CommitsCommand::json)));
+      return;
     }
-    if (chosen == Format.ndjson) {
-      return commits.stream().map(one -> json(one) + "\n").collect(Collectors.joining());
-    }
-    String[] heading = (HEADING + (edits.isEmpty() ? "" : ",edits")).split(",", -1);
-    var list = new ListOutput(console, chosen.name(), heading);
     for (CommitInfo one : commits) {
-      String[] cells = {
-        Long.toString(one.getCommit()),
-        Timestamps.format(one.getTimeUs()),
-        one.getKind(),
-        one.getPrincipal(),
-        one.getSource(),
-        Long.toString(one.getStored()),
-        Long.toString(one.getCorrected()),
-        Long.toString(one.getUnchanged()),
-        Long.toString(one.getRejected()),
-        Long.toString(one.getDeleted()),
-        one.getPutId(),
-        one.getReverts(),
-        one.getRevertedBy() == 0 ? "" : Long.toString(one.getRevertedBy()),
-        edits.getOrDefault(one.getCommit(), "")
-      };
-      list.row(Arrays.copyOf(cells, heading.length));
+      list.row(
+          Long.toString(one.getCommit()),
+          Timestamps.format(one.getTimeUs()),
+          one.getKind(),
+          one.getPrincipal(),
+          one.getSource(),
+          Long.toString(one.getStored()),
+          Long.toString(one.getCorrected()),
+          Long.toString(one.getUnchanged()),
+          Long.toString(one.getRejected()),
+          Long.toString(one.getDeleted()),
+          one.getPutId(),
+          one.getReverts(),
+          one.getRevertedBy() == 0 ? "" : Long.toString(one.getRevertedBy()),
+          edits.getOrDefault(one.getCommit(), ""));
     }
-    return list.render(guard.value());
+    list.print(console, guard.value());
   }
 
-  private static String json(CommitInfo commit) {
+  private static JsonObject json(CommitInfo commit) {
     JsonObject object = ProtoJson.object(commit);
     object.addProperty("time", Timestamps.format(commit.getTimeUs()));
-    return object.toString();
+    return object;
   }
 }

@@ -3,7 +3,6 @@ package org.mesohub.cli.read;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
@@ -13,6 +12,7 @@ import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RangeOptions;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StaleOption;
+import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.DayInfo;
@@ -23,7 +23,6 @@ import org.mesohub.proto.v1.PeerOutcome;
 import org.mesohub.proto.v1.QueryRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Lists days. */
 @Command(name = "days", description = "List UTC days with rows.")
@@ -32,15 +31,10 @@ public final class DaysCommand implements Callable<Integer> {
 
   @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
+  @Mixin ListFormat format = new ListFormat();
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
   @Mixin RangeOptions range = new RangeOptions();
-
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description = "table (the default on a terminal) or csv.")
-  @Nullable String format;
 
   public DaysCommand(Console console) {
     this.console = console;
@@ -51,7 +45,7 @@ public final class DaysCommand implements Callable<Integer> {
     TimeRange bounds = range.bounds();
     var request = DaysRequest.newBuilder();
     request.setFromUs(bounds.fromMicros()).setToUs(bounds.toMicros());
-    var listing = new ListOutput(console, format, "day", "rows", "version", "networks");
+    var listing = new ListOutput(format.value(console), "day,rows:number,version:number,networks");
     try (NodeClient client = connection.connect(console);
         var answer =
             ResponseReader.open(
@@ -63,13 +57,13 @@ public final class DaysCommand implements Callable<Integer> {
         some.getDaysList().forEach(day -> add(listing, day));
         peers = some.getPeersList();
       }
-      console.print(listing.render(guard.value()));
+      listing.print(console, guard.value());
       if (listing.isEmpty() && !PeerOutcomeText.isIncomplete(peers)) {
         var rows =
             QueryRequest.newBuilder().setMaxStalenessMs(stale.millis()).setScope(scope.value());
         rows.getSelectionBuilder().setFromUs(request.getFromUs()).setToUs(request.getToUs());
-        new MissingData(client, rows.build(), ZoneOffset.UTC)
-            .explain(new ResultContents(rows.build()), "")
+        new ResultContents(rows.build())
+            .explain(client, rows.build(), ZoneOffset.UTC, "")
             .forEach(console::message);
       }
       return PeerOutcomeText.tell(console, peers, true);

@@ -3,20 +3,19 @@ package org.mesohub.cli.read;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.StatusRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Lists formats. */
 @Command(name = "formats", description = "List the file formats that put reads.")
@@ -25,12 +24,7 @@ public final class FormatsCommand implements Callable<Integer> {
 
   @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description = "table (the default on a terminal) or csv.")
-  @Nullable String format;
+  @Mixin ListFormat format = new ListFormat();
 
   public FormatsCommand(Console console) {
     this.console = console;
@@ -38,14 +32,14 @@ public final class FormatsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    var listing = new ListOutput(console, format, "name", "kind", "description");
+    var listing = new ListOutput(format.value(console), "name,kind,description");
     Map<String, String> own = ownProfiles();
     Profiles.READERS.forEach((name, about) -> listing.row(name, "built-in", about));
     Map<String, String> shipped = Profiles.SHIPPED.descriptions();
     shipped.keySet().removeAll(own.keySet());
     shipped.forEach((name, about) -> listing.row(name, "profile", about));
     new TreeMap<>(own).forEach((name, about) -> listing.row(name, "own profile", about));
-    console.print(listing.render(guard.value()));
+    listing.print(console, guard.value());
     return ExitCode.OK;
   }
 

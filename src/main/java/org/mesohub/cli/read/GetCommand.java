@@ -22,6 +22,8 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.query.HistoryColumns;
+import org.mesohub.web.table.OutputFormat;
+import org.mesohub.web.table.OutputFormat.Trait;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -100,15 +102,19 @@ public final class GetCommand implements Callable<Integer> {
             .setCountOnly(count)
             .build();
     ZoneId zone = read.filter.keys.zone();
-    ResultFormat format = output.format(console);
+    OutputFormat format = output.format(console);
     RowStyle style = output.style(format, zone);
-    if (format.isBinary() && (count || rejects)) {
+    if (format.has(Trait.BINARY) && (count || rejects)) {
       throw CliException.usage(
           "--count and --rejects write text, not " + format + "; change --format or -o");
     }
     try (NodeClient client = read.connect(console, query)) {
       if (rejects) {
-        print(RejectsListing.of(client, console, putId, limit, output.guard()));
+        OutputFormat listed =
+            output.format == null ? OutputFormat.csv : output.summaryFormat(console);
+        output.write(
+            console,
+            RejectsListing.of(client, console, putId, limit, listed).render(output.guard()));
         return ExitCode.OK;
       }
       var notices = new ReadNotices(console, client, query, zone, output.quiet);
@@ -140,25 +146,24 @@ public final class GetCommand implements Callable<Integer> {
   }
 
   private void checkCombination() {
-    ResultFormat format = read.output.format;
+    OutputFormat format = read.output.format;
     if (limit < 0) {
       throw CliException.usage("--limit: expected a positive number");
     }
-    if ((principal || deletions) && (!history || count || format == ResultFormat.mesowest)) {
+    if ((principal || deletions) && (!history || count || format == OutputFormat.mesowest)) {
       throw CliException.usage(
           "--principal and --deletions require --history, without --count or --format mesowest");
     }
-    if (history && format == ResultFormat.wis2box) {
+    if (history && format == OutputFormat.wis2box) {
       throw CliException.usage(
           "--format wis2box has one version of each row; remove --history, or use csv");
     }
     if (!rejects && !putId.isEmpty()) {
       throw CliException.usage("--put requires --rejects");
     }
-    if (rejects && !(read.filter.isEmpty() && (format == null || format == ResultFormat.csv))) {
+    if (rejects && !read.filter.isEmpty()) {
       throw CliException.usage(
-          "--rejects lists all rejected rows, or those of one --put, as csv: remove row filters"
-              + " and other formats");
+          "--rejects lists all rejected rows, or those of one --put: remove row filters");
     }
     if (object.id == null && object.range != null) {
       throw CliException.usage("--range requires --object");

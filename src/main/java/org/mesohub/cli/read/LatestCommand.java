@@ -11,6 +11,7 @@ import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -33,7 +34,7 @@ public final class LatestCommand implements Callable<Integer> {
   public Integer call() {
     QueryRequest query = read.query().build();
     OutputOptions output = read.output;
-    ResultFormat format = output.format(console);
+    OutputFormat format = output.format(console);
     RowStyle style = output.style(format, read.filter.keys.zone());
     var contents = new ResultContents(query);
     try (NodeClient client = read.connect(console, query)) {

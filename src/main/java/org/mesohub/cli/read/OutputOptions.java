@@ -17,6 +17,8 @@ import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.web.table.OutputFormat;
+import org.mesohub.web.table.OutputFormat.Trait;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -26,10 +28,9 @@ public final class OutputOptions {
       names = {"--format", "-f"},
       paramLabel = "FORMAT",
       description =
-          "table, csv, tsv, json, ndjson, xlsx or parquet; get and latest also mesowest and"
-              + " wis2box; export only parquet (default: by the extension of -o, else table on a terminal and csv"
-              + " elsewhere).")
-  public @Nullable ResultFormat format;
+          "${COMPLETION-CANDIDATES}; mesowest and wis2box only for get and latest; export only"
+              + " parquet (default: by the extension of -o, else table on a terminal and csv elsewhere).")
+  public @Nullable OutputFormat format;
 
   @Option(
       names = {"--output", "-o"},
@@ -69,13 +70,13 @@ public final class OutputOptions {
   }
 
   /** The format that was typed, or else the one that suits the destination. */
-  ResultFormat format(Console console) {
+  OutputFormat format(Console console) {
     if (format == null) {
       return path != null
-          ? ResultFormat.ofFile(path).orElse(ResultFormat.csv)
-          : console.outTerminal() ? ResultFormat.table : ResultFormat.csv;
+          ? OutputFormat.ofFile(path.toString()).orElse(OutputFormat.csv)
+          : console.outTerminal() ? OutputFormat.table : OutputFormat.csv;
     }
-    if (format.isBinary() && isTerminal(console)) {
+    if (format.has(Trait.BINARY) && isTerminal(console)) {
       throw CliException.usage(
           "--format %s is binary and is not written to a terminal; add -o FILE.%s"
               .formatted(format, format));
@@ -84,23 +85,29 @@ public final class OutputOptions {
   }
 
   /** As {@link #format}, for a result that does not consist of observations. */
-  public ResultFormat summaryFormat(Console console) {
-    if (format != null && format.isFixed()) {
+  public OutputFormat summaryFormat(Console console) {
+    if (format != null && format.has(Trait.FIXED)) {
       throw CliException.usage(
           "--format " + format + " holds only observations; use it with get or latest, or use csv");
     }
     return format(console);
   }
 
-  RowStyle style(ResultFormat chosen, ZoneId zone) {
-    if (chosen.isFixed() && (headings != null || !zone.equals(ZoneOffset.UTC))) {
+  RowStyle style(OutputFormat chosen, ZoneId zone) {
+    if (chosen.has(Trait.FIXED) && (headings != null || !zone.equals(ZoneOffset.UTC))) {
       throw CliException.usage(
           "--format "
               + chosen
               + " has fixed headings and UTC times; remove --headings and --zone, or"
               + " use csv");
     }
-    return new RowStyle((headings == null ? chosen.defaultHeadings() : headings)::of, zone);
+    Headings usual =
+        switch (chosen) {
+          case table -> Headings.readable;
+          case xlsx -> Headings.dictionary;
+          default -> Headings.mesowest;
+        };
+    return new RowStyle((headings == null ? usual : headings)::of, zone);
   }
 
   /**

@@ -44,9 +44,7 @@ public record ReadNotices(
       LicenceNotes.lines(end).forEach(console::message);
       // What a failed peer would have contributed is unknown.
       if (!PeerOutcomeText.isIncomplete(end.getPeersList())) {
-        new MissingData(client, request, zone)
-            .explain(contents, unexplained)
-            .forEach(console::message);
+        contents.explain(client, request, zone, unexplained).forEach(console::message);
       }
     }
     return PeerOutcomeText.tell(console, end.getPeersList(), quiet);

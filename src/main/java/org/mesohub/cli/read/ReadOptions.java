@@ -11,6 +11,7 @@ import org.mesohub.cli.option.WhereArgument;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -54,7 +55,7 @@ public final class ReadOptions {
 
   /** As {@link #query}, without {@code --from}, {@code --to} and {@code --zone}. */
   public QueryRequest.Builder queryOfAllTimes() {
-    if (output.format == ResultFormat.wis2box && !filter.units("").isEmpty()) {
+    if (output.format == OutputFormat.wis2box && !filter.units("").isEmpty()) {
       throw CliException.usage("--format wis2box has fixed units; remove --units, or use csv");
     }
     return QueryRequest.newBuilder()

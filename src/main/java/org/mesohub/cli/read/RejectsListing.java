@@ -2,15 +2,15 @@ package org.mesohub.cli.read;
 
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.terminal.Csv;
-import org.mesohub.format.FormulaGuard;
+import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Reject;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
+import org.mesohub.web.table.OutputFormat;
 
-/** Rejected rows as CSV. */
+/** Lists rejected rows. */
 final class RejectsListing {
   /** So many a node tells that is not asked for more. */
   private static final int USUAL = 1_000;
@@ -21,8 +21,8 @@ final class RejectsListing {
    * @param putId empty for all puts
    * @param limit 0 for the node's default
    */
-  static String of(
-      NodeClient client, Console console, String putId, long limit, FormulaGuard guard) {
+  static ListOutput of(
+      NodeClient client, Console console, String putId, long limit, OutputFormat format) {
     RejectsResponse rejects =
         client.call(
             ObservationServiceGrpcClient.Rejects,
@@ -30,7 +30,7 @@ final class RejectsListing {
                 .setPutId(putId)
                 .setLimit((int) Math.min(limit, Integer.MAX_VALUE))
                 .build());
-    var out = new Csv(guard, "put", "time", "source", "line", "reason", "text");
+    var out = new ListOutput(format, "put,time:time,source,line:number,reason,text");
     for (Reject r : rejects.getRejectsList()) {
       out.row(
           r.getPutId(),
@@ -43,6 +43,6 @@ final class RejectsListing {
     if (limit == 0 && rejects.getRejectsCount() >= USUAL) {
       console.message("there may be more rejected rows: see --put and --limit");
     }
-    return out.toString();
+    return out;
   }
 }

@@ -1,16 +1,24 @@
 package org.mesohub.cli.read;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.mesohub.analysis.ResultSummary;
+import org.mesohub.cli.client.CallException;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.quality.Target;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.query.VariableNames;
@@ -77,6 +85,50 @@ public final class ResultContents {
     }
     unadjustable.add(batch, 0, batch.rows(), TimeRange.ALL);
     count(batch.rows());
+  }
+
+  /**
+   * Asks the node why this result is empty or lacks something that was named. Makes no call if
+   * nothing seems to be missing.
+   *
+   * @param fallback see {@link ResultSummary}
+   */
+  List<String> explain(NodeClient client, QueryRequest request, ZoneId zone, String fallback) {
+    List<String> named = request.getSelection().getStationsList();
+    var networks = new HashSet<String>();
+    Set<String> keys =
+        stations.stream()
+            .filter(key -> !named.isEmpty() || networks.add(key.network()))
+            .map(StationKey::toString)
+            .collect(Collectors.toSet());
+    var result = new ResultSummary(rows, keys, variables, fallback);
+    boolean hasAll =
+        result.absentStations(named).isEmpty()
+            && result.absentNetworks(request.getSelection().getNetworksList()).isEmpty()
+            && result.absentVariables(request.getVariablesList()).isEmpty();
+    if (rows > 0 && (hasAll || rows == request.getLimit())) {
+      return List.of();
+    }
+    // The limit is for older nodes, which ignore "explain" and run the query.
+    QueryRequest.Builder query = request.toBuilder().clearCountOnly().clearUnits().setLimit(1);
+    query
+        .getExplainBuilder()
+        .setZone(zone.getId())
+        .getReceivedBuilder()
+        .setRows(rows)
+        .addAllStations(keys)
+        .addAllVariables(variables)
+        .setFallback(fallback);
+    var lines = new ArrayList<String>();
+    try (var messages =
+        ResponseReader.open(client, ObservationServiceGrpcClient.Query, query.build())) {
+      for (QueryResponse one = messages.next(); one != null; one = messages.next()) {
+        lines.addAll(one.getEnd().getNoticesList());
+      }
+    } catch (CallException e) {
+      // A hint must not change the exit code.
+    }
+    return rows == 0 && lines.isEmpty() ? List.of(ResultSummary.UNEXPLAINED) : lines;
   }
 
   private synchronized void count(int more) {

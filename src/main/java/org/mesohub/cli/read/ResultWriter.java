@@ -18,8 +18,12 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.CsvWriter;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormulaGuard;
+import org.mesohub.format.JsonWriter;
+import org.mesohub.format.MesoWestWriter;
+import org.mesohub.format.NdjsonWriter;
 import org.mesohub.format.RowStyle;
 import org.mesohub.format.Wis2boxWriter;
 import org.mesohub.observation.Column;
@@ -31,9 +35,12 @@ import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.Channels;
 import org.mesohub.query.HistoryColumns;
 import org.mesohub.query.Quality;
 import org.mesohub.station.RecordHistory;
+import org.mesohub.web.table.OutputFormat;
+import org.mesohub.web.table.OutputFormat.Trait;
 
 /**
  * Writes a query result in an output format. Decoding and formatting run on the calling thread
@@ -43,7 +50,7 @@ public final class ResultWriter {
   /** A batch of 8,192 wide rows fits without growing. */
   private static final int BUFFER_BYTES = 2 << 20;
 
-  private final ResultFormat format;
+  private final OutputFormat format;
   private final FormulaGuard guard;
   private final boolean history;
   private final OutputStream out;
@@ -53,7 +60,7 @@ public final class ResultWriter {
   private final Function<StationKey, RecordHistory> stations;
 
   /** With the default headings, in UTC. */
-  public ResultWriter(ResultFormat format, FormulaGuard guard, boolean history, OutputStream out) {
+  public ResultWriter(OutputFormat format, FormulaGuard guard, boolean history, OutputStream out) {
     this(
         format,
         guard,
@@ -69,7 +76,7 @@ public final class ResultWriter {
    * @param stations see {@link StationTimelines}
    */
   ResultWriter(
-      ResultFormat format,
+      OutputFormat format,
       FormulaGuard guard,
       RowStyle style,
       boolean history,
@@ -97,18 +104,19 @@ public final class ResultWriter {
   void write(QueryResultReader answer, @Nullable PrincipalColumns principals) throws IOException {
     List<Column> columns = new ArrayList<>(principals == null ? List.of() : principals.columns());
     columns.addAll(answer.columns());
-    BatchWriter writer = format.writer(shown(columns), guard, style, stations);
+    BatchWriter writer = writer(shown(columns));
     try {
       writer.head(buffer);
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         AnswerBatch named = principals == null ? batch : principals.addTo(batch);
-        writer.rows(format.rows(relabelled(inZone(HistoryColumns.with(named)))), buffer);
+        ObservationBatch rows = relabelled(inZone(HistoryColumns.with(named)));
+        writer.rows(format == OutputFormat.mesowest ? Channels.asMesowest(rows) : rows, buffer);
         if (writer instanceof ResultTableWriter table) {
           table.pause(answer, buffer);
         }
         flush();
         contents.add(batch.rows());
-        contents.hidesAdjustments |= format.isFixed() && isAdjusted(batch.rows());
+        contents.hidesAdjustments |= format.has(Trait.FIXED) && isAdjusted(batch.rows());
       }
       writer.tail(buffer);
       flush();
@@ -116,7 +124,7 @@ public final class ResultWriter {
         contents.losses.addAll(template.notes());
       }
     } catch (CallException e) {
-      if (format == ResultFormat.table) {
+      if (format == OutputFormat.table) {
         writer.tail(buffer);
         flush();
       }
@@ -125,6 +133,20 @@ public final class ResultWriter {
       throw new CliException(
           ExitCode.REFUSED, "--format " + format + ": " + e.getMessage() + "; try --format csv");
     }
+  }
+
+  /** Some formats have their own layout for observations. */
+  private BatchWriter writer(List<Column> columns) {
+    return switch (format) {
+      case table -> new ResultTableWriter(columns, style);
+      case csv -> new CsvWriter(columns, guard, style, ',');
+      case tsv -> new CsvWriter(columns, guard, style, '\t');
+      case json -> new JsonWriter(columns, style);
+      case ndjson -> new NdjsonWriter(columns, style);
+      case mesowest -> new MesoWestWriter();
+      case wis2box -> new Wis2boxWriter(stations);
+      default -> new BinaryWriter(format, columns, guard, style);
+    };
   }
 
   private static boolean isAdjusted(ObservationBatch rows) {
@@ -139,7 +161,7 @@ public final class ResultWriter {
     if (index < 0) {
       return rows;
     }
-    boolean isTable = format == ResultFormat.table;
+    boolean isTable = format == OutputFormat.table;
     Map<String, String> names = new HashMap<>();
     for (ColumnVector cells : rows.columns()) {
       String label = VariableDictionary.label(cells.column());

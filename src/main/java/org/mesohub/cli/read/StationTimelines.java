@@ -14,6 +14,7 @@ import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.station.RecordHistory;
+import org.mesohub.web.table.OutputFormat;
 
 /** Looks up the positions, identifiers and sensors that an output format adds to rows. */
 final class StationTimelines {
@@ -21,8 +22,8 @@ final class StationTimelines {
 
   /** The current records of a query's stations; nothing is read unless the format needs them. */
   static Function<StationKey, RecordHistory> of(
-      ResultFormat format, NodeClient client, QueryRequest query) {
-    if (format != ResultFormat.wis2box) {
+      OutputFormat format, NodeClient client, QueryRequest query) {
+    if (format != OutputFormat.wis2box) {
       return key -> RecordHistory.NONE;
     }
     var request =

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.ResultSummary;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -17,6 +18,7 @@ import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StaleOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.TimeRange;
@@ -47,6 +49,7 @@ public final class StationsCommand implements Callable<Integer> {
 
   @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
+  @Mixin ListFormat format = new ListFormat();
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
 
@@ -116,12 +119,6 @@ public final class StationsCommand implements Callable<Integer> {
       description = "Show each station's position history instead of its metadata.")
   boolean moves;
 
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description = "table (the default on a terminal) or csv.")
-  @Nullable String format;
-
   public StationsCommand(Console console) {
     this.console = console;
   }
@@ -142,26 +139,12 @@ public final class StationsCommand implements Callable<Integer> {
       request.setBbox(BboxArgument.parse(bbox));
     }
     var listing =
-        moves
-            ? new ListOutput(
-                console, format, "network", "station", "since", "latitude", "longitude")
-            : new ListOutput(
-                console,
-                format,
-                "network",
-                "station",
-                "latitude",
-                "longitude",
-                "elevation_m",
-                "first",
-                "last",
-                "rows",
-                "name",
-                "state",
-                "country",
-                "source",
-                "variables",
-                "time_zone");
+        new ListOutput(
+            format.value(console),
+            moves
+                ? "network,station,since:time,latitude:number,longitude:number"
+                : "network,station,latitude:number,longitude:number,elevation_m:number,first:time,"
+                    + "last:time,rows:number,name,state,country,source,variables,time_zone");
     request.setMaxStalenessMs(stale.millis()).setScope(scope.value());
     try (NodeClient client = connection.connect(console)) {
       try {
@@ -186,7 +169,7 @@ public final class StationsCommand implements Callable<Integer> {
       if (!isDataLoss(e)) {
         throw e;
       }
-      console.print(listing.render(guard.value()));
+      listing.print(console, guard.value());
       console.message(
           "INCOMPLETE: only intact chunks of this cluster are listed; " + e.getMessage());
       return ExitCode.PARTIAL;
@@ -202,7 +185,7 @@ public final class StationsCommand implements Callable<Integer> {
         some.getStationsList().forEach(changes::add);
         peers = some.getPeersList();
       }
-      console.print(listing.render(guard.value()));
+      listing.print(console, guard.value());
       if (!moves) {
         changes.notices().forEach(console::message);
       }
@@ -219,11 +202,14 @@ public final class StationsCommand implements Callable<Integer> {
             .setMaxStalenessMs(request.getMaxStalenessMs())
             .setScope(request.getScope());
     named.getSelectionBuilder().addAllStations(stations).addAllNetworks(networks);
-    List<String> unknown = new MissingData(client, named.build(), ZoneOffset.UTC).unknownKeys();
-    unknown.forEach(console::message);
-    if (unknown.isEmpty()) {
-      console.message("no stored station matches");
-    }
+    String fallback = "no stored station matches";
+    QueryRequest keys = named.build();
+    List<String> lines =
+        stations.isEmpty() && networks.isEmpty()
+            ? List.of(fallback)
+            : new ResultContents(keys).explain(client, keys, ZoneOffset.UTC, fallback);
+    lines.forEach(
+        line -> console.message(line.equals(ResultSummary.UNEXPLAINED) ? fallback : line));
   }
 
   private static String[] cells(StationInfo s) {

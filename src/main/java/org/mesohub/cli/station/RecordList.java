@@ -1,17 +1,15 @@
 package org.mesohub.cli.station;
 
-import com.google.gson.JsonObject;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.format.RowStyle;
 import org.mesohub.observation.StationKey;
@@ -20,30 +18,17 @@ import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Stamp;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists records and rules, one a row, with the same columns in every command. */
 final class RecordList {
-  /** Named as on the command line. */
-  enum Format {
-    table,
-    csv,
-    json,
-    ndjson
-  }
 
   /** The options of a command that lists. */
   static final class Options {
     @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-
-    @Option(
-        names = {"--format", "-f"},
-        paramLabel = "FORMAT",
-        description =
-            "Of the list: table (the default on a terminal), csv (the default elsewhere), json or"
-                + " ndjson.")
-    @Nullable Format format;
+    @Mixin ListFormat format = new ListFormat();
 
     @Option(
         names = "--as-of",
@@ -63,7 +48,7 @@ final class RecordList {
 
   private static final List<String> COLUMNS =
       List.of(
-          "network,station,kind,name,value,from,to,id,reason,author,cluster,commit,withdrawn_by"
+          "network,station,kind,name,value,from,to,id,reason,author,cluster,commit:number,withdrawn_by"
               .split(",", -1));
 
   private final List<List<String>> rows = new ArrayList<>();
@@ -117,43 +102,21 @@ final class RecordList {
 
   /** A table omits its empty columns. */
   void print(Console console, Options options) {
-    Format format =
-        options.format != null ? options.format : console.outTerminal() ? Format.table : Format.csv;
-    if (format == Format.json || format == Format.ndjson) {
-      Stream<String> objects = rows.stream().map(RecordList::json);
-      console.print(
-          format == Format.json
-              ? objects.collect(Collectors.joining(",\n", "[", "]\n"))
-              : objects.map(object -> object + "\n").collect(Collectors.joining()));
-      return;
-    }
+    OutputFormat format = options.format.value(console);
     int[] shown =
         IntStream.range(0, COLUMNS.size())
             .filter(
                 column ->
-                    format == Format.csv
+                    format != OutputFormat.table
                         || isEmpty()
                         || rows.stream().anyMatch(row -> !row.get(column).isEmpty()))
             .toArray();
-    var list = new ListOutput(console, format.name(), pick(COLUMNS, shown));
+    var list = new ListOutput(format, String.join(",", pick(COLUMNS, shown)));
     rows.forEach(row -> list.row(pick(row, shown)));
-    console.print(list.render(options.guard.value()));
+    list.print(console, options.guard.value());
   }
 
   private static String[] pick(List<String> row, int[] columns) {
     return IntStream.of(columns).mapToObj(row::get).toArray(String[]::new);
-  }
-
-  private static String json(List<String> row) {
-    var object = new JsonObject();
-    for (int i = 0; i < COLUMNS.size(); i++) {
-      String cell = row.get(i).isEmpty() ? null : row.get(i);
-      if (cell != null && COLUMNS.get(i).equals("commit")) {
-        object.addProperty(COLUMNS.get(i), Long.valueOf(cell));
-      } else {
-        object.addProperty(COLUMNS.get(i), cell);
-      }
-    }
-    return object.toString();
   }
 }

@@ -19,7 +19,6 @@ import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.read.ReadNotices;
 import org.mesohub.cli.read.ReadOptions;
 import org.mesohub.cli.read.ResultContents;
-import org.mesohub.cli.read.ResultFormat;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.format.ByteBuilder;
@@ -41,6 +40,7 @@ import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.statistics.index.IndexRequest;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.statistics.StatisticsTable;
+import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.TableWriter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -114,7 +114,7 @@ final class StatsRead {
    * @param unexplained why the result may be empty although rows match
    */
   int run(StatsRequest request, String unexplained) {
-    ResultFormat format = read.output.summaryFormat(console);
+    OutputFormat format = read.output.summaryFormat(console);
     var contents = new ResultContents(rows());
     QueryRequest tested = withImpliedDerive(rows());
     try (NodeClient client = read.connect(console, tested);
@@ -168,7 +168,7 @@ final class StatsRead {
   private QueryEnd write(
       ResponseReader<StatsResponse> messages,
       StatsRequest request,
-      ResultFormat format,
+      OutputFormat format,
       ResultContents contents,
       OutputStream out)
       throws IOException {
@@ -191,7 +191,7 @@ final class StatsRead {
                         column -> new StatisticsTable.Heading(column.getName(), column.getIsTime()))
                     .toList());
     TableWriter writer =
-        format == ResultFormat.table
+        format == OutputFormat.table
             ? new TerminalTable(table.columns(), Set.copyOf(names))
             : StatisticsFormats.writer(format.name(), table.columns(), read.output.guard());
     var text = new ByteBuilder(1 << 16);

@@ -1,53 +1,171 @@
 package org.mesohub.cli.terminal;
 
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.mesohub.cli.Console;
+import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
+import org.mesohub.format.RowStyle;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.web.table.Cells;
+import org.mesohub.web.table.OutputFormat;
+import org.mesohub.web.table.OutputFormat.Trait;
+import org.mesohub.web.table.Rows;
+import org.mesohub.web.table.TableColumn;
+import org.mesohub.web.table.TableWriter;
 
-/** Renders a list: by default as a table on a terminal, otherwise as CSV. */
+/** Renders a list in any output format. JSON has an object for each row; an empty cell is null. */
 public final class ListOutput {
-  private final boolean table;
+  private enum Type {
+    text,
+    number,
+    time,
+    bool
+  }
+
+  private final OutputFormat format;
+  private final List<String> names = new ArrayList<>();
+  private final List<Type> types = new ArrayList<>();
   private final List<String[]> rows = new ArrayList<>();
 
   /**
-   * @param format "table", "csv", or null to choose by who reads
+   * @param heading the columns, as in {@code id,rows:number,first:time,complete:bool}
    */
-  public ListOutput(Console console, @Nullable String format, String... heading) {
-    if (format != null && !format.equals("table") && !format.equals("csv")) {
-      throw CliException.usage("--format " + format + ": expected table or csv");
+  public ListOutput(OutputFormat format, String heading) {
+    this.format = format;
+    for (String column : heading.split(",", -1)) {
+      String[] parts = column.split(":", -1);
+      names.add(parts[0]);
+      types.add(parts.length == 1 ? Type.text : Type.valueOf(parts[1]));
     }
-    this.table = format == null ? console.outTerminal() : format.equals("table");
-    rows.add(heading);
   }
 
   public boolean isTable() {
-    return table;
+    return format == OutputFormat.table;
+  }
+
+  public boolean isJson() {
+    return format == OutputFormat.json || format == OutputFormat.ndjson;
   }
 
   public boolean isEmpty() {
-    return rows.size() == 1;
+    return rows.isEmpty();
   }
 
+  /** Adds a row. Times are in ISO 8601; cells beyond the heading are ignored. */
   public void row(String... cells) {
-    rows.add(cells);
+    rows.add(Arrays.copyOf(cells, names.size()));
   }
 
-  public String render(FormulaGuard guard) {
-    if (table) {
-      var text = new TextTable(true);
-      String[] heading = rows.get(0).clone();
-      for (int i = 0; i < heading.length; i++) {
-        heading[i] = heading[i].toUpperCase(Locale.ROOT);
-      }
-      text.row(heading);
-      rows.stream().skip(1).forEach(text::row);
-      return text.render();
+  public void print(Console console, FormulaGuard guard) {
+    try {
+      console.out().write(render(guard));
+    } catch (IOException e) {
+      throw Console.notWritten(e);
     }
-    var csv = new Csv(guard, rows.get(0));
-    rows.stream().skip(1).forEach(csv::row);
+  }
+
+  public byte[] render(FormulaGuard guard) {
+    return switch (format) {
+      case table -> table().getBytes(StandardCharsets.UTF_8);
+      case csv -> csv(guard).getBytes(StandardCharsets.UTF_8);
+      case json, ndjson -> json(rows.stream().map(this::object)).getBytes(StandardCharsets.UTF_8);
+      default ->
+          write(
+              format.has(Trait.UNTYPED) ? Collections.nCopies(types.size(), Type.text) : types,
+              RowStyle.DEFAULT,
+              guard);
+    };
+  }
+
+  /** Renders with the layout that statistics have in this format, unless it is a table or CSV. */
+  public byte[] renderLikeStatistics(RowStyle style, FormulaGuard guard) {
+    return isTable() || format == OutputFormat.csv ? render(guard) : write(types, style, guard);
+  }
+
+  /** Renders objects in place of the rows, if {@link #isJson}. */
+  public String json(Stream<JsonObject> objects) {
+    return format == OutputFormat.json
+        ? objects.map(JsonObject::toString).collect(Collectors.joining(",\n", "[", "]\n"))
+        : objects.map(object -> object + "\n").collect(Collectors.joining());
+  }
+
+  private String table() {
+    var text = new TextTable(true);
+    text.row(names.stream().map(name -> name.toUpperCase(Locale.ROOT)).toArray(String[]::new));
+    rows.forEach(text::row);
+    return text.render();
+  }
+
+  private String csv(FormulaGuard guard) {
+    var csv = new Csv(guard, names.toArray(String[]::new));
+    rows.forEach(csv::row);
     return csv.toString();
+  }
+
+  private JsonObject object(String[] row) {
+    var object = new JsonObject();
+    for (int at = 0; at < row.length; at++) {
+      String cell = row[at];
+      switch (cell.isEmpty() ? Type.text : types.get(at)) {
+        case number -> object.addProperty(names.get(at), new BigDecimal(cell));
+        case bool -> object.addProperty(names.get(at), Boolean.valueOf(cell));
+        case text, time -> object.addProperty(names.get(at), cell.isEmpty() ? null : cell);
+      }
+    }
+    return object;
+  }
+
+  private byte[] write(List<Type> written, RowStyle style, FormulaGuard guard) {
+    var table = new TypedTable(format, style);
+    var columns = new ArrayList<TableColumn>();
+    var cells = new ArrayList<Cells>();
+    for (int at = 0; at < names.size(); at++) {
+      Type type = written.get(at);
+      ValueKind kind = type == Type.number ? ValueKind.DECIMAL : ValueKind.TEXT;
+      columns.add(
+          type == Type.time
+              ? table.timeColumn(names.get(at))
+              : TypedTable.column(names.get(at), kind));
+      cells.add(cells(table, type, at));
+    }
+    TableWriter writer = format.writer(columns, guard);
+    var out = new ByteBuilder(1 << 12);
+    writer.head(out);
+    if (!isEmpty()) {
+      writer.rows(new Rows(rows.size(), cells), out);
+    }
+    writer.tail(out, Map.of());
+    return out.toBytes();
+  }
+
+  private Cells cells(TypedTable table, Type type, int at) {
+    List<String> texts = rows.stream().map(row -> row[at]).toList();
+    return switch (type) {
+      case text, bool -> TypedTable.texts(texts.size(), texts::get);
+      case time ->
+          table.times(texts.size(), texts.stream().mapToLong(ListOutput::micros).toArray());
+      case number ->
+          TypedTable.numbers(texts.size(), row -> texts.get(row).isEmpty() ? null : texts.get(row));
+    };
+  }
+
+  private static long micros(String time) {
+    if (time.isEmpty()) {
+      return Cells.Times.MISSING;
+    }
+    Instant instant = Instant.parse(time);
+    return instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000;
   }
 }

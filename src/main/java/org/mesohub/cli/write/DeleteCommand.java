@@ -164,7 +164,7 @@ public final class DeleteCommand implements Callable<Integer> {
 
   /** Rules outlast their rows, so one without an end would cover the next station with the id. */
   private void reportRules(NodeClient client, Selection deleted) {
-    if (deleted.getToUs() != 0
+    if ((deleted.getFromUs() != 0 || deleted.getToUs() != 0)
         && (deleted.getToUs() < SelectionOptions.nowMicros()
             || deleted.getFromUs() > TimeRange.TIME_MIN_MICROS)) {
       return;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.PutOptions;
 import org.mesohub.api.SheetGuard;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.option.SelectionOptions;
@@ -129,7 +130,10 @@ final class PutOptionsGroup {
         .setDecimal(decimal)
         .setIntervalS(intervalSeconds())
         .setAboutUs(
-            date == null ? 0 : TimeArgument.parse("--date", date, SelectionOptions.nowMicros()))
+            date == null
+                ? 0
+                : PutOptions.aboutField(
+                    TimeArgument.parse("--date", date, SelectionOptions.nowMicros())))
         .setMapping(mapping == null ? "" : text(mapping));
   }
 

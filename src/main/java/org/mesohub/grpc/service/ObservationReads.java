@@ -10,17 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.Shares;
 import org.mesohub.analysis.DerivedReads;
 import org.mesohub.analysis.LatestRange;
-import org.mesohub.analysis.StoredNames;
+import org.mesohub.analysis.ResultSummary;
 import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.StationSearch;
+import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.grpc.FederationCodec;
@@ -38,6 +39,7 @@ import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.FollowRequest;
 import org.mesohub.proto.v1.LatestRequest;
+import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Scope;
@@ -45,8 +47,6 @@ import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
-import org.mesohub.query.derived.Derivation;
-import org.mesohub.query.derived.Derived;
 
 /** Serves the streaming reads of {@code mesohub.v1.ObservationService}. */
 public final class ObservationReads {
@@ -95,31 +95,18 @@ public final class ObservationReads {
   void query(Call call, QueryRequest request) {
     var asked = RequestCodec.inUnits(RequestCodec.query(request));
     NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
-    if (request.getCountOnly()) {
-      DerivedReads.count(node, asked, derived(asked, request.getDerive()))
-          .onComplete(counted -> counted(call, counted), call::fail);
-      return;
+    boolean derive = request.getDerive();
+    Explanation why =
+        request.hasExplain() ? new Explanation(node, asked, derive, request.getExplain()) : null;
+    if (why != null && request.getExplain().hasReceived()) {
+      node.checkAccess(asked.selection());
+      why.of(request.getExplain().getReceived()).onComplete(end -> end(call, end), call::fail);
+    } else if (request.getCountOnly()) {
+      DerivedReads.count(node, asked, DerivedReads.derived(asked, derive))
+          .onComplete(counted -> counted(call, counted, why), call::fail);
+    } else {
+      answer(call, DerivedReads.prepareNamed(node, asked, false, derive), why);
     }
-    answer(call, prepare(node, asked, false, request.getDerive()));
-  }
-
-  private static Future<PreparedRead> prepare(
-      NodeApi node, Query asked, boolean latest, boolean derive) {
-    return StoredNames.resolveVariables(node, asked)
-        .compose(query -> DerivedReads.prepare(node, query, latest, derived(query, derive)));
-  }
-
-  /** The derivable variables that a query returns or tests. */
-  private static List<Derived> derived(Query query, boolean derive) {
-    if (!derive) {
-      return List.of();
-    }
-    Derivation.check(query, List.of(Derived.values()));
-    return Stream.concat(
-            Derived.among(query.variables()).stream(),
-            query.selection().where().stream().flatMap(one -> Derived.testedBy(one).stream()))
-        .distinct()
-        .toList();
   }
 
   void latest(Call call, LatestRequest request) {
@@ -132,39 +119,54 @@ public final class ObservationReads {
             .rules(RequestCodec.rules(request.getRaw()))
             .build();
     NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
+    Query asked = RequestCodec.inUnits(query);
+    boolean derive = request.getDerive();
+    Explanation why =
+        request.hasExplain() ? new Explanation(node, asked, derive, request.getExplain()) : null;
     answer(
         call,
-        LatestRange.limit(node, RequestCodec.inUnits(query), System.currentTimeMillis() * 1_000)
-            .compose(limited -> prepare(node, limited, true, request.getDerive())));
+        LatestRange.limit(node, asked, System.currentTimeMillis() * 1_000)
+            .compose(limited -> DerivedReads.prepareNamed(node, limited, true, derive)),
+        why);
   }
 
   void follow(Call call, FollowRequest request) {
     FollowCall.serve(call, node, request, followers);
   }
 
-  private static void counted(Call call, NodeApi.Counted counted) {
+  private static void counted(Call call, NodeApi.Counted counted, @Nullable Explanation why) {
     if (!call.isDone()) {
       call.trailers().set(COMMIT_TRAILER, Long.toString(counted.commit()));
       call.write(ResponseCodec.count(counted));
-      if (!counted.peers().isEmpty()) {
-        QueryResponse end = ResponseCodec.end(counted.peers());
-        ResponseCodec.peers(call.trailers(), end.getEnd().getPeersList());
-        call.write(end);
+      QueryEnd end = ResponseCodec.end(counted.peers()).getEnd();
+      if (why != null && counted.rows() == 0) {
+        why.addTo(end, ResultSummary.empty("")).onComplete(full -> end(call, full), call::fail);
+      } else if (!counted.peers().isEmpty()) {
+        end(call, end);
+      } else {
+        call.end();
       }
+    }
+  }
+
+  private static void end(Call call, QueryEnd end) {
+    if (!call.isDone()) {
+      ResponseCodec.peers(call.trailers(), end.getPeersList());
+      call.write(QueryResponse.newBuilder().setEnd(end).build());
       call.end();
     }
   }
 
-  private void answer(Call call, Future<PreparedRead> preparing) {
+  private void answer(Call call, Future<PreparedRead> preparing, @Nullable Explanation why) {
     preparing.onComplete(
-        read ->
-            Outbound.pump(
-                call,
-                new QueryResponseStream(
-                    call,
-                    read.commit(),
-                    ReadCalls.of(call, results, read, QueryResponseEncoder.KIND)),
-                call::fail),
+        read -> {
+          Pages pages =
+              new QueryResponseStream(
+                  call,
+                  read.commit(),
+                  ReadCalls.of(call, results, read, QueryResponseEncoder.KIND));
+          Outbound.pump(call, why == null ? pages : why.addToRows(pages), call::fail);
+        },
         call::fail);
   }
 

@@ -17,12 +17,25 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ReadCalls;
 import org.mesohub.http.WebGuard;
 import org.mesohub.proto.v1.StatsRequest;
+import org.mesohub.query.Query;
 
 /** Serves {@code Stats}. */
 record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
   void serve(Call call, NodeApi node, StatsRequest message) {
     StatisticsQuery.of(node, StatisticsCodec.options(message), System.currentTimeMillis() * 1_000)
-        .compose(query -> query.prepare().compose(read -> pages(call, query, read)))
+        .compose(
+            query -> {
+              Query rows =
+                  query.request().query().toBuilder().variables(message.getVariablesList()).build();
+              Explanation why =
+                  message.hasExplain()
+                      ? new Explanation(node, rows, message.getDerive(), message.getExplain())
+                      : null;
+              return query
+                  .prepare()
+                  .compose(read -> pages(call, query, read))
+                  .map(pages -> why == null ? pages : why.addToStatistics(pages));
+            })
         .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
   }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.PutOptions;
 import org.mesohub.api.SheetGuard;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.hash.Sha256;
@@ -195,8 +196,10 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
     if (text.isEmpty()) {
       return 0;
     }
-    return TimeExpression.micros(LOST_PLUS.matcher(text).replaceFirst("+"), nowMicros)
-        .orElseThrow(() -> invalid("date '" + text + "': expected " + TimeExpression.EXPECTED));
+    return PutOptions.aboutField(
+        TimeExpression.micros(LOST_PLUS.matcher(text).replaceFirst("+"), nowMicros)
+            .orElseThrow(
+                () -> invalid("date '" + text + "': expected " + TimeExpression.EXPECTED)));
   }
 
   private static int interval(String text) {

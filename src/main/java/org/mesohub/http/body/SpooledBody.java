@@ -29,8 +29,8 @@ import org.mesohub.http.spool.SpoolFile;
  * is streamed without a length. Confined to the request's event loop.
  */
 final class SpooledBody implements BodySource {
-  private static final Pattern BINARY =
-      Pattern.compile("^image/|parquet|netcdf|arrow|spreadsheetml|octet-stream|x-download");
+  private static final Pattern TEXT =
+      Pattern.compile("^text/|^application/[^;]*(json|javascript|\\bxml)");
 
   /** Smaller files are served from the result cache instead. */
   private static final long REUSED_BYTES_MIN = 4 << 20;
@@ -82,7 +82,7 @@ final class SpooledBody implements BodySource {
 
   /** A client that asks for trailers gets a stream: HTTP/1.1 cannot send them after a length. */
   static boolean applies(HttpServerRequest request, String mediaType) {
-    return BINARY.matcher(mediaType).find()
+    return !TEXT.matcher(mediaType).find()
         && (Responses.isHead(request)
             || request.headers().contains("range")
             || !PartialPolicy.readsTrailers(request));

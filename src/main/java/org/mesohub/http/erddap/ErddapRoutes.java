@@ -32,10 +32,10 @@ import org.mesohub.web.erddap.DapText;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.DatasetList;
 import org.mesohub.web.erddap.ErrorText;
-import org.mesohub.web.erddap.FileType;
 import org.mesohub.web.erddap.HeaderText;
 import org.mesohub.web.erddap.OptionNames;
 import org.mesohub.web.erddap.TableRequest;
+import org.mesohub.web.erddap.TableType;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableWriter;
 
@@ -220,7 +220,7 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
       exchange.then(exists, found -> exchange.redirect(base(exchange) + page));
       return;
     }
-    FileType format = FileType.parse(type);
+    TableType format = TableType.parse(type);
     if (!DapText.option(DapText.parts(exchange.request().query()), ".since").isEmpty()) {
       throw new InvalidQueryException(
           ".since: applies only to /events; select rows with a constraint such as time>=now-1hour");
@@ -234,19 +234,20 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
     }
   }
 
-  private void allDatasets(Exchange exchange, FileType format, FormulaGuard guard) {
+  private void allDatasets(Exchange exchange, TableType format, FormulaGuard guard) {
     TableRequest request =
         TableRequest.parse(
             AllDatasets.DATASET,
             AllDatasets.COLUMNS,
             exchange.request().query(),
             exchange.nowMicros());
-    if (format.isHeader()) {
+    if (format.header() != null) {
       exchange.reply(
-          HeaderText.mediaType(format), HeaderText.of(format, request, AllDatasets.COLUMNS));
+          HeaderText.mediaType(format.header()),
+          HeaderText.of(format.header(), request, AllDatasets.COLUMNS));
       return;
     }
-    TableWriter writer = format.writer(AllDatasets.DATASET, request.written(), guard);
+    TableWriter writer = format.writers().create(AllDatasets.DATASET, request.written(), guard);
     String base = base(exchange);
     Function<StationCache.Known, Future<ByteBuilder>> render =
         known ->

@@ -1,13 +1,17 @@
 package org.mesohub.http.erddap;
 
 import io.vertx.core.Future;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.DerivedReads;
+import org.mesohub.analysis.MissingData;
+import org.mesohub.analysis.ResultSummary;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.PreparedRead;
@@ -35,9 +39,11 @@ import org.mesohub.web.erddap.DapText;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.FileType;
 import org.mesohub.web.erddap.HeaderText;
+import org.mesohub.web.erddap.OptionNames;
 import org.mesohub.web.erddap.Places;
 import org.mesohub.web.erddap.TableAnswer;
 import org.mesohub.web.erddap.TableRequest;
+import org.mesohub.web.erddap.TableType;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
 import org.mesohub.web.table.TableWriter;
@@ -172,13 +178,14 @@ final class TableCall {
         "Currently unknown datasetID=" + id + "; /erddap/info/index.csv lists them");
   }
 
-  void serve(FileType format, FormulaGuard guard) {
+  void serve(TableType format, FormulaGuard guard) {
     boolean describes =
-        format.isHeader() && !(format == FileType.dds && TableRequest.namesColumns(query));
+        format.header() != null
+            && !(format.header() == FileType.dds && TableRequest.namesColumns(query));
     Future<Schema> schema =
         describes || mentions("min(time)") || mentions("max(time)")
             ? confirmed()
-            : (format.isHeader() || format.isDescribing() ? cached() : minimal())
+            : (format.header() != null || format.isDescribing() ? cached() : minimal())
                 .compose(known -> suffices(known) ? Future.succeededFuture(known) : confirmed());
     exchange.then(schema.compose(this::withLatestTime), known -> serve(known, format, guard));
   }
@@ -195,13 +202,14 @@ final class TableCall {
         .map(dataset -> new Schema(dataset, schema.stored, schema.known));
   }
 
-  private void serve(Schema schema, FileType format, FormulaGuard guard) {
+  private void serve(Schema schema, TableType format, FormulaGuard guard) {
     requireTimeBounds(schema);
     long nowMicros = exchange.nowMicros();
     TableRequest request = TableRequest.parse(schema.dataset, schema.columns(), query, nowMicros);
-    if (format.isHeader()) {
+    if (format.header() != null) {
       exchange.reply(
-          HeaderText.mediaType(format), HeaderText.of(format, request, schema.columns()));
+          HeaderText.mediaType(format.header()),
+          HeaderText.of(format.header(), request, schema.columns()));
       return;
     }
     Runnable send =
@@ -213,11 +221,29 @@ final class TableCall {
                         times(request),
                         times ->
                             stream(schema, request.at(places), times, nowMicros, format, guard)));
+    Consumer<Throwable> refuse =
+        OptionNames.isOn(DapText.parts(query), ".explain")
+            ? notFound -> refuseWithReasons(request, notFound)
+            : exchange::refuse;
+    exchange.onNotFound(refuse);
     if (exchange.isFederated()) {
-      confirmingNotFound(send);
+      confirmingNotFound(send, refuse);
     } else {
       send.run();
     }
+  }
+
+  /** The reasons follow ERDDAP's own words, which clients search for. */
+  private void refuseWithReasons(TableRequest request, Throwable notFound) {
+    Query keys = Query.of(request.query().selection().filteredBy(null, List.of()));
+    var result = ResultSummary.empty("rows are stored, but none meets all constraints");
+    exchange.then(
+        new MissingData(exchange.node(scope), keys, false, result, ZoneOffset.UTC).explain(),
+        lines -> {
+          String text = notFound.getMessage() + " Reason: " + String.join(". ", lines);
+          exchange.refuse(
+              new ApiException(ApiException.Reason.NOT_FOUND, text, notFound.getCause()));
+        });
   }
 
   private Future<TimeRange> times(TableRequest request) {
@@ -276,22 +302,24 @@ final class TableCall {
   /**
    * A read confirms the peers' digests only when it is empty, but a table may drop all its rows.
    */
-  private void confirmingNotFound(Runnable send) {
+  private void confirmingNotFound(Runnable send, Consumer<Throwable> refuse) {
     exchange.then(
         exchange.local().peerVersions(false),
         before -> {
-          exchange.onNotFound(failure -> sendIfChanged(before, send, failure));
+          exchange.onNotFound(failure -> sendIfChanged(before, send, refuse, failure));
           send.run();
         });
   }
 
-  private void sendIfChanged(String versions, Runnable send, Throwable notFound) {
+  private void sendIfChanged(
+      String versions, Runnable send, Consumer<Throwable> refuse, Throwable notFound) {
     exchange.then(
         exchange.local().peerVersions(true),
         now -> {
           if (now.equals(versions)) {
-            exchange.refuse(notFound);
+            refuse.accept(notFound);
           } else {
+            exchange.onNotFound(refuse);
             send.run();
           }
         });
@@ -302,13 +330,13 @@ final class TableCall {
       TableRequest request,
       TimeRange times,
       long nowMicros,
-      FileType format,
+      TableType format,
       FormulaGuard guard) {
     boolean named = TableRequest.namesColumns(query);
     Set<String> networks = request.query().selection().namedNetworks();
     Dataset dataset =
         format.isDescribing() ? schema.dataset.described(descriptions, networks) : schema.dataset;
-    TableWriter writer = format.writer(dataset, request.written());
+    TableWriter writer = format.writers().create(dataset, request.written(), guard);
     Query hinted =
         (named ? request.tableQuery(writer, format) : request.queryOfAllVariables()).within(times);
     // Only the header of an unreduced read has exactly the columns of the selection.
@@ -334,7 +362,7 @@ final class TableCall {
         };
 
     Function<TableRequest, TableWriter> writers =
-        full -> format.writer(dataset, full.written(), guard);
+        full -> format.writers().create(dataset, full.written(), guard);
     exchange.serve(
         writer.mediaType(),
         cacheKey(request, dataset, format),
@@ -362,7 +390,7 @@ final class TableCall {
   }
 
   /** What a body depends on beside its rows and its URL. */
-  private static String cacheKey(TableRequest request, Dataset dataset, FileType format) {
+  private static String cacheKey(TableRequest request, Dataset dataset, TableType format) {
     return request.columns()
         + " "
         + request.constraints()

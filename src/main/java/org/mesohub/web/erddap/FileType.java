@@ -1,25 +1,21 @@
 package org.mesohub.web.erddap;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.query.InvalidQueryException;
-import org.mesohub.web.table.ArrowWriter;
 import org.mesohub.web.table.GeoJsonWriter;
 import org.mesohub.web.table.HtmlWriter;
 import org.mesohub.web.table.JsonLinesWriter;
 import org.mesohub.web.table.JsonTableWriter;
-import org.mesohub.web.table.ParquetWriter;
+import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.SeparatedWriter;
 import org.mesohub.web.table.SeparatedWriter.Heading;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
-import org.mesohub.web.table.XlsxWriter;
 
-/** File types of answers, named as in URLs. */
+/** ERDDAP's file types, named as in URLs. Other formats belong in {@link OutputFormat}. */
 public enum FileType {
   csv,
   csvp,
@@ -68,8 +64,7 @@ public enum FileType {
   }
 
   /** Whether it has room for the notes of {@link TableWriter#tail}. */
-  @Internal(shared = true)
-  public boolean hasNotes() {
+  boolean hasNotes() {
     return List.of(geoJson, nc, ncCF, htmlTable, parquet, parquetWMeta, xlsx).contains(this);
   }
 
@@ -90,16 +85,15 @@ public enum FileType {
       case json -> new JsonTableWriter(columns, true);
       case jsonlCSV -> new JsonLinesWriter(columns, false, false);
       case jsonlCSV1 -> new JsonLinesWriter(columns, false, true);
-      case jsonlKVP -> new JsonLinesWriter(columns, true, false);
+      case jsonlKVP -> OutputFormat.ndjson.writer(columns, guard);
       case geoJson -> new GeoJsonWriter(columns);
       case nccsv -> new NccsvWriter(dataset, columns, guard);
       case nc -> new NetcdfWriter(dataset, columns);
       case ncCF -> new RaggedNetcdfWriter(dataset, columns);
       case htmlTable -> new HtmlWriter(columns, true);
-      case parquet -> new ParquetWriter(columns, Map.of());
+
       case parquetWMeta -> new DescribedParquetWriter(dataset, columns);
-      case xlsx -> new XlsxWriter(columns);
-      case arrow -> new ArrowWriter(columns);
+      case parquet, xlsx, arrow -> OutputFormat.parse(name()).writer(columns, guard);
       case nccsvMetadata, das, dds -> throw new IllegalStateException(this + " has no rows");
     };
   }

@@ -16,7 +16,8 @@ import org.mesohub.web.Percent;
 @Internal(shared = true)
 public final class OptionNames {
   private static final List<String> OF_TABLES =
-      List.of("qc", "derive", "raw", "units", "scope", "partial", "formulaGuard", "since");
+      List.of(
+          "qc", "derive", "raw", "units", "scope", "partial", "formulaGuard", "since", "explain");
 
   private static final List<String> OF_LISTS =
       Stream.concat(
@@ -33,7 +34,7 @@ public final class OptionNames {
   private OptionNames() {}
 
   /** Whether a switch such as {@code .raw} is on. Throws {@link InvalidQueryException}. */
-  static boolean isOn(List<String> parts, String name) {
+  public static boolean isOn(List<String> parts, String name) {
     String value = DapText.option(parts, name);
     return switch (value) {
       case "true", "on", "1" -> true;
@@ -52,7 +53,8 @@ public final class OptionNames {
       }
       String name = part.substring(1).split("[=(:<>!]", 2)[0];
       if (OF_TABLES.contains(name) || name.equalsIgnoreCase("partial")) {
-        if (!part.startsWith("." + name + "=") && !part.equals(".derive") && !part.equals(".raw")) {
+        if (!part.startsWith("." + name + "=")
+            && !List.of(".derive", ".raw", ".explain").contains(part)) {
           throw new InvalidQueryException(
               "%s: the option has no value; write &.%s=VALUE".formatted(part, name));
         }

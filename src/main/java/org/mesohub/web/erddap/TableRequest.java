@@ -368,7 +368,7 @@ public record TableRequest(
 
   /** As {@link #tableQuery(TableWriter)}, for a file type that may name the adjusted columns. */
   @Internal(shared = true)
-  public Query tableQuery(TableWriter writer, FileType type) {
+  public Query tableQuery(TableWriter writer, TableType type) {
     Query rows = tableQuery(writer);
     return type.hasNotes() && rows.hint().unfiltered() instanceof ScanHint.Sums sums
         ? rows.hinting(ScanTests.filtering(this, sums.markingAdjusted()))

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +20,8 @@ import org.mesohub.overview.Overview.Heading;
 import org.mesohub.overview.Overview.Kind;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.table.Cells;
+import org.mesohub.web.table.OutputFormat;
+import org.mesohub.web.table.OutputFormat.Trait;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
@@ -33,10 +34,9 @@ import org.mesohub.web.table.TableWriter;
 public final class OverviewWriter {
   private static final int PAGE_ROWS = 1_000;
 
-  /** In these, an unknown number is an empty cell and not NaN. */
-  private static final Set<String> TEXT_FORMATS = Set.of("csv", "tsv", "html");
-
   private final Overview overview;
+
+  /** Whether numbers are written as text, so that an unknown one is empty and not NaN. */
   private final boolean spellsNumbers;
 
   /** Null for JSON. */
@@ -47,7 +47,7 @@ public final class OverviewWriter {
   /** Throws {@link InvalidQueryException} for an unknown format. */
   public OverviewWriter(Overview overview, String format, FormulaGuard guard) {
     this.overview = overview;
-    this.spellsNumbers = TEXT_FORMATS.contains(format);
+    this.spellsNumbers = OutputFormat.parse(format).has(Trait.UNTYPED);
     List<TableColumn> columns =
         overview.headings().stream().map(one -> column(one, spellsNumbers)).toList();
     this.table = format.equals("json") ? null : StatisticsFormats.writer(format, columns, guard);

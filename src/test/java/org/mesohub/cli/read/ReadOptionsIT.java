@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.web.table.OutputFormat;
 
 /** The options and notices that the commands that read rows share, against one node. */
 class ReadOptionsIT {
@@ -143,6 +145,38 @@ class ReadOptionsIT {
     Run terminal = run(true, command + " -f xlsx");
     assertThat(terminal.exit).isEqualTo(2);
     assertThat(terminal.err).contains("not written to a terminal");
+  }
+
+  @Test
+  void every_registered_format_is_served_by_commands_and_routes() {
+    for (String format : OutputFormat.names()) {
+      for (String command : List.of("get", "stats -v TMPF", "stations")) {
+        assertThat(ok(command + " -f " + format).out).containsPattern("^PK|^PAR1|UM01");
+      }
+      for (String path : List.of("/stats.%s?var=TMPF", "/erddap/tabledap/observations.%s")) {
+        // ERDDAP's .html is a form.
+        String url = path.formatted(format).replace("observations.html", "observations.htmlTable");
+        assertThat(node.page(url)).as(url).containsPattern("^PK|^PAR1|UM01");
+      }
+    }
+  }
+
+  @Test
+  void every_missing_name_is_explained() {
+    assertThat(ok("get -n um,un -s UM02,UM99 -v TMPF,RELH").err)
+        .contains("network un is unknown", "station UM99 is unknown", "no values of RELH")
+        .hasLineCount(3);
+  }
+
+  @Test
+  void lists_have_typed_json() {
+    assertThat(ok("days --to 2018 -f ndjson").out)
+        .matches("\\{\"day\":\"2017-01-01\",\"rows\":1,\"version\":\\d+,\"networks\":\"um\"}\n");
+    assertThat(ok("stations -s UM02 -f json").out)
+        .startsWith("[{\"network\":\"um\",\"station\":\"UM02\",\"latitude\":null,")
+        .contains("\"last\":\"2017-01-01T00:00:00Z\",\"rows\":1,");
+    assertThat(ok("objects -f json").out).isEqualTo("[]\n");
+    assertThat(ok("get --rejects -f json").out).isEqualTo("[]\n");
   }
 
   @Test

@@ -147,6 +147,21 @@ class NetworkScopeIT {
   }
 
   @Test
+  void an_empty_result_is_explained_on_request_by_visible_rows_only() {
+    for (String method : List.of("Query", "Latest", "Stats")) {
+      String request = "{\"selection\":{\"stations\":[\"HIDDE\"]},\"variables\":[\"TMPF\"]";
+      Function<Client, String> explained =
+          client -> client.post(CALL + method, request + ",\"explain\":{}}").expect(200).text();
+      assertThat(explained.apply(ops)).contains("station HIDDE is unknown", "HIDDEN");
+      assertThat(explained.apply(feed))
+          .contains("station HIDDE is unknown")
+          .doesNotContain("HIDDEN");
+      assertThat(ops.post(CALL + method, request + "}").text()).doesNotContain("unknown");
+    }
+    compare(client -> client.get(TABLE + ".csv?&time%3E=2019-01-01&.explain").expect(404).text());
+  }
+
+  @Test
   void an_export_has_only_visible_rows(@TempDir Path folder) {
     assertThat(ops.run("export --format=parquet " + folder, "").toString()).contains("6 rows");
     assertThat(feed.run("export --format=parquet " + folder, "").toString()).contains("3 rows");

@@ -1,4 +1,4 @@
-package org.mesohub.cli.read;
+package org.mesohub.cli.terminal;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -12,10 +12,12 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.table.Cells;
+import org.mesohub.web.table.OutputFormat;
+import org.mesohub.web.table.OutputFormat.Trait;
 import org.mesohub.web.table.TableColumn;
 
 /** Builds the columns and cells that the writers of {@code web.table} take. */
-final class TypedTable {
+public final class TypedTable {
   private static final int DIGITS_MAX = 18;
 
   private final RowStyle style;
@@ -23,27 +25,29 @@ final class TypedTable {
   /** Only text can show an offset. Parquet holds instants, which its readers show in any zone. */
   private final boolean timesAsText;
 
-  TypedTable(ResultFormat format, RowStyle style) {
+  public TypedTable(OutputFormat format, RowStyle style) {
     this.style = style;
-    this.timesAsText = !style.isUtc() && format != ResultFormat.parquet;
+    this.timesAsText = !style.isUtc() && !format.has(Trait.SCHEMA);
   }
 
-  static TableColumn column(String name, ValueKind kind) {
+  public static TableColumn column(String name, ValueKind kind) {
     return new TableColumn(
         name, TableColumn.Source.VALUE, new Column(name, "", 0, 0, "", kind), "");
   }
 
-  TableColumn timeColumn(String name) {
+  public TableColumn timeColumn(String name) {
     return timesAsText
         ? column(name, ValueKind.TEXT)
         : new TableColumn(name, TableColumn.Source.TIME, null, "UTC");
   }
 
-  Cells times(int rows, long[] micros) {
-    return timesAsText ? texts(rows, row -> style.time(micros[row])) : new Cells.Times(micros);
+  public Cells times(int rows, long[] micros) {
+    return timesAsText
+        ? texts(rows, row -> micros[row] == Cells.Times.MISSING ? "" : style.time(micros[row]))
+        : new Cells.Times(micros);
   }
 
-  static Cells texts(int rows, IntFunction<String> text) {
+  public static Cells texts(int rows, IntFunction<String> text) {
     return new Cells.Texts(
         IntStream.range(0, rows).toArray(),
         IntStream.range(0, rows).mapToObj(text).toArray(String[]::new));
@@ -52,7 +56,7 @@ final class TypedTable {
   /**
    * @param spelling of each row's number; null where there is none
    */
-  static Cells numbers(int rows, IntFunction<@Nullable String> spelling) {
+  public static Cells numbers(int rows, IntFunction<@Nullable String> spelling) {
     var states = new byte[rows];
     var unscaled = new long[rows];
     Arrays.fill(states, CellState.ABSENT);

@@ -1,0 +1,139 @@
+package org.mesohub.grpc.service;
+
+import static org.mesohub.grpc.wire.Invalid.invalid;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.WireFormat;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.time.ZoneId;
+import java.util.HashSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.MissingData;
+import org.mesohub.analysis.ResultSummary;
+import org.mesohub.api.NodeApi;
+import org.mesohub.cache.Page;
+import org.mesohub.cache.Pages;
+import org.mesohub.grpc.FederationCodec;
+import org.mesohub.grpc.wire.MessageBytes;
+import org.mesohub.grpc.wire.Messages;
+import org.mesohub.grpc.wire.RequestCodec;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.proto.v1.Explain;
+import org.mesohub.proto.v1.QueryEnd;
+import org.mesohub.proto.v1.QueryResponse;
+import org.mesohub.proto.v1.StatsResponse;
+import org.mesohub.query.Query;
+
+/**
+ * Serves the field {@code explain} of one request. Notices are added after the result cache,
+ * because they depend on data that the cache key does not cover.
+ */
+final class Explanation {
+  private final NodeApi node;
+  private final Query query;
+  private final boolean derive;
+  private final ZoneId zone;
+
+  Explanation(NodeApi node, Query query, boolean derive, Explain request) {
+    this.node = node;
+    this.query = query;
+    this.derive = derive;
+    String name = request.getZone().isEmpty() ? "UTC" : request.getZone();
+    this.zone =
+        TimeExpression.zone(name)
+            .orElseThrow(
+                () -> invalid("explain.zone: expected a zone such as America/Denver or -07:00"));
+  }
+
+  Future<QueryEnd> of(Explain.Received result) {
+    return addTo(
+        QueryEnd.getDefaultInstance(),
+        new ResultSummary(
+            result.getRows(),
+            new HashSet<>(result.getStationsList()),
+            new HashSet<>(RequestCodec.variables(result.getVariablesList())),
+            result.getFallback()));
+  }
+
+  /** Adds nothing if a peer has failed, because its rows are unknown. */
+  Future<QueryEnd> addTo(QueryEnd end, ResultSummary result) {
+    return FederationCodec.outcomes(end.getPeersList()).stream()
+            .anyMatch(peer -> peer.isIncomplete())
+        ? Future.succeededFuture(end)
+        : new MissingData(node, query, derive, result, zone)
+            .explain()
+            .map(lines -> end.toBuilder().addAllNotices(lines).build());
+  }
+
+  Pages addToRows(Pages pages) {
+    return new Explained(
+        pages, QueryResponse.getDefaultInstance(), QueryResponse.BATCH_FIELD_NUMBER, "");
+  }
+
+  Pages addToStatistics(Pages pages) {
+    return new Explained(
+        pages,
+        StatsResponse.getDefaultInstance(),
+        StatsResponse.ROWS_FIELD_NUMBER,
+        "rows match, but no period has enough values");
+  }
+
+  /**
+   * Rewrites the end of a response without rows. Each message has one field, and the end has its
+   * own page.
+   */
+  private final class Explained implements Pages {
+    private final Pages pages;
+    private final Message response;
+    private final FieldDescriptor endField;
+    private final int rowsField;
+    private final String fallback;
+    private boolean hasRows;
+    private boolean ended;
+
+    Explained(Pages pages, Message response, int rowsField, String fallback) {
+      this.pages = pages;
+      this.response = response;
+      this.endField = response.getDescriptorForType().findFieldByName("end");
+      this.rowsField = rowsField;
+      this.fallback = fallback;
+    }
+
+    @Override
+    public Future<@Nullable Page> next() {
+      return ended ? Future.succeededFuture() : pages.next().compose(this::explained);
+    }
+
+    private Future<@Nullable Page> explained(@Nullable Page page) {
+      if (page == null || page.messages().isEmpty()) {
+        return Future.succeededFuture(page);
+      }
+      Buffer message = page.messages().get(0);
+      int field = WireFormat.getTagFieldNumber(message.getByte(0));
+      hasRows |= field == rowsField;
+      if (hasRows || field != endField.getNumber()) {
+        return Future.succeededFuture(page);
+      }
+      ended = true;
+      var end =
+          (QueryEnd)
+              Messages.parse(response.getParserForType(), MessageBytes.of(message))
+                  .getField(endField);
+      // The read releases its query slot before the explanation waits for another.
+      return pages
+          .next()
+          .andThen(none -> pages.close())
+          .compose(none -> addTo(end, ResultSummary.empty(fallback)))
+          .map(full -> response.toBuilder().setField(endField, full).build().toByteArray())
+          .map(bytes -> new Page(List.of(Buffer.buffer(bytes)), 0));
+    }
+
+    @Override
+    public void close() {
+      pages.close();
+    }
+  }
+}
