@@ -334,7 +334,7 @@ public final class Catalogue {
     return done(state.withCondemned(state.condemned().minusAll(ids(chunks)), state.condemnEpoch()));
   }
 
-  private static List<ChunkId> ids(List<ByteString> chunks) {
+  static List<ChunkId> ids(List<ByteString> chunks) {
     return chunks.stream().map(bytes -> ChunkId.ofHash(bytes.toByteArray())).toList();
   }
 

@@ -238,11 +238,11 @@ public final class Snapshots {
         days,
         TreePVector.from(tombstones),
         tokens,
-        HashTreePSet.from(ids(snapshot.getCondemnedList())),
+        HashTreePSet.from(Catalogue.ids(snapshot.getCondemnedList())),
         snapshot.getCondemnEpoch(),
         snapshot.getRunsEpoch(),
         retention(snapshot),
-        ids(snapshot.getStationPagesList()),
+        Catalogue.ids(snapshot.getStationPagesList()),
         restore(snapshot),
         Rosters.fromProto(snapshot.getMembersEpoch(), snapshot.getMembersList()),
         Registers.fromProto(snapshot.getRegistersEpoch(), snapshot.getRegistersList()),
@@ -258,10 +258,6 @@ public final class Snapshots {
             ChunkId.ofHash(snapshot.getRestoreId().toByteArray()),
             snapshot.getRestoreCount(),
             TreePVector.from(snapshot.getRestorePartsList()));
-  }
-
-  private static List<ChunkId> ids(List<ByteString> hashes) {
-    return hashes.stream().map(hash -> ChunkId.ofHash(hash.toByteArray())).toList();
   }
 
   /**

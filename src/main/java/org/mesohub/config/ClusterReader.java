@@ -1,13 +1,11 @@
 package org.mesohub.config;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.placement.Member;
@@ -25,9 +23,6 @@ final class ClusterReader {
   private static final ValueSyntax<Integer> PORT = ValueSyntax.integer(1, 65_535);
   private static final ValueSyntax<HostPort> HOST_PORT =
       new ValueSyntax<>("host:port, such as node1.example.org:8080", HostPort::parse);
-  private static final ValueSyntax<Path> PATH =
-      new ValueSyntax<>(
-          "a path", text -> text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text)));
   private static final ValueSyntax<Duration> DEAD_AFTER =
       ValueSyntax.duration(Duration.ofSeconds(1), Duration.ofDays(7));
 
@@ -164,9 +159,9 @@ final class ClusterReader {
   }
 
   private @Nullable PeerTls tls(Section tls, @Nullable Members members) {
-    Path certificate = file(tls, "certificate");
-    Path key = file(tls, "key");
-    Path authority = file(tls, "authority");
+    Path certificate = tls.pemFile("certificate", folder);
+    Path key = tls.pemFile("key", folder);
+    Path authority = tls.pemFile("authority", folder);
     boolean plaintext = tls.value("plaintext", false, ValueSyntax.BOOL);
     boolean any = tls.has("certificate") || tls.has("key") || tls.has("authority");
     if (any && plaintext) {
@@ -215,18 +210,5 @@ final class ClusterReader {
               + " the internal port; expected certificate, key and authority (mesohub cert"
               + " creates them)");
     }
-  }
-
-  private @Nullable Path file(Section tls, String key) {
-    Path path = tls.optional(key, PATH);
-    if (path == null) {
-      return null;
-    }
-    Path file = Objects.requireNonNull(folder.resolve(path));
-    if (!Files.isReadable(file)) {
-      tls.problem(key, file + " cannot be read; expected a readable PEM file");
-      return null;
-    }
-    return file;
   }
 }

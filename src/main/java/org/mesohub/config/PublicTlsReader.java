@@ -1,8 +1,6 @@
 package org.mesohub.config;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.tls.ClusterTrust;
@@ -29,8 +27,8 @@ final class PublicTlsReader {
 
   /** The section {@code tls.public}; null when it is not there, or wrong. */
   @Nullable PublicTls identity(Section section) {
-    Path certificate = file(section, "certificate");
-    Path key = file(section, "key");
+    Path certificate = section.pemFile("certificate", folder);
+    Path key = section.pemFile("key", folder);
     if (section.has("certificate") != section.has("key")) {
       section.problem(
           section.has("key") ? "certificate" : "key",
@@ -69,20 +67,7 @@ final class PublicTlsReader {
     if (ClusterTrust.isPem(signer)) {
       return signer;
     }
-    Path file = file(section, "authority");
+    Path file = section.pemFile("authority", folder);
     return file == null ? null : file.toString();
-  }
-
-  private @Nullable Path file(Section section, String key) {
-    String path = section.optional(key, FILE);
-    if (path == null) {
-      return null;
-    }
-    Path file = Objects.requireNonNull(folder.resolve(path));
-    if (!Files.isReadable(file)) {
-      section.problem(key, file + " cannot be read; expected a readable PEM file");
-      return null;
-    }
-    return file;
   }
 }

@@ -1,5 +1,7 @@
 package org.mesohub.config;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -191,5 +193,19 @@ final class Section {
     return node instanceof ScalarNode scalar
         ? "'" + scalar.getValue() + "'"
         : node instanceof SequenceNode ? "a list" : "a mapping";
+  }
+
+  /** The PEM file that a key names, relative to a folder; null if it is absent or unreadable. */
+  @Nullable Path pemFile(String key, Path folder) {
+    Path given = optional(key, ValueSyntax.PATH);
+    if (given == null) {
+      return null;
+    }
+    Path file = folder.resolve(given);
+    if (!Files.isReadable(file)) {
+      problem(key, file + " cannot be read; expected a readable PEM file");
+      return null;
+    }
+    return file;
   }
 }

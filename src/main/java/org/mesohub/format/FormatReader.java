@@ -21,10 +21,7 @@ public interface FormatReader {
    */
   void finish();
 
-  /**
-   * Name of the format that was detected, {@code mesowest}, {@code csv} or {@code station-list};
-   * empty before it is known.
-   */
+  /** The name of the detected format, such as {@code mesowest}; empty before it is known. */
   String format();
 
   /**

@@ -21,10 +21,10 @@ public final class FormatReaders {
   }
 
   /**
-   * A reader that finds out by itself: gzip or not, then MesoWest {@code .out}, the 16-column CSV
-   * of the 2018 contract, or a station list ({@code mesowest_csv.tbl}, {@code catalog.csv}), or CSV
-   * with the heading that {@code CsvWriter} writes. A {@link FormatException} may come after rows
-   * were handed over (a file truncated in the middle): the sink's owner must then drop them.
+   * A reader that detects the format from the content. It unpacks compressed files and archives,
+   * and then tries the binary formats ({@code BinaryFormats}) and the text formats ({@code
+   * TextDetector}); {@code mesohub formats} lists them. A {@link FormatException} may come after
+   * rows were handed over (a file truncated in the middle): the sink's owner must then drop them.
    */
   public static FormatReader detect(ReaderOptions options, RowSink sink) {
     return options.hints().settings().contextBytes() > 0

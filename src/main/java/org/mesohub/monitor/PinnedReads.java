@@ -31,10 +31,10 @@ import org.mesohub.query.QueryEngine;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.statistics.Aggregation;
+import org.mesohub.statistics.HeapWorkspace;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
-import org.mesohub.statistics.Workspace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,30 +71,6 @@ public record PinnedReads(
         accept(batch.stationAt(from), batch, from, to);
       }
     }
-  }
-
-  /** For a few days of a limited number of stations, whose periods never spill. */
-  private static final class Heap implements Workspace {
-    @Override
-    public long bufferBytes() {
-      return Long.MAX_VALUE;
-    }
-
-    @Override
-    public void hold(long bytes) {}
-
-    @Override
-    public void append(byte[] bytes) {
-      throw new IllegalStateException("an unlimited buffer cannot be full");
-    }
-
-    @Override
-    public byte[] read(long offset, int count) {
-      throw new IllegalStateException("nothing was spilled");
-    }
-
-    @Override
-    public void close() {}
   }
 
   /**
@@ -219,7 +195,7 @@ public record PinnedReads(
       BiConsumer<StatisticsRow, List<Column>> results) {
     try (Answer answer = engine.open(state, request.query())) {
       List<Column> columns = answer.header().columns();
-      var aggregation = new Aggregation(request, columns, stations, new Heap());
+      var aggregation = new Aggregation(request, columns, stations, new HeapWorkspace());
       drain(answer, batch -> input.andThen(aggregation::add).accept(batch.rows()));
       for (var rows = aggregation.next(1_024); !rows.isEmpty(); rows = aggregation.next(1_024)) {
         rows.forEach(row -> results.accept(row, columns));

@@ -1,6 +1,7 @@
 package org.mesohub.observation;
 
 import java.util.Comparator;
+import org.mesohub.Internal;
 
 /**
  * The identity of a column: two values belong to the same column only when all of this is equal.
@@ -29,6 +30,31 @@ public record Column(
   /** A decimal column of the first sensor at an unstated level. */
   public static Column decimal(String variable, int intervalSeconds, String unit) {
     return new Column(variable, "", 0, intervalSeconds, unit, ValueKind.DECIMAL);
+  }
+
+  @Internal(shared = true)
+  public Column withVariable(String other) {
+    return new Column(other, level, sensor, intervalSeconds, unit, kind);
+  }
+
+  @Internal(shared = true)
+  public Column withSensor(int other) {
+    return new Column(variable, level, other, intervalSeconds, unit, kind);
+  }
+
+  @Internal(shared = true)
+  public Column withInterval(int other) {
+    return new Column(variable, level, sensor, other, unit, kind);
+  }
+
+  @Internal(shared = true)
+  public Column withUnit(String other) {
+    return new Column(variable, level, sensor, intervalSeconds, other, kind);
+  }
+
+  @Internal(shared = true)
+  public Column withKind(ValueKind other) {
+    return new Column(variable, level, sensor, intervalSeconds, unit, other);
   }
 
   /**

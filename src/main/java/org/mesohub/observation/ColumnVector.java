@@ -1,5 +1,8 @@
 package org.mesohub.observation;
 
+import java.util.Arrays;
+import org.mesohub.Internal;
+
 /**
  * The cells of one column for the rows of one batch. Arrays are shared, not copied, and must not be
  * changed once the vector is in a batch; they may be longer than {@link #size()}. Values of cells
@@ -18,6 +21,23 @@ public sealed interface ColumnVector
   /** Whether a value is present at a row. */
   default boolean isPresent(int row) {
     return states()[row] >= 0;
+  }
+
+  /** The value of a numeric column at a row where it is present. */
+  @Internal(shared = true)
+  default double doubleAt(int row) {
+    return this instanceof Decimals decimals
+        ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
+        : ((Floats) this).values()[row];
+  }
+
+  /** Copies the first rows of a numeric column into arrays that the caller may change. */
+  @Internal(shared = true)
+  default ColumnVector copyNumbers(int rows) {
+    byte[] copied = Arrays.copyOf(states(), rows);
+    return this instanceof Decimals decimals
+        ? new Decimals(column(), rows, copied, Arrays.copyOf(decimals.unscaled(), rows))
+        : new Floats(column(), rows, copied, Arrays.copyOf(((Floats) this).values(), rows));
   }
 
   /**

@@ -1,9 +1,5 @@
 package org.mesohub.observation;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Resources;
 
 /** The dictionary's table, read once from the resource. */
 final class DictionaryTable {
@@ -71,15 +68,8 @@ final class DictionaryTable {
   }
 
   static DictionaryTable load() {
-    try (InputStream in = DictionaryTable.class.getResourceAsStream("variables.tsv")) {
-      if (in == null) {
-        throw new IllegalStateException("variables.tsv is not on the class path; rebuild the jar");
-      }
-      return new DictionaryTable(
-          new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new DictionaryTable(
+        Resources.text(DictionaryTable.class, "variables.tsv").lines().toList());
   }
 
   /** The variable with an id; flags of a variable are one themselves. */

@@ -92,7 +92,7 @@ public final class PlainNames {
         return null;
       }
     }
-    return new Column(variable, column.level(), column.sensor(), 0, column.unit(), column.kind());
+    return column.withVariable(variable).withInterval(0);
   }
 
   /** Whether it is precipitation as MesoWest, IEM and METAR report it, several periods a row. */

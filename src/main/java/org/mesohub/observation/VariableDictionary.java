@@ -62,13 +62,7 @@ public final class VariableDictionary {
 
   /** The column that holds what its source says of the quality of a column's values. */
   public static Column flags(Column column) {
-    return new Column(
-        column.variable() + FLAGS,
-        column.level(),
-        column.sensor(),
-        column.intervalSeconds(),
-        "",
-        ValueKind.TEXT);
+    return column.withVariable(column.variable() + FLAGS).withUnit("").withKind(ValueKind.TEXT);
   }
 
   /**

@@ -199,14 +199,7 @@ public final class Today {
             .filter(column -> VariableNames.of(column).equals(row.variable()))
             .findFirst()
             .orElse(Column.decimal(TEMPERATURE, 86_400, ""));
-    var series =
-        new Column(
-            TEMPERATURE,
-            read.level(),
-            read.sensor(),
-            read.intervalSeconds(),
-            row.unit(),
-            read.kind());
+    var series = read.withVariable(TEMPERATURE).withUnit(row.unit());
     if (thermometer == null || Value.PREFERENCE.compare(series, thermometer) < 0) {
       thermometer = series;
       min = row.values()[0];

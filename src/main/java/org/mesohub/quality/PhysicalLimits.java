@@ -47,8 +47,8 @@ record PhysicalLimits(double max, ValueRange readings) {
   /** Limits some adjusted rows in place. */
   void apply(ColumnVector stored, ColumnVector adjusted, int from, int to) {
     for (int row = from; row < to; row++) {
-      double value = adjusted.isPresent(row) ? RuleCoverage.value(adjusted, row) : 0;
-      if ((value < 0 || value > max) && readings.contains(RuleCoverage.value(stored, row))) {
+      double value = adjusted.isPresent(row) ? adjusted.doubleAt(row) : 0;
+      if ((value < 0 || value > max) && readings.contains(stored.doubleAt(row))) {
         if (adjusted instanceof ColumnVector.Floats floats) {
           floats.values()[row] = value < 0 ? 0 : (float) max;
         } else {

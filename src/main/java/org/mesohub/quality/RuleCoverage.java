@@ -253,7 +253,7 @@ public final class RuleCoverage {
     if (own.isEmpty()) {
       return cells;
     }
-    ColumnVector result = copy(cells);
+    ColumnVector result = cells.copyNumbers(rows);
     BitSet calms = calms(cells.column(), false);
     Repeats repeats = overlap ? new Repeats() : null;
     for (Span span : own) {
@@ -313,18 +313,6 @@ public final class RuleCoverage {
       row++;
     }
     return row < span.to;
-  }
-
-  private ColumnVector copy(ColumnVector cells) {
-    byte[] states = Arrays.copyOf(cells.states(), rows);
-    return cells instanceof ColumnVector.Decimals decimals
-        ? new ColumnVector.Decimals(
-            cells.column(), rows, states, Arrays.copyOf(decimals.unscaled(), rows))
-        : new ColumnVector.Floats(
-            cells.column(),
-            rows,
-            states,
-            Arrays.copyOf(((ColumnVector.Floats) cells).values(), rows));
   }
 
   /** Per row whether an adjustment covers a column; null if none does. */

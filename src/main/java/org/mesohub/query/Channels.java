@@ -98,13 +98,7 @@ public final class Channels {
       Column values =
           flagged == null
               ? quantity(target)
-              : new Column(
-                  flagged,
-                  target.level(),
-                  target.sensor(),
-                  target.intervalSeconds(),
-                  "",
-                  ValueKind.DECIMAL);
+              : target.withVariable(flagged).withUnit("").withKind(ValueKind.DECIMAL);
       var candidates = new ArrayList<Integer>();
       var shown = new HashMap<Integer, Integer>();
       for (int j : byPlain.getOrDefault(values, List.of())) {
@@ -170,13 +164,9 @@ public final class Channels {
   }
 
   private static Column quantity(Column column) {
-    return new Column(
-        column.variable(),
-        column.level(),
-        column.sensor(),
-        column.intervalSeconds(),
-        "",
-        column.kind() == ValueKind.TEXT ? ValueKind.TEXT : ValueKind.DECIMAL);
+    return column
+        .withUnit("")
+        .withKind(column.kind() == ValueKind.TEXT ? ValueKind.TEXT : ValueKind.DECIMAL);
   }
 
   /**
@@ -198,13 +188,7 @@ public final class Channels {
             .map(unit)
             .filter(code -> stored.stream().anyMatch(own -> Units.convertible(own, code)))
             .orElse(stored.isEmpty() ? "" : stored.get(0));
-    return new Column(
-        quantity.variable(),
-        quantity.level(),
-        quantity.sensor(),
-        quantity.intervalSeconds(),
-        wanted,
-        quantity.kind());
+    return quantity.withUnit(wanted);
   }
 
   /**
@@ -264,9 +248,7 @@ public final class Channels {
   public ObservationBatch applyPrecisely(ObservationBatch rows) {
     List<ColumnVector> vectors =
         rows.columns().stream().map(cells -> padded(cells, rows.rows())).toList();
-    return apply(
-        new ObservationBatch(
-            rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), vectors));
+    return apply(rows.withColumns(vectors));
   }
 
   /** Appends zeros to short decimals, because a converted value keeps only two more digits. */
@@ -311,8 +293,7 @@ public final class Channels {
               : mixed.apply(
                   own, rows, at -> converted(rows.columns().get(at), rows.rows(), target)));
     }
-    return new ObservationBatch(
-        rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), vectors);
+    return rows.withColumns(vectors);
   }
 
   private static ColumnVector converted(ColumnVector cells, int rows, Column target) {
@@ -345,17 +326,7 @@ public final class Channels {
         unscaled[row] = value == null ? 0 : value.unscaledValue().longValue();
       }
     }
-    return new ColumnVector.Decimals(
-        new Column(
-            column.variable(),
-            column.level(),
-            column.sensor(),
-            column.intervalSeconds(),
-            column.unit(),
-            ValueKind.DECIMAL),
-        rows,
-        states,
-        unscaled);
+    return new ColumnVector.Decimals(column.withKind(ValueKind.DECIMAL), rows, states, unscaled);
   }
 
   /**

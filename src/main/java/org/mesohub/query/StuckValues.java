@@ -6,7 +6,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
@@ -105,7 +104,7 @@ public final class StuckValues {
               limits,
               last,
               batch.timeMicros()[row],
-              conversion.apply(value(cells, row)));
+              conversion.apply(cells.doubleAt(row)));
         }
       }
     }
@@ -156,11 +155,5 @@ public final class StuckValues {
           }
         });
     series.clear();
-  }
-
-  private static double value(ColumnVector cells, int row) {
-    return cells instanceof ColumnVector.Decimals decimals
-        ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
-        : ((ColumnVector.Floats) cells).values()[row];
   }
 }

@@ -25,4 +25,10 @@ public final class Suggestions {
   public static String unknownVariable(String name, List<Column> stored) {
     return VariableResolver.unknown(name, stored);
   }
+
+  /** The Levenshtein distance. */
+  @Internal(shared = true)
+  public static int editDistance(String a, String b) {
+    return VariableResolver.edits(a, b);
+  }
 }

@@ -102,13 +102,7 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
         || !Units.convertible(column.unit(), unit)) {
       return column;
     }
-    return new Column(
-        column.variable(),
-        column.level(),
-        column.sensor(),
-        column.intervalSeconds(),
-        unit,
-        column.kind());
+    return column.withUnit(unit);
   }
 
   /** The unit in which a variable is returned that is stored in one. */

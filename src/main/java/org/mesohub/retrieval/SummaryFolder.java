@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -84,7 +83,7 @@ public final class SummaryFolder implements SummaryStore {
       return;
     }
     try {
-      create();
+      TileFolder.createPrivate(folder);
       try (OutputStream file = Files.newOutputStream(folder.resolve(name));
           var out = new FastGzip(file)) {
         out.write(content);
@@ -100,16 +99,6 @@ public final class SummaryFolder implements SummaryStore {
     FastGzip(OutputStream out) throws IOException {
       super(out, BUFFER_BYTES);
       def.setLevel(Deflater.BEST_SPEED);
-    }
-  }
-
-  private void create() throws IOException {
-    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.createDirectories(
-          folder,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    } else {
-      Files.createDirectories(folder);
     }
   }
 

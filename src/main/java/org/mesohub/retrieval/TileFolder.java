@@ -101,7 +101,7 @@ final class TileFolder {
 
   synchronized void write(String file, TileStore.Content content) throws IOException {
     load();
-    create();
+    createPrivate(folder);
     Path partial = folder.resolve(PARTIAL);
     try {
       try (var out = new BufferedOutputStream(Files.newOutputStream(partial))) {
@@ -115,7 +115,8 @@ final class TileFolder {
     }
   }
 
-  private void create() throws IOException {
+  /** Creates a folder that only its owner can read, where the file system allows it. */
+  static void createPrivate(Path folder) throws IOException {
     if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.createDirectories(
           folder,

@@ -100,7 +100,7 @@ public final class Batches {
         selected.add(vector);
       }
     }
-    return withColumns(batch, selected);
+    return batch.withColumns(selected);
   }
 
   /** The same rows with a dictionary of only their stations, in the order that these had. */
@@ -123,7 +123,7 @@ public final class Batches {
 
   /** The rows without columns in which every cell is absent. */
   public static ObservationBatch withoutEmptyColumns(ObservationBatch batch) {
-    return withColumns(batch, batch.columns().stream().filter(Batches::saysAnything).toList());
+    return batch.withColumns(batch.columns().stream().filter(Batches::saysAnything).toList());
   }
 
   /** Whether two batches have the same keys in the same order, and cells spelled the same. */
@@ -179,7 +179,7 @@ public final class Batches {
     List<ColumnVector> columns = batch.columns();
     for (int i = 1; i < columns.size(); i++) {
       if (BY_COLUMN.compare(columns.get(i - 1), columns.get(i)) > 0) {
-        return withColumns(batch, columns.stream().sorted(BY_COLUMN).toList());
+        return batch.withColumns(columns.stream().sorted(BY_COLUMN).toList());
       }
     }
     return batch;
@@ -199,12 +199,7 @@ public final class Batches {
                   .map(row -> isAbsent.test(row) ? -1 : row)
                   .toArray()));
     }
-    return withColumns(batch, columns);
-  }
-
-  private static ObservationBatch withColumns(ObservationBatch batch, List<ColumnVector> columns) {
-    return new ObservationBatch(
-        batch.rows(), batch.stations(), batch.station(), batch.timeMicros(), columns);
+    return batch.withColumns(columns);
   }
 
   /** A copy of the cells of some rows. */

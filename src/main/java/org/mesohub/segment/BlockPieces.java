@@ -181,10 +181,6 @@ public final class BlockPieces implements Iterator<VersionBatch> {
     }
     VersionBatch some = Batches.slice(keys, from, to);
     ObservationBatch bare = some.rows();
-    return new VersionBatch(
-        new ObservationBatch(
-            bare.rows(), bare.stations(), bare.station(), bare.timeMicros(), columns),
-        some.origins(),
-        some.origin());
+    return new VersionBatch(bare.withColumns(columns), some.origins(), some.origin());
   }
 }

@@ -101,11 +101,7 @@ public final class HistoryTrim {
       columns.add(blanked(vector, telling, better, keep));
     }
     var trimmed =
-        new VersionBatch(
-            new ObservationBatch(
-                rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns),
-            versions.origins(),
-            versions.origin());
+        new VersionBatch(rows.withColumns(columns), versions.origins(), versions.origin());
     int[] picks = picks(keep);
     return picks.length == keep.length ? trimmed : Batches.gather(trimmed, picks, picks.length);
   }

@@ -1,8 +1,5 @@
 package org.mesohub.format.profile;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.Resources;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.table.mapping.Glob;
 
@@ -87,11 +85,7 @@ public final class Profiles {
   }
 
   private static String resource(String name) {
-    try (InputStream in = Objects.requireNonNull(Profiles.class.getResourceAsStream(name), name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + name + " from the jar", e);
-    }
+    return Resources.text(Profiles.class, name);
   }
 
   private static Map<String, String> readers() {

@@ -3,7 +3,6 @@ package org.mesohub.format.records;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.observation.Column;
@@ -33,9 +32,7 @@ final class WeewxPackets {
             boolean isAmount =
                 column != null && column.variable().equals(RAIN) && column.intervalSeconds() == 0;
             reading.put(
-                name,
-                value,
-                column != null && isAmount ? ColumnNames.withInterval(column, interval) : column);
+                name, value, column != null && isAmount ? column.withInterval(interval) : column);
           }
         });
     return List.of(reading);

@@ -1,14 +1,10 @@
 package org.mesohub.node.metrics;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Resources;
 
 /**
  * Applies the help text and aliases of {@code metrics.tsv} to a scrape in Prometheus text format.
@@ -65,15 +61,8 @@ final class MetricTable {
   }
 
   private static Map<String, Entry> load() {
-    try (InputStream table =
-        Objects.requireNonNull(MetricTable.class.getResourceAsStream("metrics.tsv"))) {
-      return new String(table.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .map(line -> line.split("\t", -1))
-          .collect(Collectors.toUnmodifiableMap(row -> row[0], row -> new Entry(row[1], row[2])));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.lines(MetricTable.class, "metrics.tsv")
+        .map(line -> line.split("\t", -1))
+        .collect(Collectors.toUnmodifiableMap(row -> row[0], row -> new Entry(row[1], row[2])));
   }
 }

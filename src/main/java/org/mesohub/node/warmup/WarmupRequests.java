@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.time.Instant;
@@ -20,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.mesohub.Resources;
 import org.mesohub.observation.Day;
 
 /** Fills the templates in {@code requests.txt} with stations, variables and days that have rows. */
@@ -69,14 +67,7 @@ final class WarmupRequests {
   }
 
   private static List<String> templates() {
-    try (InputStream in = WarmupRequests.class.getResourceAsStream("requests.txt")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.lines(WarmupRequests.class, "requests.txt").toList();
   }
 
   /** The request for the rows that {@link #learn} takes. */

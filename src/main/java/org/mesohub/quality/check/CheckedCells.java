@@ -6,7 +6,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -40,14 +39,7 @@ final class CheckedCells {
     this.vector = vector;
     this.limits = limits;
     column = vector.column();
-    quantity =
-        new Column(
-            column.variable(),
-            column.level(),
-            column.sensor(),
-            column.intervalSeconds(),
-            unit,
-            ValueKind.DECIMAL);
+    quantity = column.withUnit(unit).withKind(ValueKind.DECIMAL);
     conversion = Units.conversion(column.unit(), unit);
     possible =
         VariableDictionary.range(quantity)
@@ -107,9 +99,7 @@ final class CheckedCells {
 
   /** In the column's unit. */
   double shown(int row) {
-    return vector instanceof ColumnVector.Decimals decimals
-        ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
-        : ((ColumnVector.Floats) vector).values()[row];
+    return vector.doubleAt(row);
   }
 
   /** In the dictionary's unit. */

@@ -253,8 +253,7 @@ public final class Derivation {
         IntStream.concat(IntStream.of(positions), IntStream.of(available.size() - 1))
             .mapToObj(available::get)
             .toList();
-    return new ObservationBatch(
-        filled.rows(), filled.stations(), filled.station(), filled.timeMicros(), vectors);
+    return filled.withColumns(vectors);
   }
 
   /** The columns that were read, then the derived ones, then {@link #MARKS}. */

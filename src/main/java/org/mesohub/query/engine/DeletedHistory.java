@@ -54,10 +54,6 @@ record DeletedHistory(CatalogueState state, List<Tombstone> deletions) {
     List<ColumnVector> columns = new ArrayList<>(rows.columns());
     columns.removeIf(cells -> cells.column().equals(HistoryColumns.DELETED));
     columns.add(new ColumnVector.Decimals(HistoryColumns.DELETED, rows.rows(), states, commits));
-    return new VersionBatch(
-        new ObservationBatch(
-            rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns),
-        versions.origins(),
-        versions.origin());
+    return new VersionBatch(rows.withColumns(columns), versions.origins(), versions.origin());
   }
 }

@@ -120,7 +120,7 @@ public final class VariableResolver {
   }
 
   /** Levenshtein distance, one row of the matrix at a time. */
-  private static int edits(String a, String b) {
+  public static int edits(String a, String b) {
     var row = new int[b.length() + 1];
     for (int j = 0; j < row.length; j++) {
       row[j] = j;

@@ -174,11 +174,7 @@ public final class IdProvenance {
   }
 
   private static ObservationBatch plus(ObservationBatch rows, List<ColumnVector> more) {
-    return new ObservationBatch(
-        rows.rows(),
-        rows.stations(),
-        rows.station(),
-        rows.timeMicros(),
+    return rows.withColumns(
         Stream.concat(rows.columns().stream(), more.stream())
             .sorted(Comparator.comparing(ColumnVector::column))
             .toList());

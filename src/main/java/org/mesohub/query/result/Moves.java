@@ -3,7 +3,6 @@ package org.mesohub.query.result;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -143,7 +142,7 @@ public final class Moves {
         boolean replaces = value != null || move.cleared().contains(field);
         for (int row = from; replaces && row < to; row++) {
           if (cells.isPresent(row) && edit.period().contains(times[key.applyAsInt(row)])) {
-            result = result == cells ? copy(cells, rows) : result;
+            result = result == cells ? cells.copyNumbers(rows) : result;
             set(result, row, value);
           }
         }
@@ -163,18 +162,6 @@ public final class Moves {
         new Decimal(
             exact.setScale(scale, RoundingMode.HALF_EVEN).unscaledValue().longValueExact(), scale);
     return Units.convert(value, COLUMNS.get(field.ordinal()).unit(), column.unit());
-  }
-
-  private static ColumnVector copy(ColumnVector cells, int rows) {
-    byte[] states = Arrays.copyOf(cells.states(), rows);
-    return cells instanceof ColumnVector.Decimals decimals
-        ? new ColumnVector.Decimals(
-            cells.column(), rows, states, Arrays.copyOf(decimals.unscaled(), rows))
-        : new ColumnVector.Floats(
-            cells.column(),
-            rows,
-            states,
-            Arrays.copyOf(((ColumnVector.Floats) cells).values(), rows));
   }
 
   private static void set(ColumnVector cells, int row, @Nullable Decimal value) {

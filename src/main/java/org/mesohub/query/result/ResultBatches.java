@@ -148,12 +148,7 @@ public final class ResultBatches {
               : rows.columns().get(positions[i]));
     }
     return new AnswerBatch(
-        new ObservationBatch(
-            rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), vectors),
-        batch.flags(),
-        batch.origins(),
-        batch.origin(),
-        batch.sources());
+        rows.withColumns(vectors), batch.flags(), batch.origins(), batch.origin(), batch.sources());
   }
 
   private static boolean isSame(int[] positions, int columns) {

@@ -83,7 +83,7 @@ public final class ValueChecks {
     for (int row = 0;
         range != null && (row = nextDoubtful(cells, range, row, rows)) < rows;
         row++) {
-      if (cells.isPresent(row) && !range.contains(value(cells, row))) {
+      if (cells.isPresent(row) && !range.contains(cells.doubleAt(row))) {
         failures = failures == null ? new byte[rows] : failures;
         failures[row] = OUT_OF_RANGE;
       }
@@ -132,12 +132,6 @@ public final class ValueChecks {
       }
     }
     return rows;
-  }
-
-  private static double value(ColumnVector cells, int row) {
-    return cells instanceof ColumnVector.Decimals decimals
-        ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
-        : ((ColumnVector.Floats) cells).values()[row];
   }
 
   /** Adds the flags of people to the failures of some values. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
@@ -144,14 +145,6 @@ public final class ChunkWriter {
     return new RowKey(stations.get(station[row]), timeMicros[row]);
   }
 
-  private int[] allRows() {
-    var all = new int[rows];
-    for (int i = 0; i < rows; i++) {
-      all[i] = i;
-    }
-    return all;
-  }
-
   private boolean hasSingleVersions() {
     boolean single = true;
     for (int i = 1; i < rows; i++) {
@@ -168,7 +161,7 @@ public final class ChunkWriter {
     var lanes = new HeaderSections();
     var parts = new ChunkParts(keys.blocks(), rows * 12);
     var bounds = new ChunkParts(keys.blocks(), 1024);
-    int[] allRows = allRows();
+    int[] allRows = IntStream.range(0, rows).toArray();
     lanes.meta.varint(origins.size());
     origins.forEach(o -> HeaderTextCodec.write(lanes.meta, o));
     blocks.forEach(b -> b.write(lanes.meta));

@@ -96,16 +96,17 @@ public final class ColumnMatcher {
       if (stateIn < 0 || state < 0) {
         return stateIn == CellState.MISSING && state == CellState.MISSING;
       }
-      boolean isTraceIn = Trace.is(in.column(), value(in, inRow));
-      boolean isTrace = Trace.is(vector.column(), value(vector, row));
+      boolean isTraceIn = Trace.is(in.column(), in.doubleAt(inRow));
+      boolean isTrace = Trace.is(vector.column(), vector.doubleAt(row));
       if (isTraceIn || isTrace) {
         return isTraceIn == isTrace;
       }
       if (conversion.apply(0.0) == 0 && (isPlainZero(in, inRow) || isPlainZero(vector, row))) {
-        return value(in, inRow) == value(vector, row);
+        return in.doubleAt(inRow) == vector.doubleAt(row);
       }
       double step = Math.max(step(in, inRow), factor * step(vector, row));
-      return Math.abs(value(in, inRow) - conversion.apply(value(vector, row))) <= step * TOLERANCE;
+      return Math.abs(in.doubleAt(inRow) - conversion.apply(vector.doubleAt(row)))
+          <= step * TOLERANCE;
     }
 
     /** No rain is spelled 0 by who tells hundredths of an inch of others: half an inch is more. */
@@ -113,12 +114,6 @@ public final class ColumnMatcher {
       return vector instanceof ColumnVector.Decimals decimals
           && decimals.unscaled()[row] == 0
           && CellState.scale(decimals.states()[row]) == 0;
-    }
-
-    private static double value(ColumnVector vector, int row) {
-      return vector instanceof ColumnVector.Decimals decimals
-          ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
-          : ((ColumnVector.Floats) vector).values()[row];
     }
 
     /** What the last digit of a value stands for. */

@@ -125,8 +125,7 @@ public final class Revision {
     }
     columns.replaceAll(this::edited);
     columns.sort(Comparator.comparing(ColumnVector::column));
-    return new ObservationBatch(
-        rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns);
+    return rows.withColumns(columns);
   }
 
   private ColumnVector edited(ColumnVector cells) {

@@ -89,8 +89,7 @@ final class LoneExtremes {
       vectors.set(move.from, without(cells, batch.rows(), stays.negate()));
       vectors.add(without(cells, batch.rows(), stays));
     }
-    return new ObservationBatch(
-        batch.rows(), batch.stations(), batch.station(), batch.timeMicros(), vectors);
+    return batch.withColumns(vectors);
   }
 
   private static ColumnVector without(ColumnVector cells, int rows, IntPredicate absent) {

@@ -106,14 +106,7 @@ final class QuantityCells {
 
   private ColumnVector.Decimals convert(String unit) {
     Column like = column();
-    var target =
-        new Column(
-            like.variable(),
-            like.level(),
-            like.sensor(),
-            like.intervalSeconds(),
-            unit,
-            ValueKind.DECIMAL);
+    var target = like.withUnit(unit).withKind(ValueKind.DECIMAL);
     Channels channel =
         channels.computeIfAbsent(unit, absent -> new Channels(header, List.of(target)));
     return (ColumnVector.Decimals) channel.apply(batch).columns().get(0);

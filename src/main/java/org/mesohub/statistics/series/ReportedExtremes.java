@@ -43,15 +43,7 @@ final class ReportedExtremes {
     List<String> variables = request.extremes(subject);
     return header.stream()
         .filter(column -> variables.contains(column.variable()))
-        .map(
-            column ->
-                new Column(
-                    subject.variable(),
-                    column.level(),
-                    column.sensor(),
-                    column.intervalSeconds(),
-                    column.unit(),
-                    column.kind()))
+        .map(column -> column.withVariable(subject.variable()))
         .filter(ReportedExtremes::holdsMeans)
         .toList();
   }

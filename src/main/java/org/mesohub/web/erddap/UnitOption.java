@@ -32,14 +32,7 @@ final class UnitOption {
       return column;
     }
     String unit = choice.unit(Derived.unitVariable(from.variable()), from.unit());
-    var to =
-        new Column(
-            from.variable(),
-            from.level(),
-            from.sensor(),
-            from.intervalSeconds(),
-            unit,
-            from.kind());
+    var to = from.withUnit(unit);
     return to.equals(from) ? column : TableColumns.of(to, column.mixed()).withName(column.name());
   }
 }

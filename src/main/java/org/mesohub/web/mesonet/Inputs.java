@@ -159,13 +159,7 @@ final class Inputs {
   }
 
   private static Column decimal(Column like, String unit) {
-    return new Column(
-        like.variable(),
-        like.level(),
-        like.sensor(),
-        like.intervalSeconds(),
-        unit,
-        ValueKind.DECIMAL);
+    return like.withUnit(unit).withKind(ValueKind.DECIMAL);
   }
 
   /** Those of the product, those of derived variables, then the dates of a daily table. */
@@ -185,7 +179,7 @@ final class Inputs {
     }
     var columns = new ArrayList<>(rows.columns());
     columns.add(new ColumnVector.Decimals(ARRIVAL, micros.length, states, micros));
-    return with(rows, columns);
+    return rows.withColumns(columns);
   }
 
   /** Fills in the inputs that are more than a conversion of the rows that were read. */
@@ -205,12 +199,7 @@ final class Inputs {
     } else if (kind == Kind.ARRIVAL) {
       columns.set(first, read.columns().get(read.columns().size() - 1));
     }
-    return with(cells, columns);
-  }
-
-  private static ObservationBatch with(ObservationBatch rows, List<ColumnVector> columns) {
-    return new ObservationBatch(
-        rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns);
+    return cells.withColumns(columns);
   }
 
   /** Gives the rows that were added to a series the rules of their gauge. */

@@ -138,7 +138,7 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
           byName
               .computeIfAbsent(
                   fits ? name : name + "_in_" + unitName(own), any -> new ArrayList<>())
-              .add(fits ? inUnit(own, usual.unit()) : own);
+              .add(fits ? own.withUnit(usual.unit()) : own);
         }
       }
     }
@@ -156,17 +156,7 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
   /** What the API means by a name, which files may give to variables of their own. */
   private static Optional<Column> usual(String name, MesonetUnits units) {
     return VariableDictionary.named(SOURCE, name)
-        .map(named -> inUnit(named.column(), units.of(named.variable())));
-  }
-
-  private static Column inUnit(Column column, String unit) {
-    return new Column(
-        column.variable(),
-        column.level(),
-        column.sensor(),
-        column.intervalSeconds(),
-        unit,
-        column.kind());
+        .map(named -> named.column().withUnit(units.of(named.variable())));
   }
 
   private static String unitName(Column column) {

@@ -18,11 +18,11 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Selection;
 import org.mesohub.statistics.Aggregation;
+import org.mesohub.statistics.HeapWorkspace;
 import org.mesohub.statistics.PeriodAnchor;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
-import org.mesohub.statistics.Workspace;
 import org.mesohub.web.Site;
 import org.mesohub.web.table.Cells;
 
@@ -40,30 +40,6 @@ final class SeriesStatistics {
       int index = names.indexOf(statistic);
       return index < 0 ? Double.NaN : row.values()[index];
     }
-  }
-
-  /** Never spills: there are no more periods than rows, whose memory is already charged. */
-  private static final class InMemory implements Workspace {
-    @Override
-    public long bufferBytes() {
-      return Long.MAX_VALUE;
-    }
-
-    @Override
-    public void hold(long bytes) {}
-
-    @Override
-    public void append(byte[] bytes) {
-      throw new IllegalStateException("an unbounded buffer spilled");
-    }
-
-    @Override
-    public byte[] read(long offset, int count) {
-      throw new IllegalStateException("nothing was spilled");
-    }
-
-    @Override
-    public void close() {}
   }
 
   private SeriesStatistics() {}
@@ -98,9 +74,7 @@ final class SeriesStatistics {
       vectors.addAll(extremes(series.inputs(), own, intervals[0], checks));
     }
     if (!vectors.isEmpty()) {
-      column =
-          new Column(
-              own.variable(), own.level(), own.sensor(), intervals[0], own.unit(), own.kind());
+      column = own.withInterval(intervals[0]);
     }
     if (Compass.isDirection(own)) {
       options.statistics = OF_DIRECTIONS;
@@ -139,7 +113,7 @@ final class SeriesStatistics {
     }
     boolean known = VariableDictionary.variable(own.variable()).isPresent();
     String variable = known ? own.variable() : "wind_from_direction";
-    return new Column(variable, own.level(), own.sensor(), intervalSeconds, own.unit(), own.kind());
+    return own.withVariable(variable).withInterval(intervalSeconds);
   }
 
   /**
@@ -190,7 +164,7 @@ final class SeriesStatistics {
     List<Column> header = rows.columns().stream().map(ColumnVector::column).toList();
     var aggregation =
         new Aggregation(
-            new StatisticsRequest(options, nowMicros), header, List.of(), new InMemory());
+            new StatisticsRequest(options, nowMicros), header, List.of(), new HeapWorkspace());
     aggregation.add(rows);
     return aggregation.next(Integer.MAX_VALUE).stream()
         .map(row -> new Period(options.statistics, row))

@@ -98,15 +98,7 @@ public final class Field {
     return VariableDictionary.variable(Derived.unitVariable(target.variable()))
         .map(variable -> Quantities.unit(variable, request.units()))
         .filter(unit -> Units.convertible(target.unit(), unit))
-        .map(
-            unit ->
-                new Column(
-                    target.variable(),
-                    target.level(),
-                    target.sensor(),
-                    target.intervalSeconds(),
-                    unit,
-                    target.kind()))
+        .map(unit -> target.withUnit(unit))
         .orElse(target);
   }
 

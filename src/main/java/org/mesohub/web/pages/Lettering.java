@@ -6,12 +6,6 @@ import java.awt.font.FontRenderContext;
 import java.awt.font.TextLayout;
 import java.awt.geom.AffineTransform;
 import java.awt.geom.Path2D;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Resources;
 
 /**
  * Text on pictures, drawn from outlines of characters: servers have no fonts as a rule, and Java
@@ -46,18 +41,9 @@ final class Lettering {
 
   private static Map<String, String[]> read() {
     Map<String, String[]> glyphs = new HashMap<>();
-    try (InputStream in = Lettering.class.getResourceAsStream("glyphs.tsv")) {
-      if (in == null) {
-        throw new IllegalStateException("glyphs.tsv is not in the jar");
-      }
-      var lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        String[] cells = line.split("\t", -1);
-        glyphs.put(cells[0] + cells[1], new String[] {cells[2], cells[3]});
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Resources.lines(Lettering.class, "glyphs.tsv")
+        .map(line -> line.split("\t", -1))
+        .forEach(cells -> glyphs.put(cells[0] + cells[1], new String[] {cells[2], cells[3]}));
     return Map.copyOf(glyphs);
   }
 

@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.RejectReporter;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
@@ -177,7 +176,7 @@ public final class CfColumns {
                             units.isEmpty()
                                 ? Optional.of(code)
                                 : UnitNames.code(units, code.unit())
-                                    .map(unit -> TableCellParser.withUnit(code, unit))));
+                                    .map(unit -> code.withUnit(unit))));
   }
 
   /** The dictionary's column before method, unit and coordinates apply; null if there is none. */
@@ -332,8 +331,8 @@ public final class CfColumns {
       int shift = step;
       List<Column> keys =
           stored.stream()
-              .map(one -> ColumnNames.withSensor(one, one.sensor() + shift))
-              .map(one -> TableCellParser.withUnit(one, ""))
+              .map(one -> one.withSensor(one.sensor() + shift))
+              .map(one -> one.withUnit(""))
               .toList();
       String rival = keys.stream().map(taken::get).filter(Objects::nonNull).findAny().orElse(null);
       if (rival == null) {
@@ -346,7 +345,7 @@ public final class CfColumns {
             "is described like %s, so it is stored as a further sensor; if it is something else, use a --mapping"
                 .formatted(RejectReporter.quote(first)));
         return new CfColumn(
-            ColumnNames.withSensor(base, base.sensor() + shift),
+            base.withSensor(base.sensor() + shift),
             column.conversion(),
             column.hasLevel(),
             column.spansBounds());

@@ -1,15 +1,11 @@
 package org.mesohub.format.source.bufr;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
+import org.mesohub.Resources;
 
 /**
  * WMO's tables B and D by master table version. A descriptor is written as the decimal number
@@ -55,14 +51,7 @@ final class Tables {
 
   private static Map<Integer, List<Entry>> load() {
     var entries = new HashMap<Integer, List<Entry>>();
-    try (InputStream in = Objects.requireNonNull(Tables.class.getResourceAsStream("tables.txt"))) {
-      new String(in.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .forEach(line -> add(entries, line.split(" ", -1)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Resources.lines(Tables.class, "tables.txt").forEach(line -> add(entries, line.split(" ", -1)));
     return entries;
   }
 

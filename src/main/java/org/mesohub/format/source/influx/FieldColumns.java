@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.RejectReporter;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
@@ -170,6 +169,6 @@ final class FieldColumns {
 
   /** A column without its unit: values of one quantity replace each other in any unit. */
   static Column quantity(Column column) {
-    return TableCellParser.withUnit(column, "");
+    return column.withUnit("");
   }
 }

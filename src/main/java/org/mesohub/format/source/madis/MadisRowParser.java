@@ -168,14 +168,7 @@ final class MadisRowParser {
 
   /** The dictionary's column in the file's unit. An unknown unit is kept as it is written. */
   private Column column(String name, Column usual, int sensor, String units) {
-    var column =
-        new Column(
-            usual.variable(),
-            usual.level(),
-            usual.sensor() + sensor,
-            usual.intervalSeconds(),
-            usual.unit(),
-            usual.kind());
+    var column = usual.withSensor(usual.sensor() + sensor);
     if (units.isEmpty() || usual.unit().isEmpty()) {
       return column; // the format defines the unit, or the values are codes
     }
@@ -183,7 +176,7 @@ final class MadisRowParser {
         Units.code(units)
             .or(() -> Units.code(units.replaceFirst("s$", "")))
             .orElse(units.substring(0, Math.min(units.length(), UNIT_CHARS_MAX)));
-    Column stated = TableCellParser.withUnit(column, unit);
+    Column stated = column.withUnit(unit);
     if (!Units.convertible(usual.unit(), unit)) {
       sink.warn(
           "%s is not a known unit of %s: its values are stored with that unit, and are not converted or compared"

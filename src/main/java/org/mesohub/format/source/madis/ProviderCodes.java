@@ -121,7 +121,6 @@ enum ProviderCodes {
   }
 
   private static Column with(Column plain, String variable, int intervalSeconds) {
-    return new Column(
-        variable, plain.level(), plain.sensor(), intervalSeconds, plain.unit(), plain.kind());
+    return plain.withVariable(variable).withInterval(intervalSeconds);
   }
 }

@@ -102,7 +102,7 @@ public final class MesoWestDatReader extends TableReader {
     columns = new TableCellParser.@Nullable Cell[FIRST_VARIABLE + names.length];
     columns[1] = cells.cell("latitude", column("SLAT"));
     columns[2] = cells.cell("longitude", column("SLON"));
-    columns[3] = cells.cell("elevation", TableCellParser.withUnit(column("SELV"), "[ft_i]"));
+    columns[3] = cells.cell("elevation", column("SELV").withUnit("[ft_i]"));
     for (int i = 0; i < names.length; i++) {
       String name = names[i].strip();
       if (!name.isEmpty()) {

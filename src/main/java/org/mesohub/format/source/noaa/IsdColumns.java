@@ -10,7 +10,6 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Trace;
@@ -111,7 +110,7 @@ public final class IsdColumns {
     int type = ReportKind.index(table);
     // A report may have its layers twice; the summation is then the copy.
     int discrete = name.startsWith("GD") ? table.indexOf("GA1") : -1;
-    Column dailySnow = ColumnNames.withInterval(SNOW, NoaaColumns.DAY);
+    Column dailySnow = SNOW.withInterval(NoaaColumns.DAY);
     return new Decoder(
         group.columns,
         hasPeriods,
@@ -255,7 +254,7 @@ public final class IsdColumns {
       out.count("values of " + column.variable() + " state no period, and have no interval");
       return column;
     }
-    return ColumnNames.withInterval(column, (int) count.unscaled() * seconds);
+    return column.withInterval((int) count.unscaled() * seconds);
   }
 
   private static Group layer(String shape, int layer, boolean isSummation) {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.observation.Column;
@@ -145,8 +144,8 @@ public final class LcdColumns {
     if (english == null || version == LcdVersion.METRIC) {
       return metric;
     }
-    return TableCellParser.withUnit(
-        metric, version == LcdVersion.ENGLISH ? english : HeadingVocabulary.UNKNOWN_UNIT);
+    return metric.withUnit(
+        version == LcdVersion.ENGLISH ? english : HeadingVocabulary.UNKNOWN_UNIT);
   }
 
   private static String bare(String cell) {

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.observation.Column;
@@ -113,7 +112,7 @@ public final class NdbcColumns {
   private static Column inStatedUnit(Table table, int index, Column usual) {
     return UnitNames.code(table.unit(index), usual.unit())
         .filter(unit -> Units.convertible(unit, usual.unit()))
-        .map(unit -> TableCellParser.withUnit(usual, unit))
+        .map(unit -> usual.withUnit(unit))
         .orElseThrow(
             () ->
                 new FormatException(

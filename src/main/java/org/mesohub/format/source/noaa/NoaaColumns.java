@@ -3,7 +3,6 @@ package org.mesohub.format.source.noaa;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ValueKind;
@@ -40,11 +39,11 @@ final class NoaaColumns {
   }
 
   static Column cover(int layer) {
-    return ColumnNames.withSensor(text("sky_cover_text"), layer);
+    return text("sky_cover_text").withSensor(layer);
   }
 
   static Column base(int layer, String unit) {
-    return ColumnNames.withSensor(Column.decimal(VariableDictionary.CLOUD_BASE, 0, unit), layer);
+    return Column.decimal(VariableDictionary.CLOUD_BASE, 0, unit).withSensor(layer);
   }
 
   /** METAR's word for a coverage code of ISD; empty for a partial obscuration or a missing code. */

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Trace;
 
@@ -82,7 +81,7 @@ public final class SynopReport {
     var all = new HashSet<Column>();
     Stream.of(Quantity.values()).forEach(quantity -> all.add(quantity.column()));
     Quantity.POSITION.forEach(position -> all.remove(position.column()));
-    all.add(TableCellParser.withUnit(Quantity.SPEED.column(), KNOTS));
+    all.add(Quantity.SPEED.column().withUnit(KNOTS));
     all.add(Quantity.PRESSURE_CHARACTER.column(3 * HOUR));
     for (int hours : PRECIPITATION_HOURS) {
       Stream.of(
@@ -97,7 +96,7 @@ public final class SynopReport {
     }
     IntStream.concat(IntStream.of(GUST_SECONDS), IntStream.rangeClosed(1, 60).map(tt -> tt * 360))
         .mapToObj(Quantity.GUST::column)
-        .forEach(gust -> all.addAll(List.of(gust, TableCellParser.withUnit(gust, KNOTS))));
+        .forEach(gust -> all.addAll(List.of(gust, gust.withUnit(KNOTS))));
     for (int layer = 0; layer < Quantity.LAYERS_MAX; layer++) {
       all.add(Quantity.CLOUD_BASE.column("", layer, 0));
     }
@@ -224,7 +223,7 @@ public final class SynopReport {
     }
     switch (windIndicator) {
       case 0, 1 -> put(column, speed, 0);
-      case 3, 4 -> put(TableCellParser.withUnit(column, KNOTS), speed, 0);
+      case 3, 4 -> put(column.withUnit(KNOTS), speed, 0);
       default -> {
         if (speed >= 0) {
           problems.add(

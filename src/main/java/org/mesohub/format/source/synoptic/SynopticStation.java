@@ -512,20 +512,13 @@ final class SynopticStation {
     if (stated == null) {
       return null;
     }
-    var column =
-        new Column(
-            stated.variable(),
-            stated.level(),
-            sensor,
-            stated.intervalSeconds(),
-            stated.unit(),
-            stated.kind());
+    var column = stated.withSensor(sensor);
     String usual = TableCellParser.column(SOURCE, variable, "", otherKind).unit();
     if (!usual.isEmpty() && !Units.convertible(usual, column.unit())) {
       sink.warn(
           "%s is not a known unit of %s: its values are stored with that unit, and are not converted or compared"
               .formatted(RejectReporter.quote(column.unit()), variable));
-      sink.moved(TableCellParser.withUnit(column, usual), column);
+      sink.moved(column.withUnit(usual), column);
     }
     return column;
   }

@@ -96,8 +96,7 @@ record SynopticUnits(Map<String, String> byVariable, @Nullable SynopticUnits out
       return FIXED.contains(usual.unit()) || variable.equals("elevation") ? usual : null;
     }
     String code = SPELLINGS.get(variable + " " + unit.toLowerCase(Locale.ROOT));
-    return TableCellParser.withUnit(
-        usual,
+    return usual.withUnit(
         code != null
             ? code
             : Units.code(unit).orElse(unit.substring(0, Math.min(unit.length(), UNIT_CHARS_MAX))));

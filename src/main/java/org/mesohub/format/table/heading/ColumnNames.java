@@ -66,8 +66,7 @@ public final class ColumnNames {
             .or(() -> Units.code(column.unit()).map(known -> column.unit()))
             .or(() -> UnitNames.code(column.unit()))
             .orElse(column.unit());
-    return new Column(
-        id, column.level(), column.sensor(), column.intervalSeconds(), unit, column.kind());
+    return column.withVariable(id).withUnit(unit);
   }
 
   /**
@@ -170,21 +169,6 @@ public final class ColumnNames {
     return isCanonical
         ? new Column(name.group(1), "", 0, seconds, custom.unit(), custom.kind())
         : custom;
-  }
-
-  public static Column withInterval(Column column, int seconds) {
-    return new Column(
-        column.variable(), column.level(), column.sensor(), seconds, column.unit(), column.kind());
-  }
-
-  public static Column withSensor(Column column, int sensor) {
-    return new Column(
-        column.variable(),
-        column.level(),
-        sensor,
-        column.intervalSeconds(),
-        column.unit(),
-        column.kind());
   }
 
   /** A column as a mapping names it: always the long label, even for MesoWest's columns. */

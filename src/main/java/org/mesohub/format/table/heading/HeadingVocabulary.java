@@ -1,17 +1,13 @@
 package org.mesohub.format.table.heading;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.mesohub.Resources;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.ValueKind;
@@ -45,22 +41,16 @@ public final class HeadingVocabulary {
   private HeadingVocabulary() {}
 
   static List<Entry> load(String resource) {
-    try (InputStream in = HeadingVocabulary.class.getResourceAsStream(resource)) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .map(line -> line.split("\t", -1))
-          .map(
-              fields ->
-                  new Entry(
-                      fields[0],
-                      VariableDictionary.variable(fields[0]).orElseThrow().unit(),
-                      fields[1].equals("-") ? UNKNOWN_UNIT : fields[1],
-                      Pattern.compile(CustomNames.withoutAccents(fields[2]))))
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.lines(HeadingVocabulary.class, resource)
+        .map(line -> line.split("\t", -1))
+        .map(
+            fields ->
+                new Entry(
+                    fields[0],
+                    VariableDictionary.variable(fields[0]).orElseThrow().unit(),
+                    fields[1].equals("-") ? UNKNOWN_UNIT : fields[1],
+                    Pattern.compile(CustomNames.withoutAccents(fields[2]))))
+        .toList();
   }
 
   /**

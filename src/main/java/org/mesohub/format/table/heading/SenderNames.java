@@ -1,9 +1,5 @@
 package org.mesohub.format.table.heading;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.mesohub.Resources;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 
@@ -79,19 +76,13 @@ public final class SenderNames {
   private SenderNames() {}
 
   private static Map<String, List<Rule>> load() {
-    try (InputStream in = SenderNames.class.getResourceAsStream("senders.tsv")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-          .map(line -> line.split("\t", -1))
-          .collect(
-              Collectors.groupingBy(
-                  fields -> fields[0],
-                  Collectors.mapping(
-                      fields -> new Rule(fields[1], fields[2]), Collectors.toUnmodifiableList())));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.lines(SenderNames.class, "senders.tsv")
+        .map(line -> line.split("\t", -1))
+        .collect(
+            Collectors.groupingBy(
+                fields -> fields[0],
+                Collectors.mapping(
+                    fields -> new Rule(fields[1], fields[2]), Collectors.toUnmodifiableList())));
   }
 
   /** A sender's rules in order of precedence; none for an unknown sender. */

@@ -3,7 +3,6 @@ package org.mesohub.format.table.layout.columns;
 import java.util.Optional;
 import java.util.Set;
 import org.mesohub.format.MappedVariables;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
@@ -73,8 +72,7 @@ public record ColumnGuess(Column column, Basis basis) {
         .filter(column -> ColumnNames.isDistinctCode(heading.name()))
         .flatMap(
             column ->
-                UnitNames.code(heading.unit(), column.unit())
-                    .map(unit -> TableCellParser.withUnit(column, unit)));
+                UnitNames.code(heading.unit(), column.unit()).map(unit -> column.withUnit(unit)));
   }
 
   /** Keeps the heading's own name, unless that is a variable in a unit that it cannot have. */
@@ -106,12 +104,6 @@ public record ColumnGuess(Column column, Basis basis) {
 
   /** The same column for values of a kind; text has no unit. */
   public static Column ofKind(Column column, ValueKind kind) {
-    return new Column(
-        column.variable(),
-        column.level(),
-        column.sensor(),
-        column.intervalSeconds(),
-        kind == ValueKind.TEXT ? "" : column.unit(),
-        kind);
+    return column.withUnit(kind == ValueKind.TEXT ? "" : column.unit()).withKind(kind);
   }
 }

@@ -81,8 +81,8 @@ public final class LongField implements FieldReader {
       // One name in two units is one sensor; two names of one quantity are two.
       Column wanted = column;
       column =
-          ColumnNames.withSensor(
-              column, sensors.computeIfAbsent(name, any -> numbers.distinct(wanted).sensor()));
+          column.withSensor(
+              sensors.computeIfAbsent(name, any -> numbers.distinct(wanted).sensor()));
       table.context().sink().note("'%s' is %s".formatted(name, ColumnNames.describe(column)));
       known = field.apply(name, column);
       fields.put(key, known);

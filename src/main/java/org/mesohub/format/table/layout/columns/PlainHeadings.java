@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.heading.Heading;
@@ -87,20 +86,13 @@ public final class PlainHeadings {
     Column column = guess.column();
     if (heading.text().equals("TA_F")
         && table.names().stream().anyMatch(FLUXNET.asMatchPredicate())) {
-      return guess.with(TableCellParser.withUnit(column, HeadingVocabulary.UNKNOWN_UNIT));
+      return guess.with(column.withUnit(HeadingVocabulary.UNKNOWN_UNIT));
     }
     if (isOtherStatistic(heading, column)) {
       return ColumnGuess.unknown(heading);
     }
     if (column.variable().equals(GUST) && isMaximumWind(heading) && hasGusts()) {
-      return guess.with(
-          new Column(
-              "wind_speed_maximum",
-              column.level(),
-              column.sensor(),
-              column.intervalSeconds(),
-              column.unit(),
-              column.kind()));
+      return guess.with(column.withVariable("wind_speed_maximum"));
     }
     return guess;
   }

@@ -195,7 +195,7 @@ public enum RowPeriod {
 
   /** The inverse of {@link #applied}, for a mapping that leaves the period to detection. */
   public Column removed(Column column) {
-    Column without = ColumnNames.withInterval(column, 0);
+    Column without = column.withInterval(0);
     return applied(without).equals(column) ? without : column;
   }
 
@@ -206,6 +206,6 @@ public enum RowPeriod {
             || column.intervalSeconds() > 0
             || column.kind() == ValueKind.TEXT
             || POSITION.contains(column.variable());
-    return keeps ? column : ColumnNames.withInterval(column, seconds);
+    return keeps ? column : column.withInterval(seconds);
   }
 }

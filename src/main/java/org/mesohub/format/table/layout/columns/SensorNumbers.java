@@ -4,8 +4,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.mesohub.format.read.TableCellParser;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.Column;
 
 /** Keeps the columns of a table apart: a second one of the same quantity is a further sensor. */
@@ -17,12 +15,12 @@ public final class SensorNumbers {
 
   /** The column, or its next free sensor. */
   public Column distinct(Column column) {
-    Column quantity = TableCellParser.withUnit(column, "");
+    Column quantity = column.withUnit("");
     int sensor = last.getOrDefault(quantity, column.sensor());
-    while (!taken.add(ColumnNames.withSensor(quantity, sensor))) {
+    while (!taken.add(quantity.withSensor(sensor))) {
       sensor++;
     }
     last.put(quantity, sensor);
-    return ColumnNames.withSensor(column, sensor);
+    return column.withSensor(sensor);
   }
 }

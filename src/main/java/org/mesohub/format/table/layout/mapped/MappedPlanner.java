@@ -27,7 +27,6 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.MappedVariables;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.CellWriter;
 import org.mesohub.format.table.FieldReader;
@@ -483,8 +482,9 @@ public final class MappedPlanner {
           && Glob.matchesAny(mapping.source().kept(), table.name(i))) {
         Column own =
             sensors.distinct(
-                ColumnNames.withInterval(
-                    ColumnGuess.unknown(table.heading(i)).column(), mapping.timing().seconds()));
+                ColumnGuess.unknown(table.heading(i))
+                    .column()
+                    .withInterval(mapping.timing().seconds()));
         mapped.add(use(i));
         report.column(i, own);
         context.numbers().observe(table.values(i));
@@ -515,7 +515,7 @@ public final class MappedPlanner {
                 && column.intervalSeconds() == 0
                 && PLACES.values().stream()
                     .noneMatch(one -> one.variable().equals(column.variable())));
-    return isPeriodic ? ColumnNames.withInterval(column, interval) : column;
+    return isPeriodic ? column.withInterval(interval) : column;
   }
 
   private FieldReader value(int index, String reference, Column column) {
@@ -528,7 +528,7 @@ public final class MappedPlanner {
             mapping.timing().isDaily(),
             index(hours),
             index,
-            seconds -> field(index, reference, ColumnNames.withInterval(column, seconds)));
+            seconds -> field(index, reference, column.withInterval(seconds)));
   }
 
   private void checkColumnSettings(List<Integer> mapped) {
@@ -790,7 +790,7 @@ public final class MappedPlanner {
               "the unit '%s' of %s is unknown, so the mapping's %s is used"
                   .formatted(name.unit(), name.text(), mapped.unit()));
     }
-    return unit.map(code -> TableCellParser.withUnit(mapped, code)).orElse(mapped);
+    return unit.map(code -> mapped.withUnit(code)).orElse(mapped);
   }
 
   private TableSection stationList() {

@@ -38,14 +38,7 @@ final class AliasColumns {
       return PlainNames.plain(column);
     }
     Column plain =
-        PlainNames.plain(
-            new Column(
-                flagged,
-                column.level(),
-                column.sensor(),
-                column.intervalSeconds(),
-                "",
-                ValueKind.DECIMAL));
+        PlainNames.plain(column.withVariable(flagged).withUnit("").withKind(ValueKind.DECIMAL));
     return plain == null ? null : VariableDictionary.flags(plain);
   }
 

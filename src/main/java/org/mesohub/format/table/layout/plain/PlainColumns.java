@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
@@ -201,9 +200,7 @@ final class PlainColumns {
       ColumnGuess detected = Objects.requireNonNull(guesses.get(index));
       ColumnGuess stated = inPeriod(new ColumnGuess(target, Basis.NAME));
       // The basis decides how cells are read, which a repetition must not change.
-      if (detected
-          .column()
-          .equals(ColumnNames.withSensor(stated.column(), detected.column().sensor()))) {
+      if (detected.column().equals(stated.column().withSensor(detected.column().sensor()))) {
         confirmed.add(index);
         stated = detected.with(stated.column());
       }
@@ -413,7 +410,7 @@ final class PlainColumns {
     if (guess.lacksUnit()) {
       String unit = unitInCells(guess.column(), values);
       if (unit != null) {
-        return guess.with(TableCellParser.withUnit(guess.column(), unit));
+        return guess.with(guess.column().withUnit(unit));
       }
       // "Wind" with N and SW, or "Rain" with yes and no, is not the number that its name suggests.
       boolean isText =
@@ -432,7 +429,7 @@ final class PlainColumns {
             && values.stream()
                 .noneMatch(cell -> cell.matches("([2-9]|[1-9][0-9]{1,2})([.,][0-9]*)?"));
     return mayBeFraction
-        ? guess.with(TableCellParser.withUnit(guess.column(), HeadingVocabulary.UNKNOWN_UNIT))
+        ? guess.with(guess.column().withUnit(HeadingVocabulary.UNKNOWN_UNIT))
         : guess;
   }
 
@@ -532,7 +529,7 @@ final class PlainColumns {
   private Column ownColumn(Column column, ValueKind kind) {
     boolean isTimeless =
         kind == ValueKind.TEXT && period != RowPeriod.INSTANT && !FlagFields.holdsFlags(column);
-    return ColumnGuess.ofKind(isTimeless ? ColumnNames.withInterval(column, 0) : column, kind);
+    return ColumnGuess.ofKind(isTimeless ? column.withInterval(0) : column, kind);
   }
 
   void draftColumn(ColumnGuess guess, String reference, String name) {

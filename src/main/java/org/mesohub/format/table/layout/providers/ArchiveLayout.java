@@ -109,15 +109,12 @@ abstract class ArchiveLayout implements TableLayout {
         List.of(decoder),
         column ->
             column.variable().equals(meant.variable()) && column.sensor() == meant.sensor()
-                ? new Column(
-                    mapped.variable(),
-                    mapped.level(),
-                    mapped.sensor(),
-                    decoder.hasPeriods() || column.intervalSeconds() != meant.intervalSeconds()
-                        ? column.intervalSeconds()
-                        : mapped.intervalSeconds(),
-                    unit,
-                    mapped.kind())
+                ? mapped
+                    .withInterval(
+                        decoder.hasPeriods() || column.intervalSeconds() != meant.intervalSeconds()
+                            ? column.intervalSeconds()
+                            : mapped.intervalSeconds())
+                    .withUnit(unit)
                 : null);
   }
 

@@ -67,7 +67,7 @@ public final class IemLayout implements TableLayout {
           "pres3", pressure(2));
 
   private static Column pressure(int sensor) {
-    return ColumnNames.withSensor(Column.decimal("surface_air_pressure", 0, "[in_i'Hg]"), sensor);
+    return Column.decimal("surface_air_pressure", 0, "[in_i'Hg]").withSensor(sensor);
   }
 
   @Override

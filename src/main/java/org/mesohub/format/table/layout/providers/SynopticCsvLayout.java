@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
@@ -114,11 +113,7 @@ public final class SynopticCsvLayout implements TableLayout {
         unit.ifPresent(
             code ->
                 fields.add(
-                    Fields.constant(
-                        table.context(),
-                        name,
-                        TableCellParser.withUnit(usual, code),
-                        fact.group(3))));
+                    Fields.constant(table.context(), name, usual.withUnit(code), fact.group(3))));
       }
     }
     return fields;
@@ -136,10 +131,7 @@ public final class SynopticCsvLayout implements TableLayout {
               ? Optional.of(usual.unit())
               : UnitNames.code(unit, usual.unit());
       if (code.isPresent()) {
-        return Fields.of(
-            table,
-            index,
-            ColumnNames.withSensor(TableCellParser.withUnit(usual, code.get()), sensor));
+        return Fields.of(table, index, usual.withUnit(code.get()).withSensor(sensor));
       }
       table
           .context()
@@ -149,11 +141,10 @@ public final class SynopticCsvLayout implements TableLayout {
                   .formatted(table.name(index), unit, usual.variable()));
     }
     Column custom =
-        ColumnNames.withSensor(
-            usual == null
+        (usual == null
                 ? ColumnNames.custom(name, unit, ValueKind.DECIMAL)
-                : ColumnGuess.unknown(Heading.of(name, unit)).column(),
-            sensor);
+                : ColumnGuess.unknown(Heading.of(name, unit)).column())
+            .withSensor(sensor);
     return Fields.inferred(
         table,
         index,
@@ -161,7 +152,7 @@ public final class SynopticCsvLayout implements TableLayout {
           boolean isText = unit.equalsIgnoreCase("text") || (unit.isEmpty() && usual == null);
           Column column = ColumnGuess.ofKind(custom, isText ? ValueKind.TEXT : kind);
           if (usual != null) {
-            table.context().sink().moved(ColumnNames.withSensor(usual, sensor), column);
+            table.context().sink().moved(usual.withSensor(sensor), column);
           }
           return Fields.of(table, index, column);
         });

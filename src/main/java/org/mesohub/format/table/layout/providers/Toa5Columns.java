@@ -17,7 +17,6 @@ import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.NumberSyntax;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.layout.columns.ColumnReport;
 import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
@@ -180,7 +179,7 @@ final class Toa5Columns {
   private Column former(int index) {
     Column former = LoggerColumns.former(table.name(index), table.unit(index));
     while (!formerColumns.add(former)) {
-      former = ColumnNames.withSensor(former, former.sensor() + 1);
+      former = former.withSensor(former.sensor() + 1);
     }
     return former;
   }
@@ -188,8 +187,7 @@ final class Toa5Columns {
   private FieldReader field(int index, Column meant, @Nullable Column former) {
     boolean takesInterval =
         LoggerColumns.isAggregate(processing(index)) && meant.intervalSeconds() == 0;
-    Column column =
-        sensors.distinct(takesInterval ? ColumnNames.withInterval(meant, intervalSeconds) : meant);
+    Column column = sensors.distinct(takesInterval ? meant.withInterval(intervalSeconds) : meant);
     report.column(index, column);
     if (column.variable().equals("wind_from_direction")
         && processing(index).equalsIgnoreCase("Avg")) {

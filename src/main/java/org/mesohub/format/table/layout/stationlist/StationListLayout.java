@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableLayout;
@@ -187,7 +186,7 @@ public final class StationListLayout implements TableLayout {
                     .formatted(table.name(index)));
         return;
       }
-      column = TableCellParser.withUnit(column, "m");
+      column = column.withUnit("m");
     }
     list.position(index, column);
     report.column(index, column);
