@@ -57,7 +57,7 @@ class ColumnBatchFuzz {
       var batch = Messages.parse(PutRequest.parser(), message).getBatch();
       var bytes = MessageBytes.of(batch.toByteArray());
       comesBack(BatchCodec.rows(WireBatch.of(bytes, columns.size()), columns), columns);
-      BatchCodec.answer(WireBatch.of(bytes, columns.size()), columns);
+      BatchCodec.decodeResult(WireBatch.of(bytes, columns.size()), columns);
     } catch (ApiException e) {
       if (e.reason() != ApiException.Reason.INVALID) {
         throw e;

@@ -14,7 +14,7 @@ public final class AtomicFile {
     DurableFile.write(file, content);
   }
 
-  /** Makes the names in a folder durable. */
+  /** Syncs a folder, so that its directory entries are durable. */
   public static void syncFolder(Path folder) throws IOException {
     DurableFile.syncFolder(folder);
   }

@@ -14,11 +14,13 @@ import org.mesohub.proto.internal.v1.Entry;
  * @param history the entries that produced the state
  */
 public record CatalogueImage(LogHistory history, CatalogueState state) {
-  /** Before the first entry. */
+  /** The image of a log without entries. */
   public static final CatalogueImage EMPTY =
       new CatalogueImage(LogHistory.EMPTY, CatalogueState.empty(""));
 
-  /** A catalogue snapshot, followed by the history in a field that older releases skip. */
+  /**
+   * Serializes the catalogue snapshot, followed by the history in a field that older releases skip.
+   */
   public ByteString encode() {
     return Snapshots.pieces(state).concat(history.toProto().toByteString());
   }
@@ -28,7 +30,7 @@ public record CatalogueImage(LogHistory history, CatalogueState state) {
     return new CatalogueImage(LogHistory.parse(bytes), Snapshots.decode(bytes));
   }
 
-  /** The image of a snapshot that records no history. */
+  /** Returns this state at a log position, for a snapshot that records no history. */
   CatalogueImage at(TermIndex position) {
     return new CatalogueImage(LogHistory.at(position.getTerm(), position.getIndex()), state);
   }

@@ -10,10 +10,12 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.Entry;
 
-/** The replicated catalogue: typed entries in, typed answers and pinned states out. */
+/**
+ * The replicated catalogue: submits typed entries and provides immutable snapshots of the state.
+ */
 public final class CatalogueLog {
-  /** Longest wait for an answer, milliseconds; the log's own deadline comes first. */
-  private static final long ANSWER_TIMEOUT_MS = 30_000;
+  /** Longest blocking wait for a result; the log's own deadline expires first. */
+  private static final long RESULT_TIMEOUT_MS = 30_000;
 
   private final ReplicatedLog log;
   private final CatalogueMachine machine;
@@ -23,21 +25,24 @@ public final class CatalogueLog {
     this.machine = machine;
   }
 
-  /** This node's state; includes everything that {@link #submit} has answered. */
+  /**
+   * Returns this node's state, which includes every entry for which {@link #submit} has succeeded.
+   */
   public CatalogueState state() {
     return machine.state();
   }
 
   /**
-   * The same without tokens, for those that hold it long: see {@link CatalogueState#withoutTokens}.
+   * Returns this node's state without idempotency tokens, for long-lived readers; see {@link
+   * CatalogueState#withoutTokens}.
    */
   public CatalogueState rows() {
     return machine.state().withoutTokens();
   }
 
   /**
-   * A state that includes everything acknowledged before the call, anywhere in the cluster. Fails
-   * as NOT_LEADER when it cannot be told in time whether this node still leads.
+   * Returns a state that includes everything acknowledged before the call, anywhere in the cluster.
+   * Fails with NOT_LEADER if leadership cannot be confirmed in time.
    */
   public Future<CatalogueState> linearizable() {
     return log.barrier()
@@ -47,7 +52,10 @@ public final class CatalogueLog {
         .map(ignored -> machine.state());
   }
 
-  /** Who asks changes nothing: where an entry may be applied late, only the office is in doubt. */
+  /**
+   * Maps INDETERMINATE to NOT_LEADER: a read barrier changes nothing, so only leadership is in
+   * doubt.
+   */
   private static LogException unconfirmed(LogException failure) {
     return failure.reason() == LogException.Reason.INDETERMINATE
         ? new LogException(
@@ -58,7 +66,7 @@ public final class CatalogueLog {
         : failure;
   }
 
-  /** Proposes an entry; failures as {@link ReplicatedLog#submit}, and TOO_LARGE. */
+  /** Proposes an entry. Fails with TOO_LARGE or any reason of {@link ReplicatedLog#submit}. */
   public Future<Applied> submit(Entry.Builder entry) {
     byte[] bytes = entry.setFormat(Catalogue.FORMAT).build().toByteArray();
     if (bytes.length > ReplicatedLog.ENTRY_BYTES_MAX) {
@@ -77,15 +85,14 @@ public final class CatalogueLog {
   }
 
   /**
-   * Proposes an entry and waits for its answer; for threads that may block. Whatever ends the wait
-   * before the log has answered is {@link LogException.Reason#INDETERMINATE}: the entry may be
-   * applied, now or later.
+   * Proposes an entry and blocks for its result. A timeout or interrupt fails with {@link
+   * LogException.Reason#INDETERMINATE}: the entry may be applied, now or later.
    */
   public Applied propose(Entry.Builder entry) {
     return await(submit(entry));
   }
 
-  /** {@link #linearizable} for threads that may block. */
+  /** Blocks for the result of {@link #linearizable}. */
   public CatalogueState confirmed() {
     try {
       return await(linearizable());
@@ -95,21 +102,21 @@ public final class CatalogueLog {
   }
 
   /**
-   * What {@link #propose} would answer to an entry that changes nothing, and so need not be
-   * written; fails as {@link #confirmed}.
+   * Evaluates an entry against the {@link #confirmed} state without appending it, for entries that
+   * change nothing. Blocks, and fails if leadership cannot be confirmed.
    */
   public Applied check(Entry.Builder entry) {
-    CatalogueState now = confirmed();
-    return Catalogue.apply(now, now.timeMicros(), entry.setFormat(Catalogue.FORMAT).build())
+    CatalogueState current = confirmed();
+    return Catalogue.apply(current, current.timeMicros(), entry.setFormat(Catalogue.FORMAT).build())
         .answer();
   }
 
-  private static <T> T await(Future<T> answer) {
+  private static <T> T await(Future<T> result) {
     try {
-      return answer
+      return result
           .toCompletionStage()
           .toCompletableFuture()
-          .get(ANSWER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+          .get(RESULT_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException failure) {
         throw failure;
@@ -119,7 +126,7 @@ public final class CatalogueLog {
       throw new LogException(
           LogException.Reason.INDETERMINATE,
           "the log did not respond within "
-              + ANSWER_TIMEOUT_MS
+              + RESULT_TIMEOUT_MS
               + " ms; the entry may be applied, now or later: repeat with the same token",
           e);
     } catch (InterruptedException e) {
@@ -136,9 +143,9 @@ public final class CatalogueLog {
     return log.status();
   }
 
-  private static Applied parse(byte[] answer) {
+  private static Applied parse(byte[] result) {
     try {
-      return Applied.parseFrom(answer);
+      return Applied.parseFrom(result);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("the catalogue's response is damaged", e);
     }

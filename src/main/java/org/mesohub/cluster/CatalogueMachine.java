@@ -7,10 +7,10 @@ import org.mesohub.catalog.Catalogue;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.placement.Roster;
 
-/** The catalogue as the log's state machine: entries in, the current state for everybody to pin. */
+/** The catalogue as the log's state machine: applies entries and publishes each immutable state. */
 public final class CatalogueMachine implements LogStateMachine {
-  /** With more inline chunks, an idle snapshot waits until compaction has moved them. */
-  private static final long INLINE_BYTES_SETTLED_MAX = 256 << 10;
+  /** Size of inline chunks above which an idle snapshot waits until compaction has moved them. */
+  private static final long IDLE_SNAPSHOT_INLINE_BYTES_MAX = 256 << 10;
 
   private volatile CatalogueState state = CatalogueState.empty("");
   private volatile Consumer<Roster> onRoster = roster -> {};
@@ -18,7 +18,7 @@ public final class CatalogueMachine implements LogStateMachine {
   private volatile CatalogueImage image = CatalogueImage.EMPTY;
   private volatile Observer observer = new Observer() {};
 
-  /** Hears what happens to the catalogue, on the thread that applies entries. */
+  /** Receives catalogue events on the thread that applies entries. */
   public interface Observer {
     /** The {@link #image} has changed; must not block. */
     default void advanced() {}
@@ -30,7 +30,7 @@ public final class CatalogueMachine implements LogStateMachine {
     default void overwritten(CatalogueImage lost) {}
   }
 
-  /** Names the one observer. */
+  /** Sets the observer, replacing the previous one. */
   public void observe(Observer next) {
     observer = next;
   }
@@ -50,12 +50,14 @@ public final class CatalogueMachine implements LogStateMachine {
     return state;
   }
 
-  /** Tells who the members are whenever that changes, on the thread that applies entries. */
+  /**
+   * Sets the listener for membership changes, which is called on the thread that applies entries.
+   */
   public void onRoster(Consumer<Roster> listener) {
     onRoster = listener;
   }
 
-  private void become(CatalogueState next) {
+  private void setState(CatalogueState next) {
     Roster before = state.roster();
     state = next;
     if (!next.roster().equals(before)) {
@@ -66,7 +68,7 @@ public final class CatalogueMachine implements LogStateMachine {
   @Override
   public byte[] apply(long index, long timeMicros, byte[] entry) {
     Catalogue.Transition transition = CatalogueImage.apply(state, index, timeMicros, entry);
-    become(transition.state());
+    setState(transition.state());
     return transition.answer().toByteArray();
   }
 
@@ -88,7 +90,7 @@ public final class CatalogueMachine implements LogStateMachine {
     if (next.history().conflictsWith(image.history())) {
       observer.overwritten(image);
     }
-    become(next.state());
+    setState(next.state());
     image = next;
   }
 
@@ -102,6 +104,6 @@ public final class CatalogueMachine implements LogStateMachine {
 
   @Override
   public boolean isAboutToShrink() {
-    return state().inline().bytes() > INLINE_BYTES_SETTLED_MAX;
+    return state().inline().bytes() > IDLE_SNAPSHOT_INLINE_BYTES_MAX;
   }
 }

@@ -1,9 +1,10 @@
 package org.mesohub.cluster;
 
 /**
- * Who leads, as a node has just learned it.
+ * A change of leader, as observed by one node.
  *
- * @param leaderId empty while nobody does
- * @param ready this node leads, and its state includes everything acknowledged before: it may write
+ * @param leaderId empty while no leader is known
+ * @param ready whether this node is the leader and has applied all acknowledged entries, so that it
+ *     may write
  */
 public record LeaderChange(String leaderId, boolean ready, long term) {}

@@ -23,7 +23,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
-/** Raft RPC of a node that is the only voter: there is nobody to call, and no port is opened. */
+/** The Raft transport of a standalone node, which has no peers and opens no port. */
 public final class LocalRpcType implements RpcType {
   @Override
   public String name() {
@@ -48,7 +48,7 @@ public final class LocalRpcType implements RpcType {
 
     @Override
     public RaftClientRpc newRaftClientRpc(ClientId clientId, RaftProperties properties) {
-      throw refused("a client");
+      throw unsupported("a client");
     }
   }
 
@@ -64,13 +64,15 @@ public final class LocalRpcType implements RpcType {
     @Override
     public void close() {}
 
-    /** Ratis wants an address to print; nothing listens on it. */
+    /** Returns a placeholder address for Ratis to log; nothing listens on it. */
     @Override
     public InetSocketAddress getInetSocketAddress() {
       return InetSocketAddress.createUnresolved("localhost", 0);
     }
 
-    /** Ratis names the node itself here; {@link RaftConfig} admits no others. */
+    /**
+     * Does nothing: Ratis passes only this node, since {@link RaftConfig} allows no other voters.
+     */
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {}
 
@@ -79,28 +81,28 @@ public final class LocalRpcType implements RpcType {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) {
-      throw refused("requestVote");
+      throw unsupported("requestVote");
     }
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
-      throw refused("appendEntries");
+      throw unsupported("appendEntries");
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
-      throw refused("installSnapshot");
+      throw unsupported("installSnapshot");
     }
 
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(
         StartLeaderElectionRequestProto request) {
-      throw refused("startLeaderElection");
+      throw unsupported("startLeaderElection");
     }
   }
 
-  private static UnsupportedOperationException refused(String what) {
+  private static UnsupportedOperationException unsupported(String operation) {
     return new UnsupportedOperationException(
-        what + " in a group of one voter: configure an RPC type that reaches other nodes");
+        operation + " in a group of one voter: configure an RPC type that reaches other nodes");
   }
 }

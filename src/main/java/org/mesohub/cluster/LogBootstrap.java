@@ -23,13 +23,15 @@ import org.mesohub.proto.internal.v1.Greeting.Standing;
 public final class LogBootstrap {
   private LogBootstrap() {}
 
-  /** Keeps a node from opening the log; fails with IllegalStateException when one has it open. */
+  /**
+   * Locks the log, so that no node can open it; throws IllegalStateException if it is already open.
+   */
   public static Closeable lock(Path data) throws IOException {
     Path folder = data.resolve("raft");
     return Files.isDirectory(folder) ? RaftFolder.lock(folder) : () -> {};
   }
 
-  /** Whether a folder {@code raft} holds a log of a cluster. */
+  /** Whether a {@code raft} folder holds a log of the configured cluster. */
   public static boolean hasLog(Path raftFolder, RaftConfig config) {
     return Files.isDirectory(raftFolder.resolve(config.groupId().toString()));
   }
@@ -39,16 +41,18 @@ public final class LogBootstrap {
     return !RaftFolder.groups(raftFolder).isEmpty();
   }
 
-  /** Whose a log is. */
+  /** The cluster and node that a log belongs to. */
   public record Owner(String cluster, String node) {}
 
-  /** The owner that a folder {@code raft} names; empty when it names none. */
+  /**
+   * Returns the owner recorded in a {@code raft} folder; empty if the record is missing or damaged.
+   */
   public static Optional<Owner> owner(Path raftFolder) throws IOException {
     return RaftFolder.owner(raftFolder);
   }
 
   /**
-   * Why a node would not vote with its log; empty when it would.
+   * Returns the problems that prevent a node from voting with its log; empty if there are none.
    *
    * @param soleVoter whether the node has no other members
    * @param hasData see {@link LogWitness#hasData}
@@ -59,7 +63,7 @@ public final class LogBootstrap {
     return RaftFolder.problems(config, LogScan.of(config, soleVoter, soleVoter), evidence, hasData);
   }
 
-  /** The members that a data folder knew last; {@link Roster#NONE} when it knows none. */
+  /** Returns the last membership stored in a data folder, or {@link Roster#NONE}. */
   public static Roster roster(Path data) {
     return new RosterFile(data).read();
   }
@@ -81,9 +85,9 @@ public final class LogBootstrap {
     Roster roster = image.state().roster();
     if (!roster.isNone()) {
       new RosterFile(config.folder()).write(roster);
-      // Its generation makes this life later than any that a former member has met.
+      // The epoch is a higher generation than any that a former member has seen.
       new Incarnation(UUID.randomUUID(), Standing.MEMBER, 0)
-          .become(config.raftFolder(), Standing.MEMBER, roster.epoch());
+          .transition(config.raftFolder(), Standing.MEMBER, roster.epoch());
     }
     RaftFolder.writeIdentity(config);
     DurableFile.syncFolder(group);

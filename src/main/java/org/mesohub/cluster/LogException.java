@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 public final class LogException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /** What happened. */
+  /** The kind of failure, which determines whether the entry may have been appended. */
   public enum Reason {
-    /** Another node leads; nothing was appended. */
+    /** This node is not the leader; nothing was appended. */
     NOT_LEADER,
-    /** Too many entries wait; nothing was appended. */
+    /** Too many entries are queued; nothing was appended. */
     OVERLOADED,
-    /** No answer in time: the entry may be applied, now or later. */
+    /** The outcome is unknown, as after a timeout: the entry may be applied, now or later. */
     INDETERMINATE,
-    /** The entry is larger than the log takes; nothing was appended, and it never will be. */
+    /** The entry exceeds the size limit; nothing was appended, and a retry cannot succeed. */
     TOO_LARGE,
     /** The log is closed; nothing was appended. */
     CLOSED

@@ -25,7 +25,7 @@ public record LogHistory(List<Span> earlier, @Nullable Span latest) {
   /** The history of a log without entries. */
   public static final LogHistory EMPTY = new LogHistory(List.of(), null);
 
-  /** Stamp of an entry that is no batch, and of a term that has none yet. */
+  /** Stamp of an entry that is not a batch, and of a term that has no batch yet. */
   public static final long NO_STAMP = 0;
 
   /** Stamp of a term whose beginning lies in a snapshot of a release without histories. */
@@ -63,7 +63,7 @@ public record LogHistory(List<Span> earlier, @Nullable Span latest) {
   }
 
   /**
-   * With the next entry; unchanged for an index that it has already.
+   * Returns this history extended by an entry, or unchanged if it already covers the index.
    *
    * @param stampMicros time of the entry's batch, or {@link #NO_STAMP}
    */
@@ -82,20 +82,20 @@ public record LogHistory(List<Span> earlier, @Nullable Span latest) {
     return new LogHistory(List.copyOf(finished), new Span(term, index, index, stampMicros));
   }
 
-  /** The part of it up to an index. */
+  /** Returns the prefix of this history up to and including an index. */
   @Internal
   public LogHistory upTo(long index) {
-    List<Span> kept = new ArrayList<>();
+    List<Span> prefix = new ArrayList<>();
     for (Span span : spans()) {
       if (span.firstIndex <= index) {
         long last = Math.min(index, span.lastIndex);
-        kept.add(new Span(span.term, span.firstIndex, last, span.stampMicros));
+        prefix.add(new Span(span.term, span.firstIndex, last, span.stampMicros));
       }
     }
-    return of(kept);
+    return of(prefix);
   }
 
-  /** Whether neither history is the beginning of the other, as far as both are known. */
+  /** Whether neither history is a prefix of the other, as far as both are known. */
   public boolean conflictsWith(LogHistory other) {
     List<Span> others = other.spans();
     return spans().stream().anyMatch(span -> others.stream().anyMatch(span::conflictsWith));
@@ -119,7 +119,7 @@ public record LogHistory(List<Span> earlier, @Nullable Span latest) {
     return last < 0 ? EMPTY : new LogHistory(List.copyOf(spans.subList(0, last)), spans.get(last));
   }
 
-  /** Its stored and transmitted form. */
+  /** Returns the form in which the history is stored and transmitted. */
   public TermHistory toProto() {
     var proto = TermHistory.newBuilder();
     for (Span span : spans()) {
@@ -141,7 +141,10 @@ public record LogHistory(List<Span> earlier, @Nullable Span latest) {
             .toList());
   }
 
-  /** The history in an encoded {@link #toProto} or in a snapshot; empty where there is none. */
+  /**
+   * Parses an encoded {@link #toProto} or a snapshot; returns {@link #EMPTY} if it has no readable
+   * history.
+   */
   public static LogHistory parse(byte[] bytes) {
     try {
       return fromProto(DiscardUnknownFieldsParser.wrap(TermHistory.parser()).parseFrom(bytes));

@@ -16,7 +16,7 @@ import org.mesohub.cluster.storage.LogFiles;
 import org.mesohub.cluster.storage.LogSegmentScanner;
 import org.mesohub.cluster.storage.SnapshotFile;
 
-/** The intact snapshots and entries of a closed log, however damaged the rest is. */
+/** The intact snapshots and entries of a closed, possibly damaged log. */
 public final class LogSalvage {
   private final List<Path> snapshots = new ArrayList<>();
   private final TreeMap<Long, LogEntryProto> entries = new TreeMap<>();
@@ -51,10 +51,10 @@ public final class LogSalvage {
 
   /** The catalogue in a snapshot file; empty when the file is damaged. */
   public static Optional<CatalogueImage> snapshot(Path file) throws IOException {
-    TermIndex named = LogFiles.position(file);
+    TermIndex position = LogFiles.position(file);
     return SnapshotFile.readIfIntact(file)
         .map(snapshot -> CatalogueImage.decode(snapshot.state()))
-        .map(image -> image.history().lastIndex() < 0 ? image.at(named) : image);
+        .map(image -> image.history().lastIndex() < 0 ? image.at(position) : image);
   }
 
   /** The latest term that the log is known to have reached. */
@@ -62,20 +62,20 @@ public final class LogSalvage {
     return lastTerm;
   }
 
-  /** Intact entries after an index. */
+  /** Returns the number of intact entries after an index. */
   public int entriesAfter(long index) {
     return entries.tailMap(index, false).size();
   }
 
-  /** Whether the entries are of another log than a history. */
+  /** Whether the salvaged entries diverge from a history. */
   public boolean conflictsWith(LogHistory history) {
     LogHistory known = LogHistory.EMPTY;
     for (LogEntryProto entry : entries.values()) {
-      // Only a term that is here from its first entry on has its stamp.
-      boolean whole =
+      // A term's stamp is known only if its entries are present from the first one.
+      boolean stampKnown =
           entry.getIndex() == known.lastIndex() + 1
               || (entry.getTerm() != known.lastTerm() && beginsTermOfSoleVoter(entry));
-      long stamp = whole ? BatchFrame.stamp(entry) : LogHistory.UNKNOWN_STAMP;
+      long stamp = stampKnown ? BatchFrame.stamp(entry) : LogHistory.UNKNOWN_STAMP;
       known = known.with(entry.getTerm(), entry.getIndex(), stamp);
     }
     return known.conflictsWith(history);
@@ -86,7 +86,9 @@ public final class LogSalvage {
         && entry.getConfigurationEntry().getOldPeersCount() == 0;
   }
 
-  /** The latest catalogue that the log alone gives; the empty one when it gives none. */
+  /**
+   * Returns the latest catalogue that can be rebuilt from the log alone, possibly the empty one.
+   */
   public CatalogueImage furthest() throws IOException {
     CatalogueImage furthest = replayOnto(CatalogueImage.EMPTY);
     for (Path file : snapshots) {

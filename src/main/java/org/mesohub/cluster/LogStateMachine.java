@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * What the log is applied to. All methods are called from one thread at a time and must not block
- * on I/O; {@link #apply} must be deterministic in its arguments and the state.
+ * The state machine to which the log is applied. All methods are called from one thread at a time
+ * and must not block on I/O; {@link #apply} must be deterministic in its arguments and the state.
  */
 public interface LogStateMachine {
   /**
@@ -15,7 +15,7 @@ public interface LogStateMachine {
    *     are never applied again
    * @param timeMicros the leader's clock when it proposed the entry, microseconds since 1970; never
    *     before that of an earlier entry
-   * @return the answer for whoever submitted the entry
+   * @return the result for the submitter of the entry
    */
   byte[] apply(long index, long timeMicros, byte[] entry);
 
@@ -34,16 +34,15 @@ public interface LogStateMachine {
     return LogHistory.EMPTY;
   }
 
-  /** The whole state at this moment, in pieces that follow each other. */
+  /** Serializes the current state into consecutive buffers. */
   List<ByteBuffer> snapshot();
 
   /**
-   * Replaces the state by a snapshot's; fails with IllegalStateException and a clear text for an
-   * unknown format version.
+   * Replaces the state with a snapshot; throws IllegalStateException for an unknown format version.
    */
   void restore(byte[] snapshot);
 
-  /** Whether background work is about to make a snapshot much smaller; for any thread. */
+  /** Whether background work is about to make a snapshot much smaller; safe from any thread. */
   default boolean isAboutToShrink() {
     return false;
   }

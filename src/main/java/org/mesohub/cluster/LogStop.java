@@ -11,61 +11,62 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log failure: the reason why the log has stopped taking part in Raft, final for as long as it is
- * open.
+ * A log failure: the reason why the log has stopped participating in Raft until it is reopened.
  *
- * @param why in words for the operator
+ * @param why the message for the operator
  */
 public record LogStop(Kind kind, String why) {
-  private static final String NO_ROOM = "No space left on device";
+  private static final String NO_SPACE_MESSAGE = "No space left on device";
 
-  /** What can help. */
+  /** The kind of failure, which determines the remedy. */
   public enum Kind {
-    /**
-     * Its disk could not be written to, for lack of room or of leave: opening it anew once it can.
-     */
+    /** The disk is full, over a limit or read-only; reopen the log once it is writable. */
     NO_ROOM,
-    /** The others, Ratis or an exhausted resource made it stop: reopening it. */
+    /** Other members, Ratis or an exhausted resource stopped the log; reopen it. */
     SHUT_DOWN,
-    /** Somebody has to look. */
+    /** The failure needs an operator. */
     OTHER
   }
 
   /**
-   * What the operating system says of a write that may succeed later, and has left no trace; in
-   * other languages than English {@link #ofFullDisk} tells the first.
+   * OS messages for a write that had no effect and may succeed later. {@link
+   * #localizedNoSpaceMessage} covers a full disk in other locales.
    */
-  private static final List<String> PASSING =
-      List.of(NO_ROOM, "Disk quota exceeded", "File too large", "Read-only file system");
+  private static final List<String> TRANSIENT_WRITE_ERRORS =
+      List.of(NO_SPACE_MESSAGE, "Disk quota exceeded", "File too large", "Read-only file system");
 
-  /** What it says of a resource that the process lacks for the moment. */
-  private static final List<String> EXHAUSTED =
+  /** OS messages for a temporarily exhausted resource. */
+  private static final List<String> RESOURCE_ERRORS =
       List.of("Too many open files", "Cannot allocate memory", "unable to create native thread");
 
-  /** What a failure of the disk means; one to sync is somebody's to look at. */
+  /**
+   * Classifies a failure by the messages of its causes. An unrecognized one, such as a failed sync,
+   * is {@link Kind#OTHER}.
+   */
   public static LogStop of(String why, @Nullable Throwable cause) {
-    String full = cause == null ? NO_ROOM : ofFullDisk();
+    String noSpace = cause == null ? NO_SPACE_MESSAGE : localizedNoSpaceMessage();
     for (Throwable t = cause; t != null; t = t.getCause()) {
       String message = String.valueOf(t.getMessage());
-      if (message.contains(full) || PASSING.stream().anyMatch(message::contains)) {
+      if (message.contains(noSpace)
+          || TRANSIENT_WRITE_ERRORS.stream().anyMatch(message::contains)) {
         return new LogStop(Kind.NO_ROOM, why);
       }
-      if (EXHAUSTED.stream().anyMatch(message::contains)) {
+      if (RESOURCE_ERRORS.stream().anyMatch(message::contains)) {
         return new LogStop(Kind.SHUT_DOWN, why);
       }
     }
     return new LogStop(Kind.OTHER, why);
   }
 
-  /** Linux has a device that is always full. */
-  private static String ofFullDisk() {
+  /** Obtains the ENOSPC message of the current locale by writing to {@code /dev/full}. */
+  private static String localizedNoSpaceMessage() {
     try (FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
       full.write(ByteBuffer.allocate(1));
     } catch (FileSystemException e) {
-      return NO_ROOM; // another system, or the device is not there
+      return NO_SPACE_MESSAGE; // not Linux, or the device is missing
     } catch (IOException e) {
-      return Objects.requireNonNullElse(e.getMessage(), NO_ROOM);
+      return Objects.requireNonNullElse(e.getMessage(), NO_SPACE_MESSAGE);
     }
-    return NO_ROOM;
+    return NO_SPACE_MESSAGE;
   }
 }

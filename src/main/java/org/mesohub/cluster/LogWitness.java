@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a node has recorded outside of its log, and against which the log is checked before it
- * opens. Methods may block; callable from any thread that may.
+ * The records that a node stores outside its log, against which the log is checked before it opens.
+ * Methods may block and are thread-safe.
  */
 public interface LogWitness {
-  /** A node that records nothing, and discards a log that it replaces. */
+  /** A witness that records nothing and does not preserve a replaced log. */
   LogWitness NONE =
       new LogWitness() {
         @Override

@@ -7,31 +7,31 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What the nodes of a cluster ask each other beside Raft's own messages. */
+/** The RPCs between members other than Raft's own: join handshake, fast failover and ReadIndex. */
 public interface PeerCalls {
-  /** Greets a peer, whose log need not be open; fails when it does not answer within seconds. */
+  /** Sends a join request to a member, whose log need not be open; times out within seconds. */
   CompletableFuture<byte[]> greet(String peerId, byte[] message);
 
-  /** Answers greetings, on a thread that may be blocked; null: no longer. */
-  void answerGreetings(@Nullable UnaryOperator<byte[]> answers);
+  /** Sets the handler of join requests, which may block; null removes it. */
+  void answerGreetings(@Nullable UnaryOperator<byte[]> handler);
 
-  /**
-   * Asks a peer whether the leader has ended for it, too; fails when it does not answer at once.
-   */
+  /** Polls a member on whether it also finds that the leader has exited; has a short timeout. */
   CompletableFuture<byte[]> suspect(String peerId, byte[] message);
 
-  /** Answers suspicions, on a thread that may be blocked shortly; null: no longer. */
-  void answerSuspicions(@Nullable Function<byte[], CompletableFuture<byte[]>> answers);
+  /** Sets the handler of {@link #suspect} polls, which may block briefly; null removes it. */
+  void answerSuspicions(@Nullable Function<byte[], CompletableFuture<byte[]>> handler);
 
-  /** Calls a listener with the id of a peer whose process has ended; null: no longer. */
+  /**
+   * Sets the listener that receives the id of a member whose process has exited; null removes it.
+   */
   void onGone(@Nullable Consumer<String> listener);
 
-  /** Whether nobody is there any more where a peer listened. */
+  /** Probes whether a member's process has stopped listening at its address. */
   CompletableFuture<Boolean> isGone(String peerId);
 
-  /** The term of a peer now; fails when its log is not open or it does not answer at once. */
+  /** Requests a member's current term; fails if its log is not open, or after a short timeout. */
   CompletableFuture<Long> term(String peerId);
 
-  /** Tells peers the term of this node, on a thread that must not be blocked; null: no longer. */
+  /** Sets the supplier that serves {@link #term} requests and must not block; null removes it. */
   void answerTerms(@Nullable LongSupplier term);
 }

@@ -14,13 +14,14 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * How far the members of the log are, as one of them knows it.
+ * Replication progress, as one member knows it.
  *
- * @param followers at the leader: every other member by node id; elsewhere empty
- * @param leaderContactMillis at a follower: since it last heard of the leader; elsewhere empty
- * @param leaderCommit at a follower: last entry that the leader had committed then, of its own log
- *     whatever this node has of it; -1 before this node has applied an entry of the leader's term,
- *     as the leader may not know until then what is committed; elsewhere -1
+ * @param followers on the leader, every other member by node id; otherwise empty
+ * @param leaderContactMillis on a follower, the time since the leader's last message; otherwise
+ *     empty
+ * @param leaderCommit on a follower, the leader's last reported commit index, which may be beyond
+ *     this node's log; otherwise -1. Also -1 until this node has applied an entry of the leader's
+ *     term, since the leader may not know the commit index before that
  */
 public record Progress(
     Map<String, Follower> followers, OptionalLong leaderContactMillis, long leaderCommit) {
@@ -29,7 +30,7 @@ public record Progress(
    *
    * @param matchIndex last entry that it is known to have durably; -1 when none is known
    * @param lag entries of the leader's log that it is not known to have
-   * @param contactMillis since it last answered
+   * @param contactMillis time since its last response
    */
   public record Follower(long matchIndex, long lag, long contactMillis) {}
 
@@ -60,16 +61,17 @@ public record Progress(
           leaderCommit(division));
     }
     Map<String, Follower> followers = new TreeMap<>();
-    long[] matches = division.getInfo().getFollowerMatchIndices();
+    long[] matchIndices = division.getInfo().getFollowerMatchIndices();
     List<ServerRpcProto> members = role.getLeaderInfo().getFollowerInfoList();
-    if (matches != null && matches.length == members.size()) { // else they just changed
+    if (matchIndices != null
+        && matchIndices.length == members.size()) { // unequal during a membership change
       long last = division.getRaftLog().getNextIndex() - 1;
-      for (int i = 0; i < matches.length; i++) {
+      for (int i = 0; i < matchIndices.length; i++) {
         followers.put(
             members.get(i).getId().getId().toStringUtf8(),
             new Follower(
-                matches[i],
-                Math.max(0, last - matches[i]),
+                matchIndices[i],
+                Math.max(0, last - matchIndices[i]),
                 members.get(i).getLastRpcElapsedTimeMs()));
       }
     }

@@ -33,40 +33,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is asked of Ratis besides entries: snapshots, another leader, other members. A change of
- * members succeeds when the new members have caught up and the change is committed; one at a time,
- * and only at the leader. Threading: any.
+ * Administrative Raft operations: snapshots, leadership transfer and membership changes. Membership
+ * changes run one at a time on the leader, and succeed once the new members have caught up and the
+ * change is committed. Thread-safe.
  */
 public final class RaftAdmin {
   private static final Logger LOG = LoggerFactory.getLogger(RaftAdmin.class);
 
-  /** A requested snapshot that takes longer is only reported late, not cut off. */
+  /** Time after which a requested snapshot is logged as timed out; it is not cancelled. */
   private static final long SNAPSHOT_TIMEOUT_MS = 60_000;
 
-  /** A leader that was just elected waits so long for its first entry before it hands over. */
-  private static final long READY_MS = 2_000;
+  /** Longest wait for a new leader to apply its first entry before a leadership transfer. */
+  private static final long READY_TIMEOUT_MS = 2_000;
 
   private static final long READY_POLL_MS = 5;
 
-  /** A successor that is not prepared by then leads all the same. */
-  private static final long PREPARE_MS = 6_000;
+  /** Longest wait for the target to prepare; the transfer then proceeds regardless. */
+  private static final long PREPARE_TIMEOUT_MS = 6_000;
 
-  /** What this node has begun to commit is waited for so long before another one leads. */
-  private static final long SETTLE_MS = 500;
+  /** Longest wait for commits in flight before a leadership transfer. */
+  private static final long DRAIN_TIMEOUT_MS = 500;
 
   private final RaftServer server;
   private final RaftServer.Division division;
   private final ClientId clientId = ClientId.randomId();
   private final AtomicLong callIds = new AtomicLong();
   private final AtomicInteger transfers = new AtomicInteger();
-  private volatile Supplier<CompletableFuture<?>> settling =
+  private volatile Supplier<CompletableFuture<?>> drainCommits =
       () -> CompletableFuture.completedFuture(null);
 
-  private volatile Function<String, CompletableFuture<?>> preparing =
+  private volatile Function<String, CompletableFuture<?>> prepareTarget =
       id -> CompletableFuture.completedFuture(null);
 
-  /** A successor that is not elected by then is not waited for. Only tests change it. */
-  volatile long handOverMillis = 1_000;
+  /** Longest wait for the transfer target to be elected. Only tests change it. */
+  volatile long transferTimeoutMillis = 1_000;
 
   RaftAdmin(RaftServer server, RaftServer.Division division) {
     this.server = server;
@@ -78,38 +78,41 @@ public final class RaftAdmin {
     return RaftPeer.newBuilder().setId(voter.id()).setPriority(voter.priority()).build();
   }
 
-  /** Who votes and who listens. */
-  private record Seats(List<RaftPeer> voters, List<RaftPeer> listeners) {
-    private static List<RaftPeer> but(List<RaftPeer> peers, String nodeId) {
+  /** The voters and the non-voting listeners of a Raft configuration. */
+  private record PeerRoles(List<RaftPeer> voters, List<RaftPeer> listeners) {
+    private static List<RaftPeer> excluding(List<RaftPeer> peers, String nodeId) {
       return peers.stream().filter(peer -> !peer.getId().toString().equals(nodeId)).toList();
     }
 
-    Seats without(String nodeId) {
-      return new Seats(but(voters, nodeId), but(listeners, nodeId));
+    PeerRoles without(String nodeId) {
+      return new PeerRoles(excluding(voters, nodeId), excluding(listeners, nodeId));
     }
 
-    Seats withVoter(RaftPeer peer) {
-      return new Seats(Stream.concat(voters.stream(), Stream.of(peer)).toList(), listeners);
+    PeerRoles withVoter(RaftPeer peer) {
+      return new PeerRoles(Stream.concat(voters.stream(), Stream.of(peer)).toList(), listeners);
     }
   }
 
-  /** Makes a node a voter as soon as it has caught up; it shall be running, and nobody's voter. */
+  /**
+   * Makes a node a voter once it has caught up. A new node must be running with an empty Raft
+   * configuration.
+   */
   public CompletableFuture<Void> add(Voter node) {
-    return change(seats -> seats.without(node.id()).withVoter(peer(node)));
+    return reconfigure(roles -> roles.without(node.id()).withVoter(peer(node)));
   }
 
-  /** Takes a node out, a voter or a listener. */
+  /** Removes a voter or listener. */
   public CompletableFuture<Void> remove(String nodeId) {
-    return change(seats -> seats.without(nodeId));
+    return reconfigure(roles -> roles.without(nodeId));
   }
 
-  /** Whether a node votes, or does so until a change of members that is under way is done. */
+  /** Whether a node is a voter, on either side of a joint configuration. */
   public boolean hasVoter(String nodeId) {
     return members(RaftPeerRole.FOLLOWER).stream()
         .anyMatch(peer -> peer.getId().toString().equals(nodeId));
   }
 
-  /** Whether a node votes with another priority than one that clients can reach, or cannot, has. */
+  /** Whether a node is a voter whose election priority does not match the given contact flag. */
   public boolean hasOtherPriority(String nodeId, boolean contact) {
     return members(RaftPeerRole.FOLLOWER).stream()
         .anyMatch(
@@ -119,31 +122,30 @@ public final class RaftAdmin {
   }
 
   /**
-   * Whether a majority of the voters without a node answer this leader.
+   * Whether this leader would retain a responsive quorum if a node were removed.
    *
-   * @param progress how they do
-   * @param aliveMillis since when one may not have answered
+   * @param aliveMillis time without a response after which a follower counts as down
    */
-  public boolean staysAlive(String without, Progress progress, long aliveMillis) {
-    Set<String> left = new HashSet<>(ids(members(RaftPeerRole.FOLLOWER)));
-    left.remove(without);
+  public boolean staysAlive(String excludedId, Progress progress, long aliveMillis) {
+    Set<String> remaining = new HashSet<>(ids(members(RaftPeerRole.FOLLOWER)));
+    remaining.remove(excludedId);
     long alive =
-        left.stream()
+        remaining.stream()
             .filter(
                 id -> {
                   Progress.Follower follower = progress.followers().get(id);
-                  // A new leader takes all for heard of; a match comes with an answer only.
+                  // A new leader resets all contact times; only a match index proves a response.
                   return id.equals(server.getId().toString())
                       || (follower != null
                           && follower.matchIndex() >= 0
                           && follower.contactMillis() < aliveMillis);
                 })
             .count();
-    return 2 * alive > left.size();
+    return 2 * alive > remaining.size();
   }
 
-  /** What Ratis had to close the log of this node for. */
-  static LogStop whyShutDown(RaftConfig config) {
+  /** Explains why Ratis closed this node's log. */
+  static LogStop shutdownReason(RaftConfig config) {
     RaftConfig.Peers peers = config.rpc().peers();
     boolean leaving = peers != null && peers.membership().now().leaving().contains(config.nodeId());
     return leaving
@@ -161,13 +163,16 @@ public final class RaftAdmin {
     return division.getRaftLog().getNextIndex() > 0;
   }
 
-  /** The voters; the ones before as well while a change is under way, when both must agree. */
+  /**
+   * Returns the voter sets that each need a majority: the current one and, in a joint
+   * configuration, the old one.
+   */
   @Internal
   public List<Set<String>> electorates() {
     RaftConfiguration voters = division.getRaftConf();
-    Set<String> before = ids(voters.getPreviousPeers());
-    Set<String> now = ids(voters.getCurrentPeers());
-    return before.isEmpty() ? List.of(now) : List.of(now, before);
+    Set<String> oldVoters = ids(voters.getPreviousPeers());
+    Set<String> newVoters = ids(voters.getCurrentPeers());
+    return oldVoters.isEmpty() ? List.of(newVoters) : List.of(newVoters, oldVoters);
   }
 
   private static Set<String> ids(Collection<RaftPeer> peers) {
@@ -178,20 +183,20 @@ public final class RaftAdmin {
     return List.copyOf(division.getRaftConf().getAllPeers(role));
   }
 
-  /** Only from what both sides of a change that is under way would agree on. */
-  private CompletableFuture<Void> change(UnaryOperator<Seats> to) {
+  /** Changes the configuration by compare-and-set; fails during a joint configuration. */
+  private CompletableFuture<Void> reconfigure(UnaryOperator<PeerRoles> update) {
     RaftConfiguration conf = division.getRaftConf();
     if (!conf.getPreviousPeers().isEmpty()) {
       return CompletableFuture.failedFuture(
           new IllegalStateException("another change of voters is in progress"));
     }
-    Seats from =
-        new Seats(
+    PeerRoles from =
+        new PeerRoles(
             List.copyOf(conf.getAllPeers(RaftPeerRole.FOLLOWER)),
             List.copyOf(conf.getAllPeers(RaftPeerRole.LISTENER)));
-    Seats next = to.apply(from);
+    PeerRoles next = update.apply(from);
     try {
-      return settled(
+      return requireSuccess(
           server.setConfigurationAsync(
               new SetConfigurationRequest(
                   clientId,
@@ -211,56 +216,57 @@ public final class RaftAdmin {
   }
 
   /**
-   * Gives the leadership to the contact member that is furthest, if this node has it; completes
-   * within some seconds, whether that worked or not. Blocks nothing.
+   * Transfers leadership, if this node has it, to the most up-to-date contact member. Does not
+   * block; succeeds within seconds even if the transfer fails.
    */
   public CompletableFuture<Void> handOver() {
     return handOver(List.of(Set.of()));
   }
 
-  /** Whether there is a node to hand the leadership over to, beside some. */
-  public boolean hasSuccessor(Set<String> but) {
-    return successor(but).isPresent();
+  /** Whether there is a target for a leadership transfer outside the excluded nodes. */
+  public boolean hasSuccessor(Set<String> excluded) {
+    return transferTarget(excluded).isPresent();
   }
 
   /**
-   * The same to none of some nodes.
+   * Attempts a leadership transfer that avoids some nodes; a failed transfer is only logged.
    *
-   * @param passedOver sets of their ids; the first one counts that leaves a successor
+   * @param exclusions sets of node ids to exclude; the first set that leaves a target is used
    */
-  public CompletableFuture<Void> handOver(List<Set<String>> passedOver) {
-    return ready(READY_MS).thenCompose(ready -> handOverNow(passedOver));
+  public CompletableFuture<Void> handOver(List<Set<String>> exclusions) {
+    return awaitLeaderReady(READY_TIMEOUT_MS).thenCompose(ready -> tryTransfer(exclusions));
   }
 
-  private CompletableFuture<Void> handOverNow(List<Set<String>> passedOver) {
-    Optional<RaftPeerId> successor =
-        passedOver.stream().flatMap(but -> successor(but).stream()).findFirst();
-    if (successor.isEmpty()) {
+  private CompletableFuture<Void> tryTransfer(List<Set<String>> exclusions) {
+    Optional<RaftPeerId> target =
+        exclusions.stream().flatMap(excluded -> transferTarget(excluded).stream()).findFirst();
+    if (target.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    return transfer(successor.get())
+    return transfer(target.get())
         .handle(
             (ok, failure) -> {
               if (failure == null) {
-                LOG.info("transferred leadership to node {}", successor.get());
+                LOG.info("transferred leadership to node {}", target.get());
               } else {
-                LOG.warn("leadership transfer to node {} failed", successor.get(), failure);
+                LOG.warn("leadership transfer to node {} failed", target.get(), failure);
               }
               return null;
             });
   }
 
   /**
-   * Makes another voter lead, one of the highest priority; empty: the one that is furthest. Fails
-   * when this node does not lead, or nobody took over in about a second.
+   * Transfers leadership to a voter of the highest priority; an empty id selects the most
+   * up-to-date one. Fails if this node is not the leader, or the target is not elected in about a
+   * second.
    */
   public CompletableFuture<Void> transfer(String nodeId) {
-    return ready(READY_MS).thenCompose(ready -> transferNow(nodeId));
+    return awaitLeaderReady(READY_TIMEOUT_MS).thenCompose(ready -> transferNow(nodeId));
   }
 
   private CompletableFuture<Void> transferNow(String nodeId) {
     Optional<RaftPeerId> to =
-        nodeId.isEmpty() ? successor(Set.of()) : Optional.of(RaftPeerId.valueOf(nodeId));
+        nodeId.isEmpty() ? transferTarget(Set.of()) : Optional.of(RaftPeerId.valueOf(nodeId));
     return to.map(this::transfer)
         .orElseGet(
             () ->
@@ -269,82 +275,88 @@ public final class RaftAdmin {
   }
 
   /**
-   * Whether this node gives the leadership away. The log takes nothing then: what comes is for the
-   * next leader.
+   * Whether a leadership transfer is in progress, so that new requests belong to the next leader.
    */
   public boolean isLeaving() {
     return transfers.get() > 0;
   }
 
   /**
-   * Names what is finished first.
+   * Sets the hook that drains commits before a leadership transfer.
    *
-   * @param work completes when what this node has begun to commit is done; waited for before the
-   *     leadership is given away, for a while
+   * @param work completes when the commits in flight have finished; awaited with a timeout
    */
   public void settleBy(Supplier<CompletableFuture<?>> work) {
-    settling = work;
+    drainCommits = work;
   }
 
   /**
-   * Names what prepares a successor.
+   * Sets the hook that prepares the target of a leadership transfer.
    *
-   * @param work prepares a node, told by its id, for leading; waited for, for a while, during which
-   *     this node leads on
+   * @param work receives the target's id; awaited with a timeout, while this node remains the
+   *     leader
    */
   public void prepareBy(Function<String, CompletableFuture<?>> work) {
-    preparing = work;
+    prepareTarget = work;
   }
 
   /**
    * Waits while this node is a leader that has not applied its first entry: Ratis refuses a
-   * transfer then, and takes all followers for heard of.
+   * transfer then, and reports recent contact with every follower.
    */
-  private CompletableFuture<Void> ready(long withinMillis) {
+  private CompletableFuture<Void> awaitLeaderReady(long withinMillis) {
     if (withinMillis <= 0 || !division.getInfo().isLeader() || division.getInfo().isLeaderReady()) {
       return CompletableFuture.completedFuture(null);
     }
     return new CompletableFuture<Long>()
         .completeOnTimeout(withinMillis - READY_POLL_MS, READY_POLL_MS, TimeUnit.MILLISECONDS)
-        .thenCompose(this::ready);
+        .thenCompose(this::awaitLeaderReady);
   }
 
   private CompletableFuture<Void> transfer(RaftPeerId to) {
-    return preparing
+    return prepareTarget
         .apply(to.toString())
-        .orTimeout(PREPARE_MS, TimeUnit.MILLISECONDS)
-        .handle((ready, late) -> to)
-        .thenCompose(this::giveWay);
+        .orTimeout(PREPARE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        .handle((ready, ignoredFailure) -> to)
+        .thenCompose(this::drainAndTransfer);
   }
 
-  private CompletableFuture<Void> giveWay(RaftPeerId to) {
+  private CompletableFuture<Void> drainAndTransfer(RaftPeerId to) {
     transfers.incrementAndGet();
-    return settling
+    return drainCommits
         .get()
-        .orTimeout(SETTLE_MS, TimeUnit.MILLISECONDS)
-        .handle((done, late) -> to)
-        .thenCompose(this::request)
+        .orTimeout(DRAIN_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        .handle((done, ignoredFailure) -> to)
+        .thenCompose(this::requestTransfer)
         .whenComplete((done, failure) -> transfers.decrementAndGet());
   }
 
-  private CompletableFuture<Void> request(RaftPeerId to) {
+  private CompletableFuture<Void> requestTransfer(RaftPeerId to) {
     TransferLeadershipRequest request =
         new TransferLeadershipRequest(
-            clientId, server.getId(), group(), callIds.incrementAndGet(), to, handOverMillis);
+            clientId,
+            server.getId(),
+            group(),
+            callIds.incrementAndGet(),
+            to,
+            transferTimeoutMillis);
     CompletableFuture<Void> done;
     try {
-      done = settled(server.transferLeadershipAsync(request));
+      done = requireSuccess(server.transferLeadershipAsync(request));
     } catch (IOException e) {
       done = CompletableFuture.failedFuture(e);
     }
-    return done.orTimeout(2 * handOverMillis, TimeUnit.MILLISECONDS);
+    return done.orTimeout(2 * transferTimeoutMillis, TimeUnit.MILLISECONDS);
   }
 
-  /** The contact member that is furthest among those that answer; only the leader knows one. */
-  private Optional<RaftPeerId> successor(Set<String> but) {
+  /**
+   * Returns the most up-to-date responsive voter of the highest priority; empty except on the
+   * leader.
+   */
+  private Optional<RaftPeerId> transferTarget(Set<String> excluded) {
     List<RaftPeer> voters =
         members(RaftPeerRole.FOLLOWER).stream()
-            .filter(peer -> !but.contains(peer.getId().toString()))
+            .filter(peer -> !excluded.contains(peer.getId().toString()))
             .toList();
     int highest = voters.stream().mapToInt(RaftPeer::getPriority).max().orElse(0);
     Set<String> contacts =
@@ -354,7 +366,7 @@ public final class RaftAdmin {
             .collect(Collectors.toSet());
     return Progress.of(division).followers().entrySet().stream()
         .filter(follower -> contacts.contains(follower.getKey()))
-        .filter(follower -> follower.getValue().contactMillis() < handOverMillis)
+        .filter(follower -> follower.getValue().contactMillis() < transferTimeoutMillis)
         .max(Comparator.comparingLong(follower -> follower.getValue().matchIndex()))
         .map(follower -> RaftPeerId.valueOf(follower.getKey()));
   }
@@ -364,7 +376,7 @@ public final class RaftAdmin {
         SnapshotManagementRequest.newCreate(
             clientId, server.getId(), group(), callIds.incrementAndGet(), SNAPSHOT_TIMEOUT_MS, 1);
     try {
-      settled(server.snapshotManagementAsync(request))
+      requireSuccess(server.snapshotManagementAsync(request))
           .whenComplete(
               (done, failure) -> {
                 if (failure != null) {
@@ -380,11 +392,11 @@ public final class RaftAdmin {
     return division.getGroup().getGroupId();
   }
 
-  private static CompletableFuture<Void> settled(CompletableFuture<RaftClientReply> reply) {
+  private static CompletableFuture<Void> requireSuccess(CompletableFuture<RaftClientReply> reply) {
     return reply.thenCompose(
-        answer ->
-            answer.isSuccess()
+        result ->
+            result.isSuccess()
                 ? CompletableFuture.<Void>completedFuture(null)
-                : CompletableFuture.<Void>failedFuture(answer.getException()));
+                : CompletableFuture.<Void>failedFuture(result.getException()));
   }
 }

@@ -12,13 +12,13 @@ import org.mesohub.Internal;
 import org.mesohub.placement.Membership;
 
 /**
- * What one node's replicated log is made of.
+ * The configuration of one node's replicated log.
  *
  * @param nodeId this node among the voters
  * @param clusterId name of the cluster; the Raft group id follows from it
- * @param voters all voters at first, this node included; from configuration, never from discovery
+ * @param voters the initial voters, this node included; from configuration, never from discovery
  * @param folder data folder of the node; the log lives in its sub-folder {@code raft}
- * @param submitTimeout from submit to answer, see {@link #SUBMIT_TIMEOUT}
+ * @param submitTimeout from submit to result, see {@link #SUBMIT_TIMEOUT}
  * @param rpc how voters reach each other
  */
 public record RaftConfig(
@@ -32,16 +32,16 @@ public record RaftConfig(
     Queue queue,
     Rpc rpc) {
 
-  /** How long a submitted entry may take before its caller is told that the outcome is unknown. */
+  /** Default time after which a submit fails; its outcome is unknown if it was already proposed. */
   public static final Duration SUBMIT_TIMEOUT = Duration.ofSeconds(10);
 
   /** Format of the log folder: identity file, batch frames and snapshots together. */
   @Internal public static final int FOLDER_FORMAT = 1;
 
   /**
-   * A node that votes.
+   * A voting member.
    *
-   * @param contact one that is none leads only while no other can
+   * @param contact whether clients can reach it; other voters lead only while no contact member can
    */
   public record Voter(String id, boolean contact) {
     int priority() {
@@ -50,32 +50,33 @@ public record RaftConfig(
   }
 
   /**
-   * How voters reach each other.
+   * The transport between voters.
    *
-   * @param type a class with a public constructor without arguments
-   * @param parameters what it needs
-   * @param peers the others; null for a node alone
+   * @param type a class with a public no-argument constructor
+   * @param parameters passed to the transport's factory
+   * @param peers null for a standalone node
    */
   public record Rpc(Class<? extends RpcType> type, Parameters parameters, @Nullable Peers peers) {
     static final Rpc NONE = new Rpc(LocalRpcType.class, new Parameters(), null);
   }
 
   /**
-   * The other nodes.
+   * Access to the other members.
    *
-   * @param calls what they ask each other beside the log
-   * @param membership who they are, which may change
+   * @param calls the RPCs outside of Raft
+   * @param membership the member list, which may change
    */
   public record Peers(PeerCalls calls, Membership membership) {}
 
   /**
    * Election timeouts of a group with several voters.
    *
-   * <p>Silence is for leaders that hang or are cut off: one whose process ends is succeeded at
-   * once. So it may be long enough for a full collection of a small heap, or a machine that is busy
-   * with other work, to cost no term.
+   * <p>They apply to leaders that hang or are partitioned; one whose process exits is replaced
+   * immediately. They can therefore be long enough that a full GC of a small heap or a busy machine
+   * causes no election.
    *
-   * @param timeoutMin a follower hears nothing for at least this long before it stands for election
+   * @param timeoutMin shortest time without a message from the leader before a follower starts an
+   *     election
    */
   public record Election(Duration timeoutMin, Duration timeoutMax) {
     public static final Election DEFAULT =
@@ -91,12 +92,12 @@ public record RaftConfig(
   }
 
   /**
-   * When the state is written to a snapshot; the log before it is then deleted.
+   * The triggers of a snapshot, after which the log before it is purged.
    *
    * @param everyEntries Raft entries (batches) since the last snapshot
    * @param everyBytes bytes of batches since the last snapshot: bounds the log on disk and the
    *     replay at start
-   * @param whenStopping also at a clean stop, so that the next start replays nothing
+   * @param whenStopping also at a graceful shutdown, so that the next start replays nothing
    */
   public record Snapshots(long everyEntries, long everyBytes, boolean whenStopping) {
     public static final Snapshots DEFAULT = new Snapshots(50_000, 64L << 20, true);
@@ -111,7 +112,7 @@ public record RaftConfig(
   }
 
   /**
-   * Bound of what waits to be appended; beyond it submits fail as OVERLOADED.
+   * Limits of the proposal queue, beyond which submits fail with OVERLOADED.
    *
    * @param opsMax entries and barriers
    * @param bytesMax bytes of entries
@@ -148,7 +149,7 @@ public record RaftConfig(
     }
   }
 
-  /** A group of this node alone, with default limits. */
+  /** Configures a standalone node with default limits. */
   public static RaftConfig alone(String nodeId, String clusterId, Path folder) {
     return clustered(nodeId, clusterId, List.of(new Voter(nodeId, true)), folder, Rpc.NONE);
   }
@@ -173,9 +174,9 @@ public record RaftConfig(
         nodeId, clusterId, voters, folder, timeout, election, snapshots, queue, rpc);
   }
 
-  public RaftConfig withElection(Election patience) {
+  public RaftConfig withElection(Election timeouts) {
     return new RaftConfig(
-        nodeId, clusterId, voters, folder, submitTimeout, patience, snapshots, queue, rpc);
+        nodeId, clusterId, voters, folder, submitTimeout, timeouts, snapshots, queue, rpc);
   }
 
   public RaftConfig withSnapshots(Snapshots snapshots) {
@@ -188,24 +189,24 @@ public record RaftConfig(
         nodeId, clusterId, voters, folder, submitTimeout, election, snapshots, queue, rpc);
   }
 
-  /** Whether this node is and stays the only voter: nobody else to ask, nobody else to elect. */
+  /** Whether this node is standalone: permanently the only voter. */
   public boolean isAlone() {
     return rpc.peers() == null;
   }
 
-  /** The Raft group's id: the same on every node that names the cluster alike. */
+  /** The Raft group's id, derived from the cluster id alone. */
   public UUID groupId() {
     return UUID.nameUUIDFromBytes(
         ("mesohub cluster " + clusterId).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Where Ratis keeps segments, hard state and snapshots. */
+  /** The folder of Ratis' segments, hard state and snapshots. */
   @Internal
   public Path groupFolder() {
     return raftFolder().resolve(groupId().toString());
   }
 
-  /** Where the log, its identity and its snapshots are. */
+  /** The folder that contains the {@link #groupFolder} and the log's identity. */
   public Path raftFolder() {
     return folder.resolve("raft");
   }

@@ -13,23 +13,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the replicated log as long as it is deployed. Deployed means, for a node alone, that it
- * leads; a node among several waits for others only where its log opens for the first time ({@link
- * JoinHandshake}), and not for a leader: {@link RatisLog#onLeader} tells.
+ * Runs the replicated log while deployed. A standalone node is the leader once deployment
+ * completes. A cluster member waits for the {@link JoinHandshake} but not for a leader, which
+ * {@link RatisLog#onLeader} reports.
  */
 public final class RaftVerticle extends VerticleBase {
   private static final Logger LOG = LoggerFactory.getLogger(RaftVerticle.class);
 
-  /** A node among several says that it waits for the others when it has done so for this long. */
+  /** Time without a first leader after which a cluster member logs a warning. */
   private static final long QUORUM_WAIT_MS = 3_000;
 
-  /** Ratis waits for its threads, which a hanging disk can hold for ever; a stop does not. */
+  /**
+   * Longest wait for the log to close: Ratis joins its threads, which a hung disk can block
+   * forever.
+   */
   private static final long STOP_WAIT_SECONDS = 5;
 
   /** The log is idle after a whole period without entries. */
   private static final long IDLE_PERIOD_MS = 5_000;
 
-  /** A node alone that neither leads nor replays an entry for this long is broken. */
+  /** Time without leadership or replay progress after which a standalone node fails to start. */
   long stallMillis = 30_000;
 
   private final RaftConfig config;
@@ -37,9 +40,9 @@ public final class RaftVerticle extends VerticleBase {
   private final LogWitness witness;
   private final LongSupplier clockMicros;
   private @Nullable RatisLog log;
-  private volatile @Nullable JoinHandshake greetings;
+  private volatile @Nullable JoinHandshake handshake;
   private volatile boolean abandoned;
-  private volatile @Nullable String fenced;
+  private volatile @Nullable String fenceReason;
 
   /**
    * @param clockMicros wall clock, microseconds since 1970; the only one the log and its state
@@ -61,34 +64,34 @@ public final class RaftVerticle extends VerticleBase {
   }
 
   /**
-   * Takes part in the log of others, or asks to be taken in; once what they need of this node
-   * works.
+   * Starts the periodic handshake, which requests to join if this node is not a voter. Call it once
+   * the services that other members need are running.
    */
   public void takePart() {
-    JoinHandshake made = greetings;
-    if (made != null) {
-      made.takePart();
+    JoinHandshake current = handshake;
+    if (current != null) {
+      current.startPeriodicRounds();
     }
   }
 
-  /** Waits no more for others before its log opens: something else of this node has failed. */
+  /** Aborts the join handshake, because another part of this node failed to start. */
   public void abandon() {
     abandoned = true;
-    JoinHandshake made = greetings;
-    if (made != null) {
-      made.close();
+    JoinHandshake current = handshake;
+    if (current != null) {
+      current.close();
     }
   }
 
   /**
-   * Takes this node's log out of service for good: a member was recovered as a new cluster without
-   * it. Blocks; does nothing on a node that has no log of an earlier generation.
+   * Takes this node's log out of service permanently: a member was recovered as a new cluster
+   * without it. Blocks; does nothing on a node that has no log of an earlier generation.
    */
   public void fence(String reason) {
-    fenced = reason;
-    JoinHandshake made = greetings;
-    if (made != null) {
-      made.retire(reason);
+    fenceReason = reason;
+    JoinHandshake current = handshake;
+    if (current != null) {
+      current.retire(reason);
     }
   }
 
@@ -104,43 +107,45 @@ public final class RaftVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     RaftConfig.Peers peers = config.rpc().peers();
-    return peers == null ? open(false) : greet(peers);
+    return peers == null ? open(false) : openAfterHandshake(peers);
   }
 
-  /** Opens the log when the others have nothing against it, which may take a while. */
-  private Future<?> greet(RaftConfig.Peers peers) {
+  /**
+   * Opens the log once the join handshake allows it, which may require waiting for other members.
+   */
+  private Future<?> openAfterHandshake(RaftConfig.Peers peers) {
     return vertx
         .executeBlocking(
             () -> {
-              var made = new JoinHandshake(vertx, config, peers, witness, clockMicros);
-              greetings = made;
-              String reason = fenced;
+              var current = new JoinHandshake(vertx, config, peers, witness, clockMicros);
+              handshake = current;
+              String reason = fenceReason;
               if (reason != null) {
-                made.retire(reason);
+                current.retire(reason);
               }
-              return made;
+              return current;
             })
         .compose(
-            made -> {
-              Future<Boolean> mayOpen = made.mayOpen();
+            current -> {
+              Future<Boolean> mayOpen = current.mayOpen();
               if (abandoned) {
-                made.close();
+                current.close();
               }
               return mayOpen;
             })
         .compose(this::open)
         .onFailure(
             failure -> {
-              JoinHandshake made = greetings;
-              if (made != null) {
-                made.close();
+              JoinHandshake current = handshake;
+              if (current != null) {
+                current.close();
               }
             })
         .onSuccess(
             opened -> {
-              JoinHandshake made = greetings;
-              if (made != null) {
-                made.opened(log());
+              JoinHandshake current = handshake;
+              if (current != null) {
+                current.onLogOpened(log());
               }
             });
   }
@@ -152,35 +157,35 @@ public final class RaftVerticle extends VerticleBase {
             opened -> {
               log = opened;
               vertx.setPeriodic(IDLE_PERIOD_MS, timer -> opened.snapshotIfIdle());
-              return config.isAlone() ? awaitLeader(opened) : joinOthers(opened);
+              return config.isAlone() ? awaitLeader(opened) : startAsMember(opened);
             });
   }
 
-  private Future<Void> joinOthers(RatisLog opened) {
-    long notice =
+  private Future<Void> startAsMember(RatisLog opened) {
+    long warningTimer =
         vertx.setTimer(
             QUORUM_WAIT_MS,
             id ->
                 LOG.warn(
                     "no leader yet: waiting for a majority of the voters {}",
                     opened.status().voters()));
-    opened.leaderKnown().whenComplete((known, failure) -> vertx.cancelTimer(notice));
+    opened.leaderKnown().whenComplete((known, failure) -> vertx.cancelTimer(warningTimer));
     return claimFolder(opened)
         .recover(failure -> stop().transform(stopped -> Future.failedFuture(failure)));
   }
 
   private Future<Void> awaitLeader(RatisLog opened) {
-    Promise<Void> leads = Promise.promise();
+    Promise<Void> elected = Promise.promise();
     Future.fromCompletionStage(opened.leaderKnown(), context)
-        .onComplete(leads::tryComplete, leads::tryFail);
-    var seen = new AtomicLong(opened.status().appliedIndex());
+        .onComplete(elected::tryComplete, elected::tryFail);
+    var lastApplied = new AtomicLong(opened.status().appliedIndex());
     long timer =
         vertx.setPeriodic(
             stallMillis,
             id -> {
               ReplicatedLog.LogStatus status = opened.status();
-              if (seen.getAndSet(status.appliedIndex()) == status.appliedIndex()) {
-                leads.tryFail(stalled(status));
+              if (lastApplied.getAndSet(status.appliedIndex()) == status.appliedIndex()) {
+                elected.tryFail(stalled(status));
               } else {
                 LOG.info(
                     "replaying the log: at entry {} of {}",
@@ -188,7 +193,7 @@ public final class RaftVerticle extends VerticleBase {
                     status.commitIndex());
               }
             });
-    return leads
+    return elected
         .future()
         .andThen(ended -> vertx.cancelTimer(timer))
         .compose(ready -> claimFolder(opened))
@@ -212,9 +217,9 @@ public final class RaftVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    JoinHandshake greeting = greetings;
-    if (greeting != null) {
-      greeting.close();
+    JoinHandshake current = handshake;
+    if (current != null) {
+      current.close();
     }
     RatisLog opened = log;
     if (opened == null) {

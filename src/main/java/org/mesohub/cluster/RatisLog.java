@@ -48,7 +48,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   /** How long the files of a failed group may take to close. */
   private static final Duration CLOSE_WAIT = Duration.ofSeconds(3);
 
-  /** Role of a node whose log takes nothing any more. */
+  /** Role reported once the log has failed. */
   private static final String STOPPED = "STOPPED";
 
   private static final Duration CLOSE_POLL = Duration.ofMillis(10);
@@ -58,21 +58,24 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final StateMachineAdapter adapter;
   private final LogStateMachine machine;
   private final RaftFolder folder;
-  private final ProposalBatcher commits;
+  private final ProposalBatcher batcher;
   private final RaftServer server;
   private final RaftServer.Division division;
   private final RaftAdmin admin;
   private final IdleSnapshotSchedule idleSnapshots = new IdleSnapshotSchedule();
 
-  /** Null for a node alone, which waits for nobody and succeeds nobody. */
-  private final @Nullable ReadBarrier reads;
+  /** Null on a standalone node, which needs no quorum to read. */
+  private final @Nullable ReadBarrier readBarrier;
 
-  private final @Nullable FastFailover succession;
+  private final @Nullable FastFailover failover;
 
-  private final LeaderChangeNotifier leadership;
+  private final LeaderChangeNotifier leaderChanges;
   private final CompletableFuture<Void> leaderKnown = new CompletableFuture<>();
 
-  /** Entries are applied, and may fail, before there is a server to close. */
+  /**
+   * Completes at the end of the constructor: entries can be applied, and fail, before there is a
+   * server to close.
+   */
   private final CompletableFuture<Void> constructed = new CompletableFuture<>();
 
   private final AtomicBoolean closing = new AtomicBoolean();
@@ -81,9 +84,10 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final RaftPeerId self;
 
   /**
-   * Opens the folder, restores the latest snapshot and starts Ratis; a leader comes later.
+   * Opens the folder, restores the latest snapshot and starts Ratis; does not wait for a leader.
    *
-   * @param joins whether it opens as nobody's voter, to be taken in by the others' leader
+   * @param joins whether to start with an empty Raft configuration and wait for the leader to add
+   *     this node
    */
   static RatisLog open(
       RaftConfig config,
@@ -113,10 +117,10 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     this.folder = folder;
     this.self = RaftPeerId.valueOf(config.nodeId());
     this.groupId = RaftGroupId.valueOf(config.groupId());
-    this.leadership = new LeaderChangeNotifier(config.nodeId());
+    this.leaderChanges = new LeaderChangeNotifier(config.nodeId());
     this.adapter =
         new StateMachineAdapter(machine, config.snapshots(), health, new StateMachineEvents());
-    this.commits =
+    this.batcher =
         new ProposalBatcher(
             "raft-commit-" + config.nodeId(),
             config.queue(),
@@ -126,26 +130,27 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     try {
       this.server = start(joins);
       this.division = server.getDivision(groupId);
-      // Ratis keeps no commit index: without a leader it would apply nothing after its snapshot.
+      // Ratis does not persist the commit index: without a leader it would apply nothing after its
+      // snapshot.
       division.getRaftLog().updateCommitIndex(folder.committedIndex(), 0, false);
       this.proposer = new RatisProposer(server, groupId, adapter, clockMicros, this::notLeader);
       this.admin = new RaftAdmin(server, division);
       RaftConfig.Peers peers = config.rpc().peers();
-      this.reads =
+      this.readBarrier =
           peers == null
               ? null
-              : new ReadBarrier(peers.calls(), config, division, admin, commits, this::reign);
-      this.succession = RatisElectionTrigger.succession(config, server, admin, division);
+              : new ReadBarrier(peers.calls(), config, division, admin, batcher, this::reign);
+      this.failover = RatisElectionTrigger.startFailover(config, server, admin, division);
     } catch (IOException | RuntimeException e) {
-      commits.close();
-      leadership.close();
+      batcher.close();
+      leaderChanges.close();
       throw e;
     }
     constructed.complete(null);
   }
 
   private RaftServer start(boolean joins) throws IOException {
-    // Without voters Ratis waits for a leader to take it in.
+    // With an empty configuration, Ratis waits for a leader to add this node.
     List<RaftPeer> peers =
         joins ? List.of() : config.voters().stream().map(RaftAdmin::peer).toList();
     RaftServer built =
@@ -163,7 +168,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     } catch (IOException | RuntimeException e) {
       closing.set(true);
       built.close();
-      throw RaftFolder.notStarted(e);
+      throw RaftFolder.startFailure(e);
     }
   }
 
@@ -175,7 +180,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     return leaderKnown;
   }
 
-  /** Marks the folder as this log's; before the first entry is acknowledged. */
+  /** Records the folder's owner; must be called before the first entry is acknowledged. */
   void claimFolder() throws IOException {
     folder.claim(config);
   }
@@ -188,7 +193,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
               "an entry of %d bytes exceeds %d: store its content as a chunk and submit its name"
                   .formatted(entry.length, ENTRY_BYTES_MAX)));
     }
-    return onCallersContext(commits.submit(entry));
+    return onCallersContext(batcher.submit(entry));
   }
 
   @Override
@@ -198,8 +203,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       return Future.failedFuture(
           new LogException(Reason.CLOSED, failure.orElse("the log is closed"), null));
     }
-    if (reads != null) {
-      return onCallersContext(reads.pass());
+    if (readBarrier != null) {
+      return onCallersContext(readBarrier.pass());
     }
     // A sole voter acknowledges after applying, and is ready only once all earlier entries are
     // applied.
@@ -209,25 +214,28 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   /**
-   * Completes when a majority of the voters has said, after this call, that it is in a term. No
-   * leader of a later term was elected before the call then. Works at any member.
+   * Completes when a majority of the voters confirms, after this call, that it is in the given
+   * term. That proves that no leader of a later term was elected before the call. Works on any
+   * member.
    */
   @Internal(shared = true)
   public CompletableFuture<Void> confirmTerm(long term) {
-    return reads == null ? CompletableFuture.completedFuture(null) : reads.confirm(term);
+    return readBarrier == null
+        ? CompletableFuture.completedFuture(null)
+        : readBarrier.confirm(term);
   }
 
-  /** A barrier through the log, shared by all that wait for one. */
+  /** Commits a barrier entry, which concurrent callers share. */
   Future<Void> barrierEntry() {
-    return onCallersContext(commits.barrier()).mapEmpty();
+    return onCallersContext(batcher.barrier()).mapEmpty();
   }
 
-  private <T> Future<T> onCallersContext(CompletableFuture<T> answer) {
+  private <T> Future<T> onCallersContext(CompletableFuture<T> result) {
     Context context = Vertx.currentContext();
-    // Who waits on a thread without a context needs no event loop between.
+    // A caller without a context needs no hop through an event loop.
     return context == null
-        ? Future.fromCompletionStage(answer)
-        : Future.fromCompletionStage(answer, context);
+        ? Future.fromCompletionStage(result)
+        : Future.fromCompletionStage(result, context);
   }
 
   private CompletableFuture<List<byte[]>> propose(List<byte[]> entries) {
@@ -236,15 +244,14 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
 
   private LogException notLeader(@Nullable Throwable cause) {
     String leader = status().leaderId();
-    String where =
-        leader.isEmpty() ? "no leader is known now" : "node " + leader + " is the leader";
+    String hint = leader.isEmpty() ? "no leader is known now" : "node " + leader + " is the leader";
     return new LogException(
-        Reason.NOT_LEADER, where + "; nothing was appended, try again there", cause);
+        Reason.NOT_LEADER, hint + "; nothing was appended, try again there", cause);
   }
 
   @Override
   public LogStatus status() {
-    boolean stopped = health.stopped().isDone(); // Ratis goes on to say what it was
+    boolean stopped = health.stopped().isDone(); // Ratis still reports its last role
     RaftPeerId leader = stopped ? null : division.getInfo().getLeaderId();
     return new LogStatus(
         config.nodeId(),
@@ -257,8 +264,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   /**
-   * Term in which this node leads with everything applied that was acknowledged before; 0 while it
-   * does not.
+   * Returns the term in which this node is the leader and has applied all acknowledged entries;
+   * otherwise 0.
    */
   public long reign() {
     long term = division.getInfo().getCurrentTerm();
@@ -269,20 +276,23 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     return leads ? term : 0;
   }
 
-  /** Completes when the log has stopped for as long as it is open; after failures of all calls. */
+  /** Completes when the log has failed, after all pending submits have been failed. */
   public CompletableFuture<LogStop> stopped() {
     return health.stopped();
   }
 
-  /** Takes no more entries, and no part in the others' log; says why. */
-  public void fail(String why) {
-    new StateMachineEvents().failed(LogStop.of(why, null), null);
+  /**
+   * Stops the log for the given reason: it accepts no more entries and no longer participates in
+   * Raft.
+   */
+  public void fail(String reason) {
+    new StateMachineEvents().failed(LogStop.of(reason, null), null);
   }
 
   /** Stops the log so that the node restarts. */
   @Internal
-  public void restart(String why) {
-    new StateMachineEvents().failed(new LogStop(LogStop.Kind.SHUT_DOWN, why), null);
+  public void restart(String reason) {
+    new StateMachineEvents().failed(new LogStop(LogStop.Kind.SHUT_DOWN, reason), null);
   }
 
   /** The entries applied here. */
@@ -291,31 +301,35 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     return machine.history();
   }
 
-  /** How far the other voters are; what is not known from here is left out. */
+  /** Returns the replication progress that this node knows of. */
   public Progress progress() {
     return Progress.of(division);
   }
 
   /**
-   * Tells a listener who leads, now and at every change, one call at a time on a thread of its own,
-   * which it may block for a while.
+   * Adds a listener that receives the current leader and every change. Calls are serialized on a
+   * dedicated thread, and may block briefly.
    */
   public void onLeader(Consumer<LeaderChange> listener) {
-    leadership.add(listener);
+    leaderChanges.add(listener);
   }
 
-  /** Changes who takes part, see {@link RaftAdmin}; only at the leader. */
+  /**
+   * Returns the operations for membership changes and leadership transfer, which work only on the
+   * leader.
+   */
   public RaftAdmin admin() {
     return admin;
   }
 
   /**
-   * What is wrong, if the log does not take entries or its disk not keep up; empty when nothing is.
+   * Describes why the log is unhealthy: it has stopped, a snapshot failed or a proposal is overdue.
+   * Empty if healthy.
    */
   public Optional<String> trouble() {
-    Duration overdue = commits.overdue();
+    Duration overdue = batcher.overdue();
     return health
-        .trouble()
+        .problem()
         .or(
             () ->
                 overdue.isZero()
@@ -333,23 +347,25 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     }
   }
 
-  /** Completes every future, then stops Ratis and gives the folder free. */
+  /** Completes every future, then stops Ratis and unlocks the folder. */
   @Override
   public void close() throws IOException {
     closing.set(true);
-    commits.close();
+    batcher.close();
     stopRatis();
-    leadership.close();
+    leaderChanges.close();
     awaitClosed();
     folder.close();
   }
 
-  /** One at a time: Ratis lets a second caller go on before the first has closed anything. */
+  /** Synchronized, because a second concurrent close of Ratis returns before anything is closed. */
   private synchronized void stopRatis() {
-    IOUtils.cleanup(LOG, reads, succession, server);
+    IOUtils.cleanup(LOG, readBarrier, failover, server);
   }
 
-  /** A group that is closing itself after a failure is not waited for by the server. */
+  /**
+   * Waits for a group that is closing itself after a failure, which the server's close does not.
+   */
   private void awaitClosed() {
     long deadline = System.nanoTime() + CLOSE_WAIT.toNanos();
     while (division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING
@@ -362,7 +378,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     @Override
     public void leaderReady() {
       leaderKnown.complete(null);
-      leadership.tell(new LeaderChange(config.nodeId(), true, term()));
+      leaderChanges.publish(new LeaderChange(config.nodeId(), true, term()));
     }
 
     @Override
@@ -370,26 +386,26 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       if (!leader.equals(self)) {
         leaderKnown.complete(null);
       }
-      leadership.tell(new LeaderChange(leader.toString(), false, term()));
+      leaderChanges.publish(new LeaderChange(leader.toString(), false, term()));
     }
 
     @Override
-    public void leaderNoMore() {
-      leadership.tell(new LeaderChange("", false, term()));
+    public void steppedDown() {
+      leaderChanges.publish(new LeaderChange("", false, term()));
     }
 
     private long term() {
-      RaftServer.Division opened = division; // events come before the constructor has ended
+      RaftServer.Division opened = division; // null for events during construction
       return opened == null ? 0 : opened.getInfo().getCurrentTerm();
     }
 
     @Override
     public void failed(LogStop stop, @Nullable Throwable cause) {
       leaderKnown.completeExceptionally(new IllegalStateException(stop.why(), cause));
-      commits.close(stop.why());
+      batcher.close(stop.why());
       if (health.fail(stop)) {
         LOG.error("the Raft log is stopping: {}", stop.why(), cause);
-        // A node that cannot write would go on to vote, and could be elected.
+        // Otherwise a node that cannot write would still vote, and could be elected.
         constructed.thenRunAsync(RatisLog.this::stopRatis);
       }
     }
@@ -397,7 +413,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     @Override
     public void closed() {
       if (!closing.get()) {
-        failed(RaftAdmin.whyShutDown(config), null);
+        failed(RaftAdmin.shutdownReason(config), null);
       }
     }
 

@@ -3,26 +3,26 @@ package org.mesohub.cluster;
 import io.vertx.core.Future;
 
 /**
- * The replicated log as its users see it. Threading: callable from any thread; futures complete on
- * the caller's Vert.x context when it has one, and every one of them completes, with failure after
- * its deadline at the latest.
+ * The client interface of the replicated log. Threading: callable from any thread; futures complete
+ * on the caller's Vert.x context when it has one, and every one of them completes, with failure
+ * after its deadline at the latest.
  */
 public interface ReplicatedLog {
   /** Largest entry, in bytes. */
   int ENTRY_BYTES_MAX = 1 << 20;
 
   /**
-   * Appends an entry, waits until a quorum has it durably and this node has applied it, and gives
-   * what {@link LogStateMachine#apply} returned. Concurrent entries are group-committed. Fails with
+   * Appends an entry, waits until a quorum has it durably and this node has applied it, and returns
+   * the result of {@link LogStateMachine#apply}. Concurrent entries are group-committed. Fails with
    * {@link LogException}: NOT_LEADER (not appended), OVERLOADED (not appended), INDETERMINATE (may
    * or may not be applied, now or later), CLOSED.
    */
   Future<byte[]> submit(byte[] entry);
 
   /**
-   * Succeeds when this node's state includes everything acknowledged before the call, anywhere: a
-   * barrier entry through the log, shared by all that wait. In a group of one voter the applied
-   * state already is that.
+   * A linearizable read barrier: succeeds when this node's state includes everything acknowledged
+   * in the cluster before the call. Concurrent callers share one quorum round; a standalone node
+   * needs none.
    */
   Future<Void> barrier();
 
@@ -30,7 +30,7 @@ public interface ReplicatedLog {
   LogStatus status();
 
   /**
-   * What a node knows of the log.
+   * One node's view of the log.
    *
    * @param leaderId node id of the leader, empty when unknown
    */

@@ -34,8 +34,8 @@ public final class RosterFile {
   }
 
   /**
-   * The members of now: at first those that were known last or, where none were, the configured
-   * ones; then those that the catalogue names, which are kept here.
+   * Returns a membership that starts from the stored members, or else the configured ones, and then
+   * follows the catalogue. Changes are saved to this file.
    */
   public Membership membership(Members configured, CatalogueMachine machine) {
     var membership = new Membership(configured);
@@ -43,14 +43,14 @@ public final class RosterFile {
     machine.onRoster(
         roster -> {
           membership.agreed(roster);
-          if (roster.epoch() >= membership.epoch()) { // else one of long ago, replayed
+          if (roster.epoch() >= membership.epoch()) { // skips old rosters during replay
             write(roster);
           }
         });
     return membership;
   }
 
-  /** What was written last; {@link Roster#NONE} when nothing was, or what is there is damaged. */
+  /** Returns the stored roster, or {@link Roster#NONE} if the file is missing or damaged. */
   Roster read() {
     if (!Files.exists(file)) {
       return Roster.NONE;
@@ -65,7 +65,7 @@ public final class RosterFile {
     }
   }
 
-  /** Keeps a roster; what cannot be written is told of and forgotten. */
+  /** Stores a roster durably; an I/O failure is only logged. */
   void write(Roster roster) {
     String text = TextFormat.printer().printToString(Rosters.entry(roster).getChangeMembers());
     try {

@@ -19,7 +19,7 @@ public final class AllowedHosts {
   private static final Pattern LOOPBACK_ADDRESS = Pattern.compile("127(\\.[0-9]{1,3}){3}|\\[::1]");
   private static final Pattern PORT = Pattern.compile(":[0-9]{0,5}\\z");
 
-  /** For a node whose tokens protect it. */
+  /** Allows every host, for a node that is protected by tokens. */
   public static final AllowedHosts ANY = new AllowedHosts(List.of(WILDCARD));
 
   private final Set<String> names;
@@ -45,8 +45,8 @@ public final class AllowedHosts {
   }
 
   /**
-   * Whether a page is of a trusted host or of the one it calls. An IP address is not enough here:
-   * anybody can serve a page from one.
+   * Whether a page's origin is a trusted host or the host that it calls. An IP address is not
+   * enough here, since any site can be served from one.
    *
    * @param origin an Origin header
    * @param authorities the hosts that the request names

@@ -31,29 +31,29 @@ public final class AnswerCall {
           .pathOf(FederationServiceGrpcClient.Query.methodName());
   private static final String TYPE = "application/grpc";
 
-  /** Flag and length before each message. */
+  /** Size of the compression flag and length that precede each message. */
   private static final int PREFIX_BYTES = 5;
 
   /** HTTP/2 error code: the sender does not need the stream any more. */
   private static final long CANCEL = 8;
 
   private final HttpClientRequest request;
-  private final GrpcDeframer cutter = new GrpcDeframer(BatchCodec.MESSAGE_BYTES_MAX);
+  private final GrpcDeframer deframer = new GrpcDeframer(BatchCodec.MESSAGE_BYTES_MAX);
   private @Nullable HttpClientResponse response;
-  private boolean wanted;
+  private boolean hasDemand;
 
-  /** Hears what comes of the call. */
+  /** Receives the messages and the outcome of the call. */
   public interface Listener {
     void message(Buffer message, boolean compressed);
 
     /**
-     * The call has ended.
+     * Called when the server ends the call.
      *
-     * @param status null: one that there is not
+     * @param status null for an unknown status code
      */
     void ended(@Nullable GrpcStatus status, String text);
 
-    /** The call broke, or a message is longer than is taken. */
+    /** Called on a transport failure, or for a message above the size limit. */
     void broke(Throwable failure);
   }
 
@@ -62,13 +62,13 @@ public final class AnswerCall {
   }
 
   /**
-   * Opens a call; fails when nobody takes the connection.
+   * Opens a call; fails if the connection cannot be established.
    *
-   * @param token what the caller proves itself with; null: nothing
+   * @param token the bearer token; null for none
    */
   public static Future<AnswerCall> open(
-      HttpClient client, SocketAddress at, @Nullable String token) {
-    var options = new RequestOptions().setMethod(HttpMethod.POST).setServer(at).setURI(PATH);
+      HttpClient client, SocketAddress address, @Nullable String token) {
+    var options = new RequestOptions().setMethod(HttpMethod.POST).setServer(address).setURI(PATH);
     return client
         .request(options)
         .map(
@@ -81,13 +81,14 @@ public final class AnswerCall {
   }
 
   /**
-   * Asks; completes when the answer begins, of which nothing comes before {@link #next}.
+   * Sends the query. Completes when the response headers arrive; no message is delivered before
+   * {@link #next}.
    *
-   * @param millis that the other side has; Long.MAX_VALUE: as long as it likes
+   * @param timeoutMillis the server's timeout; Long.MAX_VALUE for none
    */
-  public Future<Void> ask(RelayedQuery query, long millis, Listener listener) {
-    if (millis != Long.MAX_VALUE) {
-      request.putHeader(GrpcTimeout.HEADER, GrpcTimeout.header(1_000_000 * millis));
+  public Future<Void> ask(RelayedQuery query, long timeoutMillis, Listener listener) {
+    if (timeoutMillis != Long.MAX_VALUE) {
+      request.putHeader(GrpcTimeout.HEADER, GrpcTimeout.header(1_000_000 * timeoutMillis));
     }
     byte[] message = FederationCodec.write(query).toByteArray();
     return request
@@ -99,44 +100,43 @@ public final class AnswerCall {
             e ->
                 Future.failedFuture(
                     e instanceof StreamResetException reset ? GrpcErrorException.create(reset) : e))
-        .map(answer -> listen(answer, listener));
+        .map(received -> listen(received, listener));
   }
 
-  private @Nullable Void listen(HttpClientResponse answer, Listener listener) {
-    answer.pause();
-    boolean alone = answer.headers().contains(RawStatus.STATUS);
-    String type = answer.getHeader("content-type");
-    if (!alone && (type == null || !type.startsWith(TYPE))) {
+  private @Nullable Void listen(HttpClientResponse received, Listener listener) {
+    received.pause();
+    boolean trailersOnly = received.headers().contains(RawStatus.STATUS);
+    String type = received.getHeader("content-type");
+    if (!trailersOnly && (type == null || !type.startsWith(TYPE))) {
       cancel();
       throw new IllegalStateException(
-          "HTTP status " + answer.statusCode() + ", not a gRPC response");
+          "HTTP status " + received.statusCode() + ", not a gRPC response");
     }
-    response = answer;
-    answer.exceptionHandler(listener::broke);
-    answer.endHandler(end -> ended(alone ? answer.headers() : answer.trailers(), listener));
-    answer.handler(
+    response = received;
+    received.exceptionHandler(listener::broke);
+    received.endHandler(
+        end -> ended(trailersOnly ? received.headers() : received.trailers(), listener));
+    received.handler(
         bytes -> {
-          cutter.feed(bytes, message -> take(message, listener));
-          if (!wanted) {
-            answer.pause();
+          deframer.feed(bytes, message -> onMessage(message, listener));
+          if (!hasDemand) {
+            received.pause();
           }
         });
     return null;
   }
 
-  /** Lets the next message come, or the end. */
+  /** Requests the next message, or the end of the stream. */
   public void next() {
-    wanted = true;
+    hasDemand = true;
     if (response != null) {
       response.resume();
     }
   }
 
-  /**
-   * @param message with its prefix; the prefix alone when it is too long
-   */
-  private void take(Buffer message, Listener listener) {
-    wanted = false;
+  /** Delivers a length-prefixed message; an oversized one arrives as its prefix alone. */
+  private void onMessage(Buffer message, Listener listener) {
+    hasDemand = false;
     long length = message.getUnsignedInt(1);
     if (length == message.length() - PREFIX_BYTES) {
       listener.message(message.slice(PREFIX_BYTES, message.length()), message.getByte(0) != 0);
@@ -145,11 +145,11 @@ public final class AnswerCall {
     }
   }
 
-  private static void ended(MultiMap told, Listener listener) {
-    String status = told.get(RawStatus.STATUS);
+  private static void ended(MultiMap metadata, Listener listener) {
+    String status = metadata.get(RawStatus.STATUS);
     listener.ended(
         status == null ? GrpcStatus.UNKNOWN : status(status),
-        StatusText.decoded(told.get(RawStatus.MESSAGE)));
+        StatusText.decoded(metadata.get(RawStatus.MESSAGE)));
   }
 
   private static @Nullable GrpcStatus status(String code) {
@@ -160,9 +160,9 @@ public final class AnswerCall {
     }
   }
 
-  /** Takes the question back; whatever is heard after that is of no meaning. */
+  /** Cancels the call. The listener must ignore any later events. */
   public void cancel() {
-    cutter.close();
+    deframer.close();
     request.reset(CANCEL);
   }
 }

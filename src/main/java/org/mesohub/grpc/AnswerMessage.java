@@ -26,27 +26,27 @@ import org.mesohub.query.AnswerBatch;
  * arrival, without a generated message; they are validated on whichever thread requests the rows.
  */
 public final class AnswerMessage {
-  /** More columns than the rows of an answer have; beyond it they are only counted. */
+  /** Most columns that are parsed, more than any result has; further ones are only counted. */
   private static final int COLUMNS_MAX = 1 << 14;
 
   private final @Nullable WireBatch batch;
 
-  /** A batch that is not read yet. */
-  private final @Nullable MessageBytes unread;
+  /** A batch whose parsing is deferred until its rows are requested. */
+  private final @Nullable MessageBytes unparsed;
 
   private final QueryResponse other;
 
   private AnswerMessage(
-      @Nullable WireBatch batch, @Nullable MessageBytes unread, QueryResponse other) {
+      @Nullable WireBatch batch, @Nullable MessageBytes unparsed, QueryResponse other) {
     this.batch = batch;
-    this.unread = unread;
+    this.unparsed = unparsed;
     this.other = other;
   }
 
   /**
-   * The method of a service, but with answers of this kind.
+   * Adapts a client method to decode its responses with this class.
    *
-   * @param <Q> request
+   * @param <Q> the request type
    */
   public static <Q> ServiceMethod<AnswerMessage, Q> of(ServiceMethod<QueryResponse, Q> method) {
     return ServiceMethod.client(
@@ -54,18 +54,20 @@ public final class AnswerMessage {
   }
 
   /**
-   * @param message serialized, and not changed from now on
-   * @throws ApiException INVALID when it cannot be read
+   * Parses a message.
+   *
+   * @param message the serialized message, which must not change afterwards
+   * @throws ApiException INVALID if it is malformed
    */
   public static AnswerMessage read(byte[] message) {
     return read(MessageBytes.of(message));
   }
 
   /**
-   * One that is likely to be handed on: batches are read where the rows are asked for, and their
-   * columns only where somebody looks at them.
+   * Parses lazily, for a message that is likely to be forwarded: a batch is parsed when its rows
+   * are requested, and its columns are decoded on access.
    *
-   * @throws ApiException INVALID when it cannot be read
+   * @throws ApiException INVALID if the message is malformed
    */
   public static AnswerMessage passing(Buffer message) {
     MessageBytes bytes = MessageBytes.of(message);
@@ -91,43 +93,43 @@ public final class AnswerMessage {
         WireBatch.of(batch, COLUMNS_MAX), null, QueryResponse.getDefaultInstance());
   }
 
-  /** The header, when the message is one. */
+  /** Returns the header; null for other messages. */
   public @Nullable QueryHeader header() {
     return other.hasHeader() ? other.getHeader() : null;
   }
 
-  /** What comes last, when the message is that. */
+  /** Returns the end marker; null for other messages. */
   public @Nullable QueryEnd end() {
     return other.hasEnd() ? other.getEnd() : null;
   }
 
-  /** Outcomes so far of the clusters behind a hub, when the message is that. */
+  /** Returns the interim outcomes of the clusters behind a hub; null for other messages. */
   public @Nullable PeerOutcomes progress() {
     return other.hasProgress() ? other.getProgress() : null;
   }
 
   public boolean isBatch() {
-    return batch != null || unread != null;
+    return batch != null || unparsed != null;
   }
 
-  /** How many rows a batch says it has; 0 for other messages, and for one that is not read yet. */
+  /** Returns a batch's declared row count; 0 for other messages and for a lazily parsed batch. */
   public int rows() {
     return batch == null ? 0 : batch.rows;
   }
 
   /**
-   * The rows of a batch.
+   * Decodes the rows of a batch.
    *
-   * @param columns those of the header
-   * @throws ApiException INVALID, with the name of the field, when a rule is broken
+   * @param columns the columns of the response header
+   * @throws ApiException INVALID, naming the field, if validation fails
    */
   public AnswerBatch batch(List<Column> columns) {
-    MessageBytes later = unread;
-    WireBatch rows = later == null ? batch : WireBatch.withoutColumns(later, COLUMNS_MAX);
+    MessageBytes deferred = unparsed;
+    WireBatch rows = deferred == null ? batch : WireBatch.withoutColumns(deferred, COLUMNS_MAX);
     if (rows == null) {
       throw invalid("the message holds no batch");
     }
-    return BatchCodec.answer(rows, columns);
+    return BatchCodec.decodeResult(rows, columns);
   }
 
   private static final class Decoder implements GrpcMessageDecoder<AnswerMessage> {

@@ -25,15 +25,15 @@ import org.mesohub.segment.Batches;
 import org.mesohub.segment.Origin;
 
 /**
- * Batches between the domain and {@code mesohub.v1.ColumnBatch}. Costs time by the cell: keep it
- * off event loops. What is read is checked whole; a batch that breaks a rule fails as INVALID with
+ * Converts batches to and from {@code mesohub.v1.ColumnBatch}. The cost grows with the number of
+ * cells: keep it off event loops. Decoding validates the entire batch, and fails as INVALID with
  * the field's name.
  */
 public final class BatchCodec {
   /** Most rows of a batch on the wire. */
   public static final int ROWS_MAX = 65_536;
 
-  /** Longest message that one node takes of another, in bytes. */
+  /** Largest message that a node accepts from another. */
   public static final int MESSAGE_BYTES_MAX = Messages.MESSAGE_BYTES_MAX;
 
   private BatchCodec() {}
@@ -44,13 +44,16 @@ public final class BatchCodec {
     return BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, batch.compact());
   }
 
-  /** The batch in as many such messages as it takes for another cluster. */
+  /**
+   * Serializes a batch for another cluster, split into as many {@link QueryResponse} messages as
+   * the size limits require.
+   */
   @Internal
   public static List<Buffer> queryResponses(AnswerBatch batch) {
     byte[] message =
         BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, batch.compact(), batch.sources());
     int count = batch.rows().rows();
-    if (!isTooMuch(message, batch.rows())) {
+    if (!needsSplit(message, batch.rows())) {
       return List.of(Buffer.buffer(message));
     }
     var messages = new ArrayList<>(queryResponses(batch.first(count / 2)));
@@ -58,7 +61,7 @@ public final class BatchCodec {
     return messages;
   }
 
-  private static boolean isTooMuch(byte[] message, ObservationBatch rows) {
+  private static boolean needsSplit(byte[] message, ObservationBatch rows) {
     return rows.rows() > 1
         && (message.length > MESSAGE_BYTES_MAX
             || (long) rows.rows() * rows.columns().size() > BatchDecoder.CELLS_MAX);
@@ -70,11 +73,11 @@ public final class BatchCodec {
         PutRequest.BATCH_FIELD_NUMBER, new AnswerBatch(rows, null, List.of(), null));
   }
 
-  /** The rows in as many messages as it takes, for clients. */
+  /** Encodes a client's rows, split into as many messages as the size limits require. */
   public static List<PutRequest> putRequests(ObservationBatch rows) {
     byte[] message = putRequest(rows);
     int count = rows.rows();
-    if (isTooMuch(message, rows)) {
+    if (needsSplit(message, rows)) {
       var messages = new ArrayList<>(putRequests(Batches.slice(rows, 0, count / 2)));
       messages.addAll(putRequests(Batches.slice(rows, count / 2, count)));
       return messages;
@@ -86,12 +89,12 @@ public final class BatchCodec {
     }
   }
 
-  /** The serialized batch. */
+  /** Serializes a batch as a {@code ColumnBatch}. */
   public static byte[] encode(AnswerBatch batch) {
     return BatchEncoder.batch(batch);
   }
 
-  /** Columns of a header, in order. */
+  /** Decodes and validates the columns of a header, in order. */
   public static List<Column> columns(List<org.mesohub.proto.v1.Column> columns) {
     return ColumnCodec.read(columns);
   }
@@ -101,7 +104,7 @@ public final class BatchCodec {
     return columns.stream().map(ColumnCodec::identity).toList();
   }
 
-  /** Rows that a client puts. */
+  /** Decodes and validates the rows of a put. */
   @Internal
   public static ObservationBatch rows(WireBatch batch, List<Column> columns) {
     checkPut(batch);
@@ -116,8 +119,8 @@ public final class BatchCodec {
     }
   }
 
-  /** A batch of an answer. */
-  static AnswerBatch answer(WireBatch batch, List<Column> columns) {
+  /** Decodes and validates a result batch, with its flags and origins. */
+  static AnswerBatch decodeResult(WireBatch batch, List<Column> columns) {
     ObservationBatch rows = BatchDecoder.rows(batch, columns);
     byte[] flags = null;
     if (batch.flags.length() > 0) {

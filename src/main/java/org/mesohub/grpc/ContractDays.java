@@ -31,22 +31,22 @@ public final class ContractDays {
   public static final String LOCAL = "local";
 
   private final NodeApi node;
-  private final LegacyAccessPolicy trust;
+  private final LegacyAccessPolicy policy;
 
   @Internal
-  public ContractDays(NodeApi node, LegacyAccessPolicy trust) {
+  public ContractDays(NodeApi node, LegacyAccessPolicy policy) {
     this.node = node;
-    this.trust = trust;
+    this.policy = policy;
   }
 
   @Internal
   public void handle(Call call) {
     boolean local =
-        LOCAL.equals(call.request().headers().get(SCOPE_HEADER)) || trust.isPeer(call.principal());
+        LOCAL.equals(call.request().headers().get(SCOPE_HEADER)) || policy.isPeer(call.principal());
     Future<Listed<Day>> days = days(call, local ? Scope.SCOPE_LOCAL : Scope.SCOPE_AUTO);
-    Future<List<Listed<Day>>> foreign =
-        local ? Future.succeededFuture(List.of()) : trust.foreignDays();
-    days.compose(listed -> foreign.map(others -> union(listed, others)))
+    Future<List<Listed<Day>>> legacyDays =
+        local ? Future.succeededFuture(List.of()) : policy.legacyDays();
+    days.compose(listed -> legacyDays.map(others -> union(listed, others)))
         .compose(ContractDays::response)
         .onComplete(call::end, call::fail);
   }
@@ -62,7 +62,7 @@ public final class ContractDays {
   }
 
   private Future<Listed<Day>> days(Call call, Scope scope) {
-    SortedSet<String> hidden = trust.closed(call.principal(), "", true);
+    SortedSet<String> hidden = policy.hiddenNetworks(call.principal(), "", true);
     return node.calledBy(call.caller())
         .reaching(ReadCalls.reach(call, scope))
         .countDays(TimeRange.ALL)

@@ -40,21 +40,23 @@ import org.mesohub.routing.RequestId;
 import org.mesohub.routing.Ticket;
 
 /**
- * What clusters tell each other, between the domain and {@code mesohub.v1.FederationService}. What
- * is read is checked; what breaks a rule fails as INVALID with the field's name.
+ * Converts the messages of {@code mesohub.v1.FederationService} to and from domain values. Decoding
+ * validates, and fails as INVALID with the field's name.
  */
 public final class FederationCodec {
   private static final int ID_BYTES = 16;
 
-  /** A filter of more bits than this must have some of them set: it takes memory for all. */
-  private static final int BITS_FREE = 1 << 20;
+  /**
+   * Filter size above which a nearly empty encoding is refused, since decoding allocates all bits.
+   */
+  private static final int UNCHECKED_BITS_MAX = 1 << 20;
 
-  private static final int BITS_OF_A_BYTE = 8 * 64;
+  private static final int BITS_PER_BYTE_MAX = 8 * 64;
 
   /** Most networks of a digest. */
   static final int NETWORKS_MAX = 100_000;
 
-  /** Most clusters behind one. */
+  /** Most clusters that are reachable through one peer. */
   static final int REACHABLE_MAX = 1_000;
 
   private static final int TEXT_CHARS_MAX = 500;
@@ -78,16 +80,16 @@ public final class FederationCodec {
   }
 
   /**
-   * What a cluster holds. Fails as INVALID.
+   * Decodes a digest; fails as INVALID.
    *
-   * @param cluster whose holdings these are
+   * @param cluster the cluster whose data it summarizes
    */
   public static Digest read(String cluster, org.mesohub.proto.v1.Digest digest) {
     if (digest.getNetworksCount() > NETWORKS_MAX) {
       throw invalid("digest.networks: " + digest.getNetworksCount() + ", at most " + NETWORKS_MAX);
     }
     long bytes = digest.getFilter().size();
-    if (digest.getBits() > BITS_FREE && digest.getBits() > BITS_OF_A_BYTE * bytes) {
+    if (digest.getBits() > UNCHECKED_BITS_MAX && digest.getBits() > BITS_PER_BYTE_MAX * bytes) {
       throw invalid(
           "digest.bits: %d bits in %d bytes, nearly all of them zero"
               .formatted(digest.getBits(), bytes));
@@ -115,11 +117,7 @@ public final class FederationCodec {
         .build();
   }
 
-  /**
-   * What a cluster says of itself. Fails as INVALID.
-   *
-   * @param cluster that said it
-   */
+  /** Decodes a cluster's identity and owned networks; fails as INVALID. */
   public static About read(String cluster, org.mesohub.proto.v1.About about) {
     if (about.getIdentity().size() > NAME_BYTES_MAX || about.getOwnedCount() > NETWORKS_MAX) {
       throw invalid("about: the identity or the list of networks exceeds its limit");
@@ -158,7 +156,9 @@ public final class FederationCodec {
         parts(copied.getGapsList()));
   }
 
-  /** Clusters behind another; beyond {@link #REACHABLE_MAX} it is not believed. */
+  /**
+   * Decodes the clusters reachable through a peer; fails as INVALID above {@link #REACHABLE_MAX}.
+   */
   public static List<Reachable> reachable(List<org.mesohub.proto.v1.Reachable> messages) {
     if (messages.size() > REACHABLE_MAX) {
       throw invalid("reachable: " + messages.size() + " clusters, at most " + REACHABLE_MAX);
@@ -180,34 +180,34 @@ public final class FederationCodec {
         .toList();
   }
 
-  public static org.mesohub.proto.v1.RelayedQuery write(RelayedQuery relayed) {
+  public static org.mesohub.proto.v1.RelayedQuery write(RelayedQuery forwarded) {
     var message =
         org.mesohub.proto.v1.RelayedQuery.newBuilder()
-            .setTicket(write(relayed.ticket()))
-            .setQuery(write(relayed.query()))
-            .setLatest(relayed.latest())
-            .setPatienceMs(relayed.patienceMillis())
-            .setAlone(relayed.alone())
-            .setKnowsMoves(relayed.knowsMoves())
+            .setTicket(write(forwarded.ticket()))
+            .setQuery(write(forwarded.query()))
+            .setLatest(forwarded.latest())
+            .setPatienceMs(forwarded.patienceMillis())
+            .setAlone(forwarded.alone())
+            .setKnowsMoves(forwarded.knowsMoves())
             .setRules(
-                relayed.knowsEdits()
-                    ? Rules.valueOf(relayed.query().rules().name())
+                forwarded.knowsEdits()
+                    ? Rules.valueOf(forwarded.query().rules().name())
                     : Rules.RULES_UNSPECIFIED);
-    Query query = relayed.query();
+    Query query = forwarded.query();
     VersionRead versions = query.versions();
     if (versions != null) {
       message
           .setQuery(write(VersionRead.fallback(query, query.selection().bbox())))
           .setVersions(VersionCodec.write(versions, query.selection()));
     }
-    SumGrid sums = relayed.sums();
+    SumGrid sums = forwarded.sums();
     if (sums != null) {
       message
           .getSumsBuilder()
           .addAllQuantities(BatchCodec.columnsOf(sums.quantities()))
           .setStepUs(sums.stepMicros());
     }
-    relayed.parts().forEach(part -> message.addParts(write(part)));
+    forwarded.parts().forEach(part -> message.addParts(write(part)));
     return message.build();
   }
 
@@ -241,11 +241,11 @@ public final class FederationCodec {
         peer.getAuthority());
   }
 
-  public static org.mesohub.proto.v1.RelayedList write(RelayedList relayed) {
+  public static org.mesohub.proto.v1.RelayedList write(RelayedList forwarded) {
     return org.mesohub.proto.v1.RelayedList.newBuilder()
-        .setTicket(write(relayed.ticket()))
-        .setSelection(write(relayed.selection()))
-        .setPatienceMs(relayed.patienceMillis())
+        .setTicket(write(forwarded.ticket()))
+        .setSelection(write(forwarded.selection()))
+        .setPatienceMs(forwarded.patienceMillis())
         .build();
   }
 
@@ -283,7 +283,8 @@ public final class FederationCodec {
   }
 
   /**
-   * An older caller may total the sums and versions that it gets, so every flag counts for those.
+   * Decodes the rule mode. An older caller sends none and may total the sums and versions that it
+   * gets, so all flags apply to such reads.
    */
   private static RuleMode rules(org.mesohub.proto.v1.RelayedQuery message) {
     return switch (message.getRules()) {
@@ -295,7 +296,10 @@ public final class FederationCodec {
     };
   }
 
-  /** Null also for sums that this release cannot compute: the caller accepts single rows. */
+  /**
+   * Returns the requested partial sums; null if there are none or this release cannot compute them,
+   * since the caller also accepts plain rows.
+   */
   private static @Nullable SumGrid sums(org.mesohub.proto.v1.RelayedQuery message) {
     if (message.getLatest() || message.hasVersions() || message.getQuery().getLimit() != 0) {
       return null;
@@ -425,7 +429,7 @@ public final class FederationCodec {
         .build();
   }
 
-  /** Outcomes of an answer's end; states of a later release count as PARTIAL. */
+  /** Decodes the peer outcomes of a response; states of a later release count as PARTIAL. */
   public static List<PeerOutcome> outcomes(List<org.mesohub.proto.v1.PeerOutcome> messages) {
     var outcomes = new ArrayList<PeerOutcome>();
     for (org.mesohub.proto.v1.PeerOutcome message :

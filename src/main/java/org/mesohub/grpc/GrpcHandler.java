@@ -46,15 +46,15 @@ final class GrpcHandler implements Handler<HttpServerRequest> {
 
   @Override
   public void handle(HttpServerRequest request) {
-    nameEncoding(request);
-    Call.arriving(new FramedRequest(request, guard), grpc);
+    ensureEncodingHeader(request);
+    Call.dispatch(new FramedRequest(request, guard), grpc);
   }
 
   /**
-   * Gives a request without {@code grpc-encoding} a name for it: the decoder throws at a message
-   * marked as compressed when there is none, and the call would hang.
+   * Sets a placeholder if {@code grpc-encoding} is absent. Otherwise the decoder would throw on a
+   * message marked as compressed, and the call would hang.
    */
-  private static void nameEncoding(HttpServerRequest request) {
+  private static void ensureEncodingHeader(HttpServerRequest request) {
     if (!request.headers().contains(Inbound.ENCODING_HEADER)) {
       request.headers().set(Inbound.ENCODING_HEADER, Inbound.ENCODING_UNNAMED);
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.mesohub.Internal;
 import org.mesohub.api.PutOutcome;
 
-/** What the public services count. Thread-safe. */
+/** The metrics of the public services. Thread-safe. */
 public final class GrpcMetrics {
   /** Upper bounds of the latency buckets. */
   private static final Duration[] LATENCY_BUCKETS = {
@@ -27,16 +27,16 @@ public final class GrpcMetrics {
     Duration.ofSeconds(60)
   };
 
-  /** The protocol of InfluxDB's clients among the senders. */
+  /** The protocol label of InfluxDB clients in the sender metrics. */
   @Internal public static final String INFLUX = "influx";
 
-  private record Ending(String method, GrpcStatus status) {}
+  private record CallKey(String method, GrpcStatus status) {}
 
   private final MeterRegistry registry;
-  private final Map<Ending, Timer> calls = new ConcurrentHashMap<>();
+  private final Map<CallKey, Timer> calls = new ConcurrentHashMap<>();
   private final AtomicInteger inFlight;
   private final AtomicLong lastBackupSeconds;
-  private final Counter turnedAway;
+  private final Counter shedCalls;
   private final Counter puts;
   private final Counter stored;
   private final Counter unchanged;
@@ -49,7 +49,7 @@ public final class GrpcMetrics {
     this.inFlight = registry.gauge("mesohub.grpc.in.flight", new AtomicInteger());
     this.lastBackupSeconds =
         registry.gauge("mesohub.backup.last.success.timestamp.seconds", new AtomicLong());
-    this.turnedAway = registry.counter("mesohub.grpc.turned.away");
+    this.shedCalls = registry.counter("mesohub.grpc.turned.away");
     this.puts = registry.counter("mesohub.puts");
     this.stored = rows(registry, "stored");
     this.unchanged = rows(registry, "unchanged");
@@ -76,8 +76,8 @@ public final class GrpcMetrics {
     inFlight.decrementAndGet();
     calls
         .computeIfAbsent(
-            new Ending(method, status),
-            ending ->
+            new CallKey(method, status),
+            key ->
                 Timer.builder("mesohub.grpc.calls")
                     .tags("method", method, "status", status.name())
                     .serviceLevelObjectives(LATENCY_BUCKETS)
@@ -85,12 +85,12 @@ public final class GrpcMetrics {
         .record(nanos, TimeUnit.NANOSECONDS);
   }
 
-  /** A call that would have been answered after its deadline. */
+  /** Counts a call that was shed because it would have missed its deadline. */
   void turnedAway() {
-    turnedAway.increment();
+    shedCalls.increment();
   }
 
-  /** A call that this node handed to the leader. */
+  /** Records the end of a call that was proxied to the leader. */
   @Internal
   public void relayed(String path, String status, long nanos) {
     inFlight.decrementAndGet();
@@ -101,13 +101,16 @@ public final class GrpcMetrics {
         .record(nanos, TimeUnit.NANOSECONDS);
   }
 
-  /** A call that was to be relayed and is answered here after all, where it counts anew. */
+  /**
+   * Removes a call from the in-flight gauge when the proxy returns it to the local services, which
+   * count it again.
+   */
   @Internal
   public void handedBack() {
     inFlight.decrementAndGet();
   }
 
-  /** Counts a put that was carried out; a replay or a dry run changed nothing and is left out. */
+  /** Counts a completed put, except replays and dry runs, which change nothing. */
   @Internal
   public void put(PutOutcome outcome, boolean dryRun) {
     if (outcome.replayed() || dryRun) {
@@ -116,7 +119,7 @@ public final class GrpcMetrics {
     puts.increment();
     rejected.increment((double) outcome.rejected());
     if (!outcome.takenBy().isEmpty()) {
-      return; // its rows count where they are
+      return; // the cluster that stored the rows counts them
     }
     stored.increment((double) outcome.stored());
     unchanged.increment((double) outcome.unchanged());

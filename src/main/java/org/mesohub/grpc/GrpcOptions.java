@@ -5,14 +5,14 @@ import org.mesohub.tls.ClusterTrusts;
 import org.mesohub.tls.PublicTls;
 
 /**
- * Where a port is and how it closes.
+ * The settings of a listening port.
  *
  * @param host address or name of the interface to listen on
  * @param port port, 0 for any free one
- * @param drainMillis how long running calls may go on when the node stops, in milliseconds
- * @param tls null: plain text
+ * @param drainMillis how long running calls may continue during a graceful shutdown
+ * @param tls null for plaintext
  * @param contractOnly whether only the contract of 2018 is served
- * @param hosts by which the port may be addressed while the node has no tokens
+ * @param hosts the names by which the port may be addressed while the node has no tokens
  */
 public record GrpcOptions(
     String host,
@@ -21,13 +21,13 @@ public record GrpcOptions(
     @Nullable Tls tls,
     boolean contractOnly,
     AllowedHosts hosts) {
-  /** Time that running calls usually get to finish. */
+  /** The default time for running calls to finish at shutdown. */
   public static final long DRAIN_MS = 10_000;
 
   /**
    * TLS of a public port.
    *
-   * @param callers clusters that it knows by their certificates
+   * @param callers clusters that are authenticated by their certificates
    */
   public record Tls(PublicTls identity, ClusterTrusts callers) {}
 
@@ -43,7 +43,7 @@ public record GrpcOptions(
     this(host, port, drainMillis, tls, contractOnly, AllowedHosts.ANY);
   }
 
-  /** Plain text, everything. */
+  /** Configures a plaintext port that serves all services. */
   public GrpcOptions(String host, int port, long drainMillis) {
     this(host, port, drainMillis, null, false);
   }

@@ -27,10 +27,10 @@ import org.mesohub.routing.Digest;
  * behind it. Malformed input fails as INVALID. Confined to one context.
  */
 public final class HeardDigests {
-  /** Most bytes of one digest: those of a filter of 14 million days of networks. */
+  /** Largest encoded digest, which fits a filter of 14 million network-days. */
   private static final int DIGEST_BYTES_MAX = 16 << 20;
 
-  /** Most bytes that are kept of one peer; clusters beyond that are asked, whatever they have. */
+  /** Most digest bytes retained per peer; a cluster whose digest does not fit is always queried. */
   private static final long BYTES_MAX = DayFilter.BITS_MAX / Byte.SIZE;
 
   private static final int NETWORK_BYTES = 64;
@@ -38,20 +38,20 @@ public final class HeardDigests {
   private final String peer;
   private final Map<Subject, Digest> digests = new HashMap<>();
 
-  /** Those that there was no room for. */
-  private final Set<Subject> left = new HashSet<>();
+  /** The subjects whose digests were dropped for exceeding {@link #BYTES_MAX}. */
+  private final Set<Subject> dropped = new HashSet<>();
 
-  private @Nullable Subject coming;
-  private ByteString come = ByteString.EMPTY;
+  private @Nullable Subject partialSubject;
+  private ByteString partialBytes = ByteString.EMPTY;
 
   /**
-   * @param peer name of the one that tells
+   * @param peer name of the sending cluster
    */
   public HeardDigests(String peer) {
     this.peer = peer;
   }
 
-  /** What need not be told again. */
+  /** Returns the checksums of the digests held, which the peer need not send again. */
   public List<KnownDigest> known() {
     var known = new ArrayList<KnownDigest>();
     digests.forEach(
@@ -65,27 +65,28 @@ public final class HeardDigests {
     return known;
   }
 
-  /** Takes a piece of a digest. */
+  /** Appends a fragment of a digest, and applies the digest once it is complete. */
   public void take(DigestPiece piece) {
     var subject = new Subject(piece.getCluster(), piece.getBeyond());
     if (piece.getOffset() == 0) {
-      coming = subject;
-      come = ByteString.EMPTY;
+      partialSubject = subject;
+      partialBytes = ByteString.EMPTY;
     }
-    if (!subject.equals(coming)
-        || piece.getOffset() != come.size()
+    if (!subject.equals(partialSubject)
+        || piece.getOffset() != partialBytes.size()
         || piece.getSize() > DIGEST_BYTES_MAX
-        || piece.getData().size() > piece.getSize() - come.size()) {
+        || piece.getData().size() > piece.getSize() - partialBytes.size()) {
       throw invalid(
           "piece: %d bytes at %d of %d, after %d"
-              .formatted(piece.getData().size(), piece.getOffset(), piece.getSize(), come.size()));
+              .formatted(
+                  piece.getData().size(), piece.getOffset(), piece.getSize(), partialBytes.size()));
     }
-    come = come.concat(piece.getData());
-    if (come.size() == piece.getSize()) {
-      ByteString whole = come;
-      coming = null;
-      come = ByteString.EMPTY;
-      take(subject, whole);
+    partialBytes = partialBytes.concat(piece.getData());
+    if (partialBytes.size() == piece.getSize()) {
+      ByteString complete = partialBytes;
+      partialSubject = null;
+      partialBytes = ByteString.EMPTY;
+      take(subject, complete);
     }
   }
 
@@ -97,22 +98,22 @@ public final class HeardDigests {
       throw invalid("piece: a digest that cannot be read: " + e.getMessage());
     }
     if (!message.getAdded()) {
-      keep(subject, FederationCodec.read(subject.cluster(), message));
-    } else if (!left.contains(subject)) {
+      store(subject, FederationCodec.read(subject.cluster(), message));
+    } else if (!dropped.contains(subject)) {
       Digest before = digests.get(subject);
       if (before == null) {
         throw invalid("digest.added: no base digest was received for " + subject.cluster());
       }
-      keep(subject, more(before, message));
+      store(subject, applyDelta(before, message));
     }
-    Digest now = digests.get(subject);
-    if (now != null && message.getSum() != 0 && message.getSum() != now.sum()) {
+    Digest current = digests.get(subject);
+    if (current != null && message.getSum() != 0 && message.getSum() != current.sum()) {
       digests.remove(subject);
       throw invalid("digest.sum: checksum mismatch for " + subject.cluster());
     }
   }
 
-  private static Digest more(Digest before, org.mesohub.proto.v1.Digest added) {
+  private static Digest applyDelta(Digest before, org.mesohub.proto.v1.Digest added) {
     var networks = new TreeSet<>(before.networks());
     networks.addAll(added.getNetworksList());
     if (networks.size() > FederationCodec.NETWORKS_MAX) {
@@ -139,29 +140,31 @@ public final class HeardDigests {
           added.getFirstDay(),
           added.getLastDay(),
           Collections.unmodifiableSortedSet(networks),
-          same ? before.filter() : before.filter().with(bits), // others are told of another one
+          same ? before.filter() : before.filter().with(bits), // a new instance is resent
           added.getObjects());
     } catch (IllegalArgumentException e) {
       throw invalid("digest.added_bits: " + e.getMessage());
     }
   }
 
-  private void keep(Subject subject, Digest news) {
+  private void store(Subject subject, Digest received) {
     Digest before = digests.remove(subject);
-    // Those that are told of it in turn take another filter for news.
+    // Reuse an unchanged filter: a new instance would be sent to subscribers as a change.
     Digest digest =
-        before != null && before.sum() == news.sum() ? news.with(before.filter()) : news;
+        before != null && before.sum() == received.sum()
+            ? received.with(before.filter())
+            : received;
     long bytes = bytes(digest);
     for (Digest other : digests.values()) {
       bytes += bytes(other);
     }
     if (bytes <= BYTES_MAX) {
       digests.put(subject, digest);
-      left.remove(subject);
+      dropped.remove(subject);
     } else {
-      left.add(subject);
+      dropped.add(subject);
     }
-    if (digests.size() + left.size() > 2 * FederationCodec.REACHABLE_MAX) {
+    if (digests.size() + dropped.size() > 2 * FederationCodec.REACHABLE_MAX) {
       throw invalid("piece: digests of too many clusters");
     }
   }
@@ -171,27 +174,27 @@ public final class HeardDigests {
   }
 
   /**
-   * Takes a sign of life.
+   * Applies a heartbeat.
    *
-   * @return all that is known now: digests of an earlier version than is told with them are late
+   * @return the peer's current state; a digest older than the version reported with it is stale
    */
-  public Told take(DigestUpdate sign) {
+  public Told take(DigestUpdate heartbeat) {
     var own = new Subject(peer, false);
     var beyond = new Subject(peer, true);
-    boolean less = sign.getLessBeyond();
-    if (sign.hasDigest()) {
-      keep(own, FederationCodec.read(peer, sign.getDigest()));
-      if (sign.hasBeyond()) {
-        keep(beyond, FederationCodec.read(peer, sign.getBeyond()));
+    boolean restricted = heartbeat.getLessBeyond();
+    if (heartbeat.hasDigest()) {
+      store(own, FederationCodec.read(peer, heartbeat.getDigest()));
+      if (heartbeat.hasBeyond()) {
+        store(beyond, FederationCodec.read(peer, heartbeat.getBeyond()));
       } else {
         digests.remove(beyond);
       }
     }
-    less |= sign.getProtocol() == 1 && digests.containsKey(beyond);
-    List<Reachable> others = FederationCodec.reachable(sign.getReachableList());
+    restricted |= heartbeat.getProtocol() == 1 && digests.containsKey(beyond);
+    List<Reachable> others = FederationCodec.reachable(heartbeat.getReachableList());
     var subjects = new HashSet<Subject>();
     subjects.add(own);
-    if (less) {
+    if (restricted) {
       subjects.add(beyond);
     }
     for (Reachable other : others) {
@@ -199,11 +202,11 @@ public final class HeardDigests {
       subjects.add(subject);
       Digest digest = other.digest();
       if (digest != null) {
-        keep(subject, digest);
+        store(subject, digest);
       }
     }
     digests.keySet().retainAll(subjects);
-    left.retainAll(subjects);
+    dropped.retainAll(subjects);
     var reachable = new ArrayList<Reachable>();
     for (int i = 0; i < others.size(); i++) {
       Reachable other = others.get(i);
@@ -214,24 +217,27 @@ public final class HeardDigests {
               other.hops(),
               other.version(),
               other.ageMillis(),
-              at(subject, other.version(), sign.getReachable(i).getLate()),
+              atVersion(subject, other.version(), heartbeat.getReachable(i).getLate()),
               other.about()));
     }
     return new Told(
-        sign.getVersion(),
-        Math.max(0, sign.getAgeMs()),
-        at(own, sign.getVersion(), sign.getLate()),
-        less ? at(beyond, sign.getVersion(), sign.getBeyondLate()) : null,
+        heartbeat.getVersion(),
+        Math.max(0, heartbeat.getAgeMs()),
+        atVersion(own, heartbeat.getVersion(), heartbeat.getLate()),
+        restricted ? atVersion(beyond, heartbeat.getVersion(), heartbeat.getBeyondLate()) : null,
         reachable,
-        sign.hasCopied() ? FederationCodec.read(sign.getCopied()) : null);
+        heartbeat.hasCopied() ? FederationCodec.read(heartbeat.getCopied()) : null);
   }
 
-  /** A late one is of an earlier version, whatever it said: versions may begin anew. */
-  private @Nullable Digest at(Subject subject, long version, boolean late) {
+  /**
+   * Returns a digest at the reported version, or null if unknown. A stale digest always gets a
+   * lower version, since version numbers may restart.
+   */
+  private @Nullable Digest atVersion(Subject subject, long version, boolean stale) {
     Digest digest = digests.get(subject);
     if (digest == null) {
       return null;
     }
-    return digest.at(late ? Math.min(digest.version(), version - 1) : version);
+    return digest.at(stale ? Math.min(digest.version(), version - 1) : version);
   }
 }

@@ -14,13 +14,16 @@ import org.mesohub.grpc.web.JsonResponse;
 import org.mesohub.http.Responses;
 
 /**
- * Protects a node without tokens from web pages. Such a node trusts whoever can reach its loopback
- * port, and a browser on the same machine can: a page whose own name is made to resolve to
+ * Protects a node without tokens from web pages. Such a node trusts any client that can reach its
+ * loopback port, and a browser on the same machine can: a page whose own name is made to resolve to
  * 127.0.0.1 (DNS rebinding) counts as same-origin. The browser still sends that name as the host,
  * so requests for unknown names are rejected. Thread-safe, immutable.
  */
 public final class HostGuard {
-  /** They reveal no data, and load balancers send them with names of their own. */
+  /**
+   * Paths exempt from the host check: they reveal no data, and load balancers send them with names
+   * of their own.
+   */
   private static final Set<String> PROBES = Set.of("/health/live", "/health/ready");
 
   private static final String REMEDY =
@@ -36,7 +39,7 @@ public final class HostGuard {
     this.allowed = allowed;
   }
 
-  /** Whether a request may proceed; if not, it has been answered with 403. */
+  /** Whether a request may proceed; if not, it has been rejected with 403. */
   public boolean admits(HttpServerRequest request) {
     if (allowed.isAny() || isNativeGrpc(request) || isProbe(request)) {
       return true;
@@ -55,7 +58,7 @@ public final class HostGuard {
 
   /**
    * Whether the page that makes a call other than a read may do so; if not, the request has been
-   * answered with 403. A browser's preflight rejects such calls too; this does not rely on it.
+   * rejected with 403. A browser's preflight rejects such calls too; this does not rely on it.
    */
   boolean admitsOrigin(HttpServerRequest request) {
     String origin = request.getHeader(HttpHeaders.ORIGIN);
@@ -70,8 +73,9 @@ public final class HostGuard {
   }
 
   /**
-   * Tunnels and relays send any authority, and no page can pass for them: a browser adds these two
-   * headers itself, the first to every POST and the second to everything over HTTP/2.
+   * Whether a request is gRPC from outside a browser. Tunnels and proxies send any authority, and
+   * no page can imitate them: a browser adds {@code Origin} to every POST, and {@code
+   * Sec-Fetch-Mode} to every HTTP/2 request.
    */
   private static boolean isNativeGrpc(HttpServerRequest request) {
     return GrpcHandler.isGrpc(request)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.mesohub.Internal;
 
-/** What the instances of a port share for InfluxDB's clients. Thread-safe. */
+/** The state that the instances of a port share for InfluxDB's clients. Thread-safe. */
 @Internal(shared = true)
 public final class InfluxState {
   private static final int DATABASES_MAX = 1_000;
@@ -22,7 +22,10 @@ public final class InfluxState {
     stationTag = tags;
   }
 
-  /** Networks need no creation, but clients look for a database after they have created it. */
+  /**
+   * Records a database name. Networks need no creation, but clients look for a database after they
+   * have created it.
+   */
   public synchronized void remember(String database) {
     if (databases.add(database) && databases.size() > DATABASES_MAX) {
       databases.remove(databases.iterator().next());

@@ -26,61 +26,60 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The internal port, for the other nodes of the cluster only: calls that they relay to this node,
- * which answers them while it leads, and services that nodes have for each other. With certificates
- * nobody comes in but nodes of this cluster. Deploy one instance per event loop; they share the
- * port.
+ * The internal port, for the other nodes of the cluster only: it serves their proxied calls while
+ * this node is the leader, and the internal services. With TLS, only members of this cluster can
+ * connect. Deploy one instance per event loop; they share the port.
  */
 public final class InternalServerVerticle extends VerticleBase {
   private static final Logger LOG = LoggerFactory.getLogger(InternalServerVerticle.class);
 
-  /** Largest request headers, in bytes: those of the public port and what a relay adds. */
+  /** Largest request headers: the public port's limit plus the headers that a proxy adds. */
   private static final int HEADER_BYTES_MAX = 24 * 1024;
 
-  /** Resets of a relay that stands for many clients, in the window below. */
+  /** Most stream resets per connection and window; high, since one proxy carries many clients. */
   private static final int RESETS_MAX = 100_000;
 
-  /** Length of that window, in seconds. */
+  /** Length of the window of {@link #RESETS_MAX}. */
   private static final int RESETS_WINDOW_S = 10;
 
-  /** Longest time that a call is kept while nobody is known to lead. */
-  private static final Duration HOLD = Duration.ofSeconds(1);
+  /** Longest time that a call is held while no leader is known. */
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(1);
 
   private final GrpcOptions options;
   private final GrpcServices services;
-  private final List<Service> further;
+  private final List<Service> internalServices;
   private final PortGuard guard;
   private final Leadership leadership;
   private final @Nullable PeerTls tls;
-  private final Handler<HttpServerRequest> plain;
+  private final Handler<HttpServerRequest> httpRoutes;
   private volatile @Nullable HttpServer server;
 
   /**
-   * @param options port 0 for any free one, and one instance then
-   * @param services the public services, for relayed calls
-   * @param further services of nodes for each other
+   * @param options port 0 selects a free port and allows only one instance
+   * @param services the public services, for proxied calls
+   * @param internalServices the services that only members call
    * @param guard shared by all instances of the port
-   * @param tls null: plain text, for loopback only
-   * @param plain takes requests for data that other nodes relay
+   * @param tls null for plaintext, on loopback only
+   * @param httpRoutes handles proxied HTTP data requests
    */
   public InternalServerVerticle(
       GrpcOptions options,
       GrpcServices services,
-      List<Service> further,
+      List<Service> internalServices,
       PortGuard guard,
       Leadership leadership,
       @Nullable PeerTls tls,
-      Handler<HttpServerRequest> plain) {
+      Handler<HttpServerRequest> httpRoutes) {
     this.options = options;
     this.services = services;
-    this.further = List.copyOf(further);
+    this.internalServices = List.copyOf(internalServices);
     this.guard = guard;
     this.leadership = leadership;
     this.tls = tls;
-    this.plain = plain;
+    this.httpRoutes = httpRoutes;
   }
 
-  /** The port that is open, 0 when none is. */
+  /** Returns the bound port; 0 until the server listens. */
   public int port() {
     HttpServer open = server;
     return open == null ? 0 : open.actualPort();
@@ -89,7 +88,7 @@ public final class InternalServerVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     var all = new ArrayList<>(services.relayed(vertx));
-    all.addAll(further);
+    all.addAll(internalServices);
     var grpc = new GrpcHandler(vertx, all, guard);
     vertx.setPeriodic(GrpcServerVerticle.SWEEP_MS, timer -> guard.connections().sweep());
     return vertx
@@ -116,28 +115,28 @@ public final class InternalServerVerticle extends VerticleBase {
   private void handle(HttpServerRequest request, GrpcHandler grpc) {
     guard.connections().requested(request);
     if (!GrpcHandler.isGrpc(request)) {
-      if (request.headers().contains(ProxyHeaders.RELAYED)) {
-        plain.handle(request);
+      if (request.headers().contains(ProxyHeaders.PROXIED_BY)) {
+        httpRoutes.handle(request);
       } else {
         request.response().setStatusCode(404).end("for nodes only\n");
       }
     } else if (LeaderMethod.at(request.path()) == null) {
       grpc.handle(request);
-    } else if (!request.headers().contains(ProxyHeaders.RELAYED)) {
+    } else if (!request.headers().contains(ProxyHeaders.PROXIED_BY)) {
       RawStatus.end(
           request,
           new ApiException(
               ApiException.Reason.UNAUTHENTICATED,
               "this port is internal to the cluster: use the public port"));
     } else if (leadership.isSelf() || leadership.leader().isPresent()) {
-      answer(request, grpc);
+      serveIfLeader(request, grpc);
     } else {
-      hold(new PauseSafeRequest(request), grpc);
+      awaitLeader(new PauseSafeRequest(request), grpc);
     }
   }
 
-  /** Answers a call that needs the leader if this node leads. */
-  private void answer(HttpServerRequest request, GrpcHandler grpc) {
+  /** Serves a leader-only call, or refuses it as moved if this node is not the leader. */
+  private void serveIfLeader(HttpServerRequest request, GrpcHandler grpc) {
     if (leadership.isSelf()) {
       grpc.handle(request);
     } else {
@@ -150,20 +149,20 @@ public final class InternalServerVerticle extends VerticleBase {
   }
 
   /**
-   * Keeps a call for the moment in which this node comes to lead, or gives way to another: refused
-   * at once, it would only come again and again.
+   * Holds a call during an election or leadership transfer; an immediate refusal would only cause
+   * repeated retries.
    */
-  private void hold(HttpServerRequest request, GrpcHandler grpc) {
+  private void awaitLeader(HttpServerRequest request, GrpcHandler grpc) {
     request.pause();
-    request.exceptionHandler(gone -> {});
+    request.exceptionHandler(ignored -> {});
     leadership
-        .awaitKnown(HOLD)
+        .awaitKnown(LEADER_WAIT)
         .onComplete(
             known ->
                 context.runOnContext(
-                    turn -> {
+                    ignored -> {
                       if (!request.response().closed()) {
-                        answer(request, grpc);
+                        serveIfLeader(request, grpc);
                         request.resume();
                       }
                     }));

@@ -16,8 +16,8 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.placement.Member;
 
 /**
- * Puts a few rows at whichever member leads, for a listener that authenticates its clients itself.
- * Equal rows change nothing, so a put is repeated while no leader is available. Confined to the
+ * Puts a few rows at the current leader, for a listener that authenticates its clients itself.
+ * Equal rows change nothing, so a put is retried while no leader is available. Confined to the
  * {@link Context} that creates it.
  */
 @Internal(shared = true)
@@ -30,20 +30,20 @@ public final class LeaderPuts {
   private final @Nullable ProxiedPut proxy;
 
   /**
-   * @param relay null on a single node
+   * @param proxyOptions null on a single node
    */
   public LeaderPuts(
-      Vertx vertx, GrpcServices services, @Nullable RelayOptions relay, PortGuard guard) {
+      Vertx vertx, GrpcServices services, @Nullable RelayOptions proxyOptions, PortGuard guard) {
     this.vertx = vertx;
     this.services = services;
-    this.leadership = relay == null ? null : relay.leadership();
-    this.proxy = relay == null ? null : new ProxiedPut(vertx, relay, guard);
+    this.leadership = proxyOptions == null ? null : proxyOptions.leadership();
+    this.proxy = proxyOptions == null ? null : new ProxiedPut(vertx, proxyOptions, guard);
   }
 
   /**
    * Succeeds once the rows are committed.
    *
-   * @param address the client's, for the audit log
+   * @param address the client's address, for the audit log
    */
   public Future<Void> put(
       Principal principal, String address, String source, ObservationBatch rows) {
@@ -74,7 +74,7 @@ public final class LeaderPuts {
   private Future<Void> putOnce(
       Principal principal, String address, String source, ObservationBatch rows) {
     if (leadership == null || proxy == null || leadership.isSelf()) {
-      return putHere(principal, source, rows);
+      return putLocally(principal, source, rows);
     }
     Member leader = leadership.leader().orElse(null);
     return leader == null
@@ -83,12 +83,12 @@ public final class LeaderPuts {
         : proxy.put(leader, principal, address, source, rows);
   }
 
-  private Future<Void> putHere(Principal principal, String source, ObservationBatch rows) {
+  private Future<Void> putLocally(Principal principal, String source, ObservationBatch rows) {
     PutOptions options =
         PutOptions.builder(principal.name()).source(source).caller(principal.name()).build();
     PutSession put = services.node().calledBy(principal.caller()).put(options);
     return put.batch(rows)
-        .compose(taken -> put.finish())
+        .compose(accepted -> put.finish())
         .andThen(
             done -> {
               if (done.succeeded()) {

@@ -9,22 +9,22 @@ import org.mesohub.placement.Member;
  * This node's current view of which member is the leader. Callable from any thread; never blocks.
  */
 public interface Leadership {
-  /** The leader; empty while an election goes on or this node is cut off. */
+  /** Returns the leader; empty during an election or while this node is partitioned. */
   Optional<Member> leader();
 
-  /** Whether this node leads. */
+  /** Whether this node is the leader. */
   boolean isSelf();
 
-  /**
-   * Succeeds, on any thread, as soon as {@link #leader} is not empty; fails when that takes longer
-   * than the patience.
-   */
-  Future<Void> awaitKnown(Duration patience);
+  /** Succeeds, on any thread, as soon as {@link #leader} is not empty; fails after the timeout. */
+  Future<Void> awaitKnown(Duration timeout);
 
-  /** What is wrong with this node's own log, so that it may hear of no leader; empty: nothing. */
+  /**
+   * Returns the problem of this node's log that may prevent it from learning the leader; empty if
+   * the log is healthy.
+   */
   Optional<String> trouble();
 
-  /** That nobody is known to lead, and what this node may have to do with it. */
+  /** Returns the error text for an unknown leader, including any problem of this node's log. */
   default String unknown() {
     return "no leader is known"
         + trouble().map(why -> " on this node, whose log is unhealthy (" + why + ")").orElse("");

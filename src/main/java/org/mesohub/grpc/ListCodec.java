@@ -74,7 +74,10 @@ public final class ListCodec {
             : recorded.isBlank() ? RecordHistory.NONE : RecordHistory.of(recorded.description()));
   }
 
-  /** Release 0.3.0 sends only one position, which must also stand for that of its station list. */
+  /**
+   * Returns the position from the station's records. Release 0.3.0 sends only one position, which
+   * must also stand for that of its station list.
+   */
   private static Description recorded(StationInfo station, Description listed) {
     if (!station.hasRecorded()) {
       return station.getPlacesCount() > 0 && station.getSource().isEmpty()

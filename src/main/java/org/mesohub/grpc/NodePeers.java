@@ -28,32 +28,31 @@ import org.mesohub.store.RejectStore.Rejected;
 import org.mesohub.tls.PeerTls;
 
 /**
- * The other nodes of the cluster, asked over their internal ports. An answer that does not come in
- * time is a failure. Callable from any thread.
+ * The client for the internal ports of the other members. Every request has a timeout. Thread-safe.
  */
 public final class NodePeers implements AutoCloseable {
-  /** The most rejects of one answer, and what is around them. */
+  /** Fits the largest response of rejects with its envelope. */
   private static final long MESSAGE_BYTES_MAX = 5 << 20;
 
-  /** An answer with many rejects takes longer, milliseconds. */
-  private static final long REJECTS_MS = 10_000;
+  /** A longer timeout, since a response may carry many rejects. */
+  private static final long REJECTS_TIMEOUT_MS = 10_000;
 
-  /** Longest wait for a node that prepares itself, milliseconds. */
-  private static final long PREPARE_MS = 5_000;
+  /** Longest wait for a node to warm up before a leadership transfer. */
+  private static final long PREPARE_TIMEOUT_MS = 5_000;
 
   private final GrpcClient client;
-  private final KeepAlive connections;
+  private final KeepAlive keepAlive;
   private final long timeoutMillis;
   private final Membership membership;
 
   /**
-   * @param tls what this node proves itself with; null: plain text
-   * @param timeoutMillis longest wait for an answer
+   * @param tls this node's TLS credentials; null for plaintext
+   * @param timeoutMillis the default request timeout
    */
   public NodePeers(Vertx vertx, Membership membership, @Nullable PeerTls tls, long timeoutMillis) {
     this.membership = membership;
     this.timeoutMillis = timeoutMillis;
-    this.connections = new KeepAlive(vertx);
+    this.keepAlive = new KeepAlive(vertx);
     var http =
         new HttpClientOptions()
             .setProtocolVersion(HttpVersion.HTTP_2)
@@ -69,7 +68,7 @@ public final class NodePeers implements AutoCloseable {
             vertx, new GrpcClientOptions().setMaxMessageSize(MESSAGE_BYTES_MAX), http);
   }
 
-  /** Those of now by id, in the order of the members. */
+  /** Returns a client for each other current member, by id, in member order. */
   public Map<String, PeerNode> all() {
     Map<String, PeerNode> peers = new LinkedHashMap<>();
     for (Member member : membership.now().others()) {
@@ -116,40 +115,43 @@ public final class NodePeers implements AutoCloseable {
     @Override
     public Future<List<Rejected>> rejects(@Nullable String putId, int limit) {
       return call(
-              REJECTS_MS,
+              REJECTS_TIMEOUT_MS,
               NodeServiceGrpcClient.Rejects,
               RejectsRequest.newBuilder()
                   .setPutId(putId == null ? "" : putId)
                   .setLimit(limit)
                   .build())
-          .map(answer -> answer.getRejectsList().stream().map(NodePeers::rejected).toList());
+          .map(reply -> reply.getRejectsList().stream().map(NodePeers::rejected).toList());
     }
 
     @Override
     public Future<Void> prepare() {
-      return call(PREPARE_MS, NodeServiceGrpcClient.Prepare, PrepareRequest.getDefaultInstance())
+      return call(
+              PREPARE_TIMEOUT_MS,
+              NodeServiceGrpcClient.Prepare,
+              PrepareRequest.getDefaultInstance())
           .mapEmpty();
     }
 
-    private <Q, A> Future<A> call(ServiceMethod<A, Q> method, Q ask) {
-      return call(timeoutMillis, method, ask);
+    private <Q, A> Future<A> call(ServiceMethod<A, Q> method, Q message) {
+      return call(timeoutMillis, method, message);
     }
 
-    private <Q, A> Future<A> call(long timeoutMillis, ServiceMethod<A, Q> method, Q ask) {
+    private <Q, A> Future<A> call(long timeoutMillis, ServiceMethod<A, Q> method, Q message) {
       Future<GrpcClientRequest<Q, A>> opened;
       try {
         opened = client.request(address, method);
-      } catch (IllegalStateException e) { // it is closed, and so is the node in a moment
+      } catch (IllegalStateException e) { // the client is closed during shutdown
         return Future.failedFuture(e);
       }
       return opened
           .compose(
               request -> {
-                connections.watch(request.connection());
+                keepAlive.watch(request.connection());
                 request.timeout(timeoutMillis, TimeUnit.MILLISECONDS);
-                Future<A> answer = request.response().compose(response -> response.last());
-                request.end(ask);
-                return answer;
+                Future<A> reply = request.response().compose(response -> response.last());
+                request.end(message);
+                return reply;
               })
           .timeout(2 * timeoutMillis, TimeUnit.MILLISECONDS);
     }

@@ -17,7 +17,9 @@ import org.mesohub.proto.internal.v1.PrepareResponse;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
 
-/** {@code mesohub.internal.v1.NodeService}: this node for its peers. For the internal port only. */
+/**
+ * Serves {@code mesohub.internal.v1.NodeService} to the other members, on the internal port only.
+ */
 public final class NodeService {
   private NodeService() {}
 
@@ -28,24 +30,33 @@ public final class NodeService {
             metrics,
             NodeServiceGrpcService.SERVICE_DESCRIPTOR)
         .unary(
-            "Info", null, NodeInfoRequest.parser(), (who, ask) -> node.info().map(NodeService::of))
-        .unary("Pins", null, PinsRequest.parser(), (who, ask) -> pins(node, ask))
-        .unary("Rejects", null, RejectsRequest.parser(), (who, ask) -> rejects(node, ask))
+            "Info",
+            null,
+            NodeInfoRequest.parser(),
+            (principal, request) -> node.info().map(NodeService::of))
+        .unary("Pins", null, PinsRequest.parser(), (principal, request) -> pins(node, request))
+        .unary(
+            "Rejects",
+            null,
+            RejectsRequest.parser(),
+            (principal, request) -> rejects(node, request))
         .unary(
             "Prepare",
             null,
             PrepareRequest.parser(),
-            (who, ask) -> node.prepare().map(ready -> PrepareResponse.getDefaultInstance()))
+            (principal, request) ->
+                node.prepare().map(ready -> PrepareResponse.getDefaultInstance()))
         .build();
   }
 
-  private static Future<RejectsResponse> rejects(PeerNode node, RejectsRequest ask) {
-    return node.rejects(ask.getPutId().isEmpty() ? null : ask.getPutId(), ask.getLimit())
+  private static Future<RejectsResponse> rejects(PeerNode node, RejectsRequest request) {
+    return node.rejects(
+            request.getPutId().isEmpty() ? null : request.getPutId(), request.getLimit())
         .map(ResponseCodec::rejects);
   }
 
-  private static Future<PinsResponse> pins(PeerNode node, PinsRequest ask) {
-    return node.clearBefore(ask.getRunsEpoch())
+  private static Future<PinsResponse> pins(PeerNode node, PinsRequest request) {
+    return node.clearBefore(request.getRunsEpoch())
         .map(clear -> PinsResponse.newBuilder().setClear(clear).build());
   }
 
@@ -70,23 +81,23 @@ public final class NodeService {
         .build();
   }
 
-  static PeerNode.Info info(NodeInfoResponse answer) {
+  static PeerNode.Info info(NodeInfoResponse response) {
     return new PeerNode.Info(
-        answer.getNode(),
-        answer.getCluster(),
-        answer.getRole(),
-        answer.getTerm(),
-        answer.getLeader(),
-        answer.getCommitIndex(),
-        answer.getAppliedIndex(),
-        answer.getChunks(),
-        answer.getChunkBytes(),
-        answer.getFreeBytes(),
-        answer.getCapacityBytes(),
-        answer.getVersion(),
-        answer.getUptimeS(),
-        answer.getTimeUs(),
-        answer.getFeatureLevel(),
-        answer.hasUnderReplicatedChunks() ? answer.getUnderReplicatedChunks() : -1);
+        response.getNode(),
+        response.getCluster(),
+        response.getRole(),
+        response.getTerm(),
+        response.getLeader(),
+        response.getCommitIndex(),
+        response.getAppliedIndex(),
+        response.getChunks(),
+        response.getChunkBytes(),
+        response.getFreeBytes(),
+        response.getCapacityBytes(),
+        response.getVersion(),
+        response.getUptimeS(),
+        response.getTimeUs(),
+        response.getFeatureLevel(),
+        response.hasUnderReplicatedChunks() ? response.getUnderReplicatedChunks() : -1);
   }
 }

@@ -19,45 +19,46 @@ import org.mesohub.proto.v1.ObjectInfo;
 import org.mesohub.proto.v1.ObjectPart;
 
 /**
- * Objects as clusters ask each other for them, between the wire and the domain. What is read is
- * checked; what breaks a rule fails as INVALID with the field's name.
+ * Converts the object requests and responses between clusters to and from protobuf. Decoding
+ * validates, and fails as INVALID with the field's name.
  */
 public final class ObjectCodec {
-  /** Blocks of the largest object that there can be: an exbibyte. */
+  /** Blocks of the largest possible object, one exbibyte. */
   private static final long BLOCKS_MAX = 1L << 40;
 
   private ObjectCodec() {}
 
-  public static org.mesohub.proto.v1.RelayedObject write(RelayedObject ask) {
+  public static org.mesohub.proto.v1.RelayedObject write(RelayedObject request) {
     return org.mesohub.proto.v1.RelayedObject.newBuilder()
-        .setTicket(FederationCodec.write(ask.ticket()))
-        .setId(ask.id())
-        .setTreeHash(ask.hash() == null ? ByteString.EMPTY : ByteString.copyFrom(ask.hash().hash()))
-        .setFirstBlock(ask.firstBlock())
-        .setEndBlock(ask.endBlock())
-        .setPatienceMs(ask.patienceMillis())
+        .setTicket(FederationCodec.write(request.ticket()))
+        .setId(request.id())
+        .setTreeHash(
+            request.hash() == null ? ByteString.EMPTY : ByteString.copyFrom(request.hash().hash()))
+        .setFirstBlock(request.firstBlock())
+        .setEndBlock(request.endBlock())
+        .setPatienceMs(request.patienceMillis())
         .build();
   }
 
   @Internal
-  public static RelayedObject read(org.mesohub.proto.v1.RelayedObject ask) {
-    if (ask.getFirstBlock() < 0
-        || ask.getEndBlock() > BLOCKS_MAX
-        || (ask.getEndBlock() != 0 && ask.getEndBlock() < ask.getFirstBlock())) {
+  public static RelayedObject read(org.mesohub.proto.v1.RelayedObject request) {
+    if (request.getFirstBlock() < 0
+        || request.getEndBlock() > BLOCKS_MAX
+        || (request.getEndBlock() != 0 && request.getEndBlock() < request.getFirstBlock())) {
       throw invalid(
           "first_block, end_block: expected a range [first, end); an end of 0 means no blocks");
     }
     return new RelayedObject(
-        FederationCodec.read(ask.getTicket()),
-        ask.getId(),
-        ObjectResponses.hash("tree_hash", ask.getTreeHash()),
-        ask.getFirstBlock(),
-        ask.getEndBlock(),
-        Math.max(0, ask.getPatienceMs()));
+        FederationCodec.read(request.getTicket()),
+        request.getId(),
+        ObjectResponses.hash("tree_hash", request.getTreeHash()),
+        request.getFirstBlock(),
+        request.getEndBlock(),
+        Math.max(0, request.getPatienceMs()));
   }
 
-  public static org.mesohub.proto.v1.RelayedObjects write(RelayedObjects ask) {
-    ObjectApi.Filter filter = ask.filter();
+  public static org.mesohub.proto.v1.RelayedObjects write(RelayedObjects request) {
+    ObjectApi.Filter filter = request.filter();
     var list =
         ListObjectsRequest.newBuilder().setPrefix(filter.prefix()).setMediaType(filter.mediaType());
     TimeRange range = filter.range();
@@ -65,24 +66,24 @@ public final class ObjectCodec {
       list.setFromUs(range.fromMicros()).setToUs(range.toMicros());
     }
     return org.mesohub.proto.v1.RelayedObjects.newBuilder()
-        .setTicket(FederationCodec.write(ask.ticket()))
+        .setTicket(FederationCodec.write(request.ticket()))
         .setList(list)
-        .setPatienceMs(ask.patienceMillis())
+        .setPatienceMs(request.patienceMillis())
         .build();
   }
 
   @Internal
-  public static RelayedObjects read(org.mesohub.proto.v1.RelayedObjects ask) {
+  public static RelayedObjects read(org.mesohub.proto.v1.RelayedObjects request) {
     return new RelayedObjects(
-        FederationCodec.read(ask.getTicket()),
-        ObjectResponses.filter(ask.getList()),
-        Math.max(0, ask.getPatienceMs()));
+        FederationCodec.read(request.getTicket()),
+        ObjectResponses.filter(request.getList()),
+        Math.max(0, request.getPatienceMs()));
   }
 
   /**
-   * An object as another cluster tells it.
+   * Decodes an object's metadata from another cluster.
    *
-   * @param from that cluster: it has the object unless it names another
+   * @param from the sender, which holds the object unless the message names another cluster
    */
   public static ObjectApi.Item read(String from, ObjectInfo object) {
     if (object.getSize() < 0) {
@@ -108,7 +109,7 @@ public final class ObjectCodec {
     return ObjectPart.newBuilder().setObject(ObjectResponses.info(object)).build();
   }
 
-  /** What is said when there is no object. */
+  /** Encodes the response for an object that was not found. */
   @Internal
   public static ObjectPart none(List<PeerOutcome> peers) {
     return ObjectPart.newBuilder()
@@ -127,9 +128,7 @@ public final class ObjectCodec {
     };
   }
 
-  /**
-   * A part as another cluster sent it; null: what the object is, or something of a later release.
-   */
+  /** Decodes a part of an object; null for its metadata, or for a part of a later release. */
   public static @Nullable Part read(ObjectPart part) {
     return switch (part.getPartCase()) {
       case GROUPS -> new Part(Part.Kind.GROUPS, part.getGroups().toByteArray());

@@ -36,7 +36,7 @@ import org.mesohub.segment.VersionBatch;
  * number of cells: keep it off event loops.
  */
 public final class PassedCodec {
-  /** Largest message that a cluster takes, in bytes. */
+  /** Largest message that a cluster accepts. */
   private static final int BYTES_MAX = Messages.MESSAGE_BYTES_MAX;
 
   private static final int TEXT_BYTES_MAX = 256;
@@ -44,11 +44,11 @@ public final class PassedCodec {
   private PassedCodec() {}
 
   /**
-   * The message for some rows.
+   * Encodes rows as one replication message.
    *
-   * @param cluster that passes them on
-   * @param rows stamped
-   * @param sharing who may be told of them
+   * @param cluster the sender
+   * @param rows with their origins
+   * @param sharing the policies that restrict which clusters may read the rows
    */
   public static PassedRows write(String cluster, AnswerBatch rows, Sharing sharing) {
     List<Column> columns = rows.rows().columns().stream().map(ColumnVector::column).toList();
@@ -57,7 +57,7 @@ public final class PassedCodec {
         .setCluster(cluster)
         .addAllColumns(BatchCodec.columnsOf(columns))
         .setRows(batch)
-        .addAllClosed(closed(cluster, networks(rows.rows()), sharing))
+        .addAllClosed(restrictedNetworks(cluster, networks(rows.rows()), sharing))
         .build();
   }
 
@@ -68,21 +68,22 @@ public final class PassedCodec {
   }
 
   /**
-   * Who may be told of rows that were passed on before.
+   * Encodes the sharing policies of rows that were replicated earlier.
    *
-   * @param cluster that passed them on
-   * @param networks that this tells of
+   * @param cluster the sender
+   * @param networks the networks that the update covers
    */
   public static PassedPolicies policies(
       String cluster, Collection<String> networks, Sharing sharing) {
     return PassedPolicies.newBuilder()
         .setCluster(cluster)
         .addAllNetworks(networks)
-        .addAllClosed(closed(cluster, networks, sharing))
+        .addAllClosed(restrictedNetworks(cluster, networks, sharing))
         .build();
   }
 
-  static List<ClosedNetwork> closed(String cluster, Collection<String> networks, Sharing sharing) {
+  static List<ClosedNetwork> restrictedNetworks(
+      String cluster, Collection<String> networks, Sharing sharing) {
     return networks.stream()
         .filter(sharing.closed()::containsKey)
         .map(
@@ -95,34 +96,37 @@ public final class PassedCodec {
         .toList();
   }
 
-  /** Who may be told of rows that were passed on. Fails as INVALID. */
-  public static Sharing sharing(PassedRows passed) {
-    return sharing(passed.getClosedList());
+  /** Decodes the sharing policies of a replication batch. Fails as INVALID. */
+  public static Sharing sharing(PassedRows message) {
+    return sharing(message.getClosedList());
   }
 
-  /** The same of what was passed on before. Fails as INVALID. */
-  public static Sharing sharing(PassedPolicies passed) {
-    return sharing(passed.getClosedList());
+  /** Decodes a policy update for rows that were replicated earlier. Fails as INVALID. */
+  public static Sharing sharing(PassedPolicies message) {
+    return sharing(message.getClosedList());
   }
 
   private static Sharing sharing(List<ClosedNetwork> networks) {
-    var closed = new HashMap<String, Set<String>>();
+    var restricted = new HashMap<String, Set<String>>();
     for (ClosedNetwork network : networks) {
       if (hasControls(network.getNetwork())
           || network.getClustersList().stream().anyMatch(PassedCodec::hasControls)) {
         throw invalid("closed: names must not contain control characters");
       }
-      closed.put(network.getNetwork(), Set.copyOf(network.getClustersList()));
+      restricted.put(network.getNetwork(), Set.copyOf(network.getClustersList()));
     }
-    return new Sharing(closed);
+    return new Sharing(restricted);
   }
 
-  /** They are noted as lines of names between tabs. */
+  /**
+   * Whether a name has control characters, which would corrupt the tab-separated lines that store
+   * policies.
+   */
   private static boolean hasControls(String name) {
     return name.chars().anyMatch(Character::isISOControl);
   }
 
-  /** The same in as many messages as it takes. */
+  /** Encodes rows, split into as many replication messages as the size limits require. */
   public static List<PassedRows> messages(String cluster, AnswerBatch rows, Sharing sharing) {
     AnswerBatch sent =
         rows.rows().columns().size() <= CellLimits.PUT_COLUMNS_MAX
@@ -144,11 +148,11 @@ public final class PassedCodec {
     return messages;
   }
 
-  /** Fails as INVALID with the field's name. */
-  public static VersionBatch read(PassedRows passed) {
-    List<Column> columns = ColumnCodec.readPut(passed.getColumnsList());
-    var bytes = MessageBytes.of(passed.getRows().toByteArray());
-    AnswerBatch batch = BatchCodec.answer(WireBatch.of(bytes, columns.size()), columns);
+  /** Decodes a replication batch. Fails as INVALID with the field's name. */
+  public static VersionBatch read(PassedRows message) {
+    List<Column> columns = ColumnCodec.readPut(message.getColumnsList());
+    var bytes = MessageBytes.of(message.getRows().toByteArray());
+    AnswerBatch batch = BatchCodec.decodeResult(WireBatch.of(bytes, columns.size()), columns);
     int[] origin = batch.origin();
     if (origin == null) {
       if (batch.rows().rows() > 0) {

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class PeerEditCodec {
   private static final Logger LOG = LoggerFactory.getLogger(PeerEditCodec.class);
 
-  /** Of the edits of one message, so that they fit into one entry of the receiver's log. */
+  /** Most bytes of edits per message, so that they fit into one entry of the receiver's log. */
   private static final int BYTES_MAX = 512 << 10;
 
   private static final Pattern BATCH = Pattern.compile("[0-9a-z]{1,32}");
@@ -38,14 +38,14 @@ public final class PeerEditCodec {
 
   private PeerEditCodec() {}
 
-  /** An edit without what stays in its cluster: the author and the commit. */
+  /** Returns an edit without its author and commit, which are private to its cluster. */
   public static Edit exported(Edit edit) {
     Stamp own = edit.stamp();
     return edit.stamped(
         new Stamp(own.batch(), own.cluster(), 0, own.timeMicros(), "", own.source()), edit.index());
   }
 
-  /** The replication messages for some edits, in their order; none for none. */
+  /** The replication messages for some edits, in their order; empty if there are no edits. */
   public static List<PassedRows> messages(String cluster, List<Edit> edits, Sharing sharing) {
     var messages = new ArrayList<PassedRows>();
     var part = new ArrayList<StationEdit>();
@@ -66,7 +66,7 @@ public final class PeerEditCodec {
     return messages;
   }
 
-  /** Only asks whether the receiver can store edits. */
+  /** Returns an empty message that probes whether the receiver can store edits. */
   public static PassedRows probe(String cluster) {
     return message(cluster, List.of(), Sharing.OPEN);
   }
@@ -76,7 +76,7 @@ public final class PeerEditCodec {
     return PassedRows.newBuilder()
         .setCluster(cluster)
         .setEdits(PassedEdits.newBuilder().addAllEdits(edits))
-        .addAllClosed(PassedCodec.closed(cluster, networks, sharing))
+        .addAllClosed(PassedCodec.restrictedNetworks(cluster, networks, sharing))
         .build();
   }
 
@@ -126,7 +126,10 @@ public final class PeerEditCodec {
     return edit.stamped(stamp, edit.index());
   }
 
-  /** A history whose periods cover all times in order, with valid fields. */
+  /**
+   * Decodes a history, and checks that its periods cover all times in order and its fields are
+   * valid.
+   */
   static RecordHistory read(StationHistory message, StationKey station) {
     try {
       RecordHistory history = EditCodec.read(message);

@@ -5,32 +5,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.store.RejectStore.Rejected;
 
-/** A node as the others of its cluster ask it. Every future completes. */
+/** The RPCs that a node serves to the other members of its cluster. Every future completes. */
 public interface PeerNode {
-  /** What it is and holds. */
+  /** Returns the node's status. */
   Future<Info> info();
 
   /**
-   * Whether no reader there, now or later, sees a state of the catalogue from before an epoch of
-   * its runs.
+   * Whether no current or future reader on the node uses a catalogue state older than a runs epoch.
    */
   Future<Boolean> clearBefore(long runsEpoch);
 
-  /** Rejected rows that it keeps: see {@link org.mesohub.store.RejectStore#find}. */
+  /**
+   * Returns the rejected rows that the node stores; see {@link org.mesohub.store.RejectStore#find}.
+   */
   Future<List<Rejected>> rejects(@Nullable String putId, int limit);
 
-  /** Has it prepare itself for leading, which this node is about to leave to it. */
+  /** Warms the node up before leadership is transferred to it. */
   Future<Void> prepare();
 
   /**
-   * A node in numbers.
+   * The status of a node.
    *
    * @param role LEADER, FOLLOWER, CANDIDATE or LISTENER
    * @param leaderId the leader it knows; empty for none
-   * @param freeBytes what may still be stored there
+   * @param freeBytes its remaining storage capacity
    * @param timeMicros its wall clock
-   * @param featureLevel most that its release can read in the catalogue
-   * @param underReplicated chunks with fewer copies than are wanted; -1 where that is not known
+   * @param featureLevel the highest catalogue feature level that it supports
+   * @param underReplicated chunks with too few replicas; -1 if unknown
    */
   record Info(
       String nodeId,

@@ -13,38 +13,42 @@ import org.mesohub.api.ApiException;
 import org.mesohub.grpc.call.ConnectionTracker;
 import org.mesohub.http.StallWatch;
 
-/** Watches over what clients take of the public port; one for all instances of it. Thread-safe. */
+/**
+ * Enforces the resource quotas of a port's clients; shared by all instances of the port.
+ * Thread-safe.
+ */
 public final class PortGuard {
   @Internal
   public static final String TOO_MANY =
       "too many calls are in progress, for this client or for the node; nothing was stored, try"
           + " again when some have finished";
 
-  /** Requests for health and metrics at once; each may hold a text of all counters. */
+  /** Most concurrent health and metrics requests; each may buffer the text of all metrics. */
   private static final int PROBES_MAX = 64;
 
   private final PortLimits limits;
   private final boolean partialAllowed;
   private final SendBudget sendBudget;
-  private final Shares unfinished;
+  private final Shares partialMessages;
   private final Shares calls;
   private final Shares probes = new Shares(PROBES_MAX);
   private final List<Shares> proxies = new CopyOnWriteArrayList<>();
   private final ConnectionTracker connections;
-  private final BooleanSupplier crowded;
-  private final ToLongFunction<String> expected;
+  private final BooleanSupplier saturated;
+  private final ToLongFunction<String> queueDelayNanos;
 
-  /** One that knows of nobody who waits. */
+  /** Creates a guard that assumes no queries are queued. */
   public PortGuard(PortLimits limits) {
     this(limits, () -> false, caller -> 0);
   }
 
   /**
-   * @param crowded whether readers wait for others to end
-   * @param expected nanoseconds that the next query of a caller will wait for its turn
+   * @param saturated whether reads are waiting for a slot
+   * @param queueDelayNanos estimates the wait for admission of a caller's next query
    */
-  public PortGuard(PortLimits limits, BooleanSupplier crowded, ToLongFunction<String> expected) {
-    this(limits, crowded, expected, new SendBudget(Long.MAX_VALUE));
+  public PortGuard(
+      PortLimits limits, BooleanSupplier saturated, ToLongFunction<String> queueDelayNanos) {
+    this(limits, saturated, queueDelayNanos, new SendBudget(Long.MAX_VALUE));
   }
 
   /**
@@ -52,10 +56,10 @@ public final class PortGuard {
    */
   public PortGuard(
       PortLimits limits,
-      BooleanSupplier crowded,
-      ToLongFunction<String> expected,
+      BooleanSupplier saturated,
+      ToLongFunction<String> queueDelayNanos,
       SendBudget sendBudget) {
-    this(limits, crowded, expected, sendBudget, false);
+    this(limits, saturated, queueDelayNanos, sendBudget, false);
   }
 
   /**
@@ -64,16 +68,16 @@ public final class PortGuard {
    */
   public PortGuard(
       PortLimits limits,
-      BooleanSupplier crowded,
-      ToLongFunction<String> expected,
+      BooleanSupplier saturated,
+      ToLongFunction<String> queueDelayNanos,
       SendBudget sendBudget,
       boolean partialAllowed) {
     this.partialAllowed = partialAllowed;
     this.sendBudget = sendBudget;
-    this.crowded = crowded;
-    this.expected = expected;
+    this.saturated = saturated;
+    this.queueDelayNanos = queueDelayNanos;
     this.limits = limits;
-    this.unfinished = new Shares(limits.unfinishedBytesMax());
+    this.partialMessages = new Shares(limits.unfinishedBytesMax());
     this.calls = new Shares(limits.callsMax());
     this.connections = new ConnectionTracker(limits);
   }
@@ -94,35 +98,34 @@ public final class PortGuard {
   }
 
   /**
-   * The HTTP/2 error code for a client that does not read: gRPC clients see RESOURCE_EXHAUSTED when
-   * others needed the room, else CANCELLED.
+   * The HTTP/2 error code for a client that does not read: gRPC clients see RESOURCE_EXHAUSTED if
+   * the node is saturated, else CANCELLED.
    */
   @Internal
   public long stalledResetCode() {
-    return (crowded.getAsBoolean() ? GrpcError.RESOURCE_EXHAUSTED : GrpcError.CANCELLED)
+    return (saturated.getAsBoolean() ? GrpcError.RESOURCE_EXHAUSTED : GrpcError.CANCELLED)
         .http2ResetCode;
   }
 
-  /** How long a client may leave an answer unread as things are now. */
+  /** Returns how long a client may leave a response unread at the current load. */
   @Internal
   public long stalledMillis() {
-    return StallWatch.allowedMillis(limits.stalledMillis(), crowded.getAsBoolean());
+    return StallWatch.allowedMillis(limits.stalledMillis(), saturated.getAsBoolean());
   }
 
-  /** How long the next query of a caller will wait for its turn. */
+  /** Estimates the wait for admission of a caller's next query. */
   long expectedNanos(String caller) {
-    return expected.applyAsLong(caller);
+    return queueDelayNanos.applyAsLong(caller);
   }
 
-  /** Bytes held of messages that have begun and are not whole, by caller. */
+  /** Returns the per-caller quota of bytes in partially received messages. */
   @Internal
   public Shares unfinished() {
-    return unfinished;
+    return partialMessages;
   }
 
   /**
-   * Takes a place among the calls in progress, to be given back by {@link #leave}. Fails as
-   * OVERLOADED without any.
+   * Acquires a call slot, which {@link #leave} releases. Fails as OVERLOADED if none is available.
    */
   @Internal
   public void enter(String caller) {
@@ -131,7 +134,7 @@ public final class PortGuard {
     }
   }
 
-  /** Gives a place back, as soon as the client has taken the answer to its request. */
+  /** Releases a call slot once the request's response has been delivered or abandoned. */
   @Internal
   public void leave(String caller, HttpServerRequest request) {
     connections.whenOver(request, () -> calls.give(caller, 1));
@@ -158,16 +161,16 @@ public final class PortGuard {
   /** The memory of messages that have not arrived completely. */
   @Internal(shared = true)
   public long unfinishedBytes() {
-    return unfinished.taken();
+    return partialMessages.taken();
   }
 
-  /** Calls in progress, by caller. */
+  /** Returns the per-caller quota of call slots. */
   @Internal
   public Shares calls() {
     return calls;
   }
 
-  /** Requests for health and metrics, which find a place when calls have taken all of theirs. */
+  /** Returns the separate quota of health and metrics requests, which calls cannot exhaust. */
   Shares probes() {
     return probes;
   }

@@ -5,16 +5,16 @@ import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.StallWatch;
 
 /**
- * What clients together may take of the public port before it lets go of them.
+ * The resource limits and timeouts of the public port, for all clients together.
  *
  * @param connectionsMax connections open at once
  * @param callsMax calls in progress at once
  * @param firstRequestMillis how long a connection may take until its first request has its headers
- * @param nextRequestMillis how long an HTTP/1 connection may take from one answer to the headers of
- *     the next request, and a short request until it is whole
+ * @param nextRequestMillis how long an HTTP/1 connection may take from one response to the headers
+ *     of the next request, and a short request until it is complete
  * @param idleMillis how long a connection may be without any traffic
- * @param unfinishedBytesMax bytes held of messages that have begun and are not whole
- * @param stalledMillis how long a client may leave an answer unread before it is cut
+ * @param unfinishedBytesMax bytes buffered for partially received messages
+ * @param stalledMillis how long a client may leave a response unread before it is disconnected
  */
 public record PortLimits(
     int connectionsMax,
@@ -24,13 +24,13 @@ public record PortLimits(
     long idleMillis,
     long unfinishedBytesMax,
     long stalledMillis) {
-  /** Ten thousand stations with a connection each, and room. */
+  /** Enough for ten thousand stations with one connection each, plus a margin. */
   private static final int CONNECTIONS_MAX = 16_384;
 
-  /** Headers are one packet; this is for slow links. */
+  /** Allows for slow links; the headers fit in one packet. */
   private static final long FIRST_REQUEST_MS = 15_000;
 
-  /** Longer than monitoring pauses between two looks. */
+  /** Longer than the usual scrape interval of monitoring. */
   private static final long NEXT_REQUEST_MS = 75_000;
 
   /** Clients of 2018 set no deadlines and hold their connections open. */
@@ -39,7 +39,7 @@ public record PortLimits(
   /** Heap for each call in progress, whatever it waits for. */
   private static final long HEAP_BYTES_PER_CALL = 64 << 10;
 
-  /** Limits for a heap. */
+  /** Derives the limits from the heap size. */
   public static PortLimits of(long heapBytesMax) {
     return new PortLimits(
         CONNECTIONS_MAX,

@@ -9,15 +9,15 @@ import org.mesohub.api.NetworkScope;
 import org.mesohub.api.Right;
 
 /**
- * Who calls.
+ * The identity and permissions of a caller.
  *
  * @param name for records and logs
- * @param rights what they may do
+ * @param rights the permitted operations
  * @param scope the networks that the rights apply to
  * @param credential identifies the token and what it grants, without revealing it; empty for none
  */
 public record Principal(String name, Set<Right> rights, NetworkScope scope, String credential) {
-  /** Everybody, when no tokens are configured. */
+  /** Every caller, when no tokens are configured. */
   @Internal
   public static final Principal ANONYMOUS = new Principal("anonymous", EnumSet.allOf(Right.class));
 
@@ -33,7 +33,7 @@ public record Principal(String name, Set<Right> rights, NetworkScope scope, Stri
     rights = Set.copyOf(rights);
   }
 
-  /** For all networks. */
+  /** Creates a principal with access to all networks. */
   public Principal(String name, Set<Right> rights) {
     this(name, rights, NetworkScope.ALL, "");
   }
@@ -43,7 +43,7 @@ public record Principal(String name, Set<Right> rights, NetworkScope scope, Stri
     return equals(ANONYMOUS) || scope.publicOnly();
   }
 
-  /** The name that the caller has proved; null when no tokens are configured. */
+  /** Returns the authenticated name; null when no tokens are configured. */
   @Internal
   public @Nullable String authenticatedName() {
     return equals(ANONYMOUS) ? null : name;

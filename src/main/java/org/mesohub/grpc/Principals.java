@@ -32,10 +32,10 @@ import org.mesohub.http.Credentials;
  */
 public final class Principals implements Authenticator {
   private static final String SCHEME = "Bearer ";
-  private static final Set<Right> EVERYTHING = Set.copyOf(EnumSet.allOf(Right.class));
+  private static final Set<Right> ALL_RIGHTS = Set.copyOf(EnumSet.allOf(Right.class));
 
-  /** What a cluster may do that is known by its certificate. */
-  private static final Set<Right> OF_CLUSTERS = Set.of(Right.PEER);
+  /** The rights of a cluster that is authenticated by its certificate. */
+  private static final Set<Right> CLUSTER_RIGHTS = Set.of(Right.PEER);
 
   private static final int CREDENTIAL_BYTES = 8;
 
@@ -45,31 +45,31 @@ public final class Principals implements Authenticator {
       new Rules(List.of(), null, new TrustedProxies(List.of()), Set.of());
 
   @SuppressWarnings("ArrayRecordComponent")
-  private record Known(Principal principal, byte[] hash) {}
+  private record HashedToken(Principal principal, byte[] hash) {}
 
   /**
-   * @param revoked credentials that this node has had and has no longer. One that it has never had
-   *     may be valid at the member that proxies a call.
+   * @param revoked credentials that were removed from this node's configuration. A credential that
+   *     was never configured here may be valid at the member that proxies a call.
    */
   private record Rules(
-      List<Known> known,
+      List<HashedToken> hashedTokens,
       @Nullable AddressLimiter anonymous,
       TrustedProxies proxies,
       Set<String> revoked) {
     boolean isOpen() {
-      return known.isEmpty() && anonymous == null;
+      return hashedTokens.isEmpty() && anonymous == null;
     }
   }
 
   /**
    * A token as configured.
    *
-   * @param name who has it
+   * @param name the principal that holds it
    * @param token the secret
-   * @param rights what they may do
+   * @param rights the permitted operations
    */
   public record Token(String name, String token, Set<Right> rights, NetworkScope scope) {
-    /** For all networks. */
+    /** Creates a token with access to all networks. */
     public Token(String name, String token, Set<Right> rights) {
       this(name, token, rights, NetworkScope.ALL);
     }
@@ -83,7 +83,7 @@ public final class Principals implements Authenticator {
 
   private Principals() {}
 
-  /** Those who have one of the tokens; everybody when the list is empty. */
+  /** Creates an authenticator for the tokens; an empty list grants every caller all rights. */
   public static Principals of(List<Token> tokens) {
     var principals = new Principals();
     principals.replace(tokens, null, new TrustedProxies(List.of()));
@@ -97,25 +97,25 @@ public final class Principals implements Authenticator {
    */
   public synchronized void replace(
       List<Token> tokens, @Nullable AddressLimiter anonymous, TrustedProxies proxies) {
-    List<Known> known = tokens.stream().map(Principals::known).toList();
+    List<HashedToken> hashedTokens = tokens.stream().map(Principals::hashed).toList();
     var revoked = new HashSet<>(rules.revoked);
-    revoked.addAll(credentials(rules.known, rules.anonymous != null));
-    revoked.removeAll(credentials(known, anonymous != null));
-    rules = new Rules(known, anonymous, proxies, revoked);
+    revoked.addAll(credentials(rules.hashedTokens, rules.anonymous != null));
+    revoked.removeAll(credentials(hashedTokens, anonymous != null));
+    rules = new Rules(hashedTokens, anonymous, proxies, revoked);
   }
 
-  private static Set<String> credentials(List<Known> known, boolean anonymous) {
+  private static Set<String> credentials(List<HashedToken> hashedTokens, boolean anonymous) {
     return Stream.concat(
-            known.stream().map(Known::principal),
+            hashedTokens.stream().map(HashedToken::principal),
             anonymous ? Stream.of(Principal.PUBLIC) : Stream.empty())
         .map(Principal::credential)
         .collect(Collectors.toSet());
   }
 
-  private static Known known(Token token) {
+  private static HashedToken hashed(Token token) {
     byte[] grant =
         sha256(token.token() + " " + new TreeSet<>(token.rights()) + token.scope().networks());
-    return new Known(
+    return new HashedToken(
         new Principal(
             token.name(),
             token.rights(),
@@ -129,14 +129,17 @@ public final class Principals implements Authenticator {
     return !rules.isOpen();
   }
 
-  /** Who sent this header. Fails as UNAUTHENTICATED for a header that names nobody known. */
+  /**
+   * Identifies the sender of an authorization header. Fails as UNAUTHENTICATED for a malformed
+   * header or an unknown token.
+   */
   Principal authenticate(@Nullable String authorization) {
-    Rules now = rules;
-    if (now.isOpen()) {
+    Rules current = rules;
+    if (current.isOpen()) {
       return Principal.ANONYMOUS;
     }
     if (authorization == null) {
-      return now.anonymous == null ? Principal.STRANGER : Principal.PUBLIC;
+      return current.anonymous == null ? Principal.STRANGER : Principal.PUBLIC;
     }
     if (!authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
       throw unauthenticated("the authorization metadata must read: Bearer <token>");
@@ -144,7 +147,7 @@ public final class Principals implements Authenticator {
     String token = authorization.substring(SCHEME.length()).trim();
     byte[] hash = sha256(token);
     Principal found = null;
-    for (Known one : now.known) { // all of them: the time taken reveals nothing
+    for (HashedToken one : current.hashedTokens) { // no early exit, against timing attacks
       if (MessageDigest.isEqual(one.hash(), hash)) {
         found = one.principal();
       }
@@ -153,17 +156,19 @@ public final class Principals implements Authenticator {
       return found;
     }
     // For clients that insist on a token. A mistyped one must not yield a smaller result.
-    if (now.anonymous != null && (token.isEmpty() || token.equals(Principal.PUBLIC.name()))) {
+    if (current.anonymous != null && (token.isEmpty() || token.equals(Principal.PUBLIC.name()))) {
       return Principal.PUBLIC;
     }
     throw unauthenticated(
         "unknown token: ask the operator of this node for one"
-            + (now.anonymous == null ? "" : "; public data needs none, or the token 'anonymous'"));
+            + (current.anonymous == null
+                ? ""
+                : "; public data needs none, or the token 'anonymous'"));
   }
 
   /**
-   * The name of who has a token, empty for an anonymous caller. Fails as UNAUTHENTICATED or
-   * FORBIDDEN unless they have a right.
+   * Authorizes a token and returns its principal's name, empty for an anonymous caller. Fails as
+   * UNAUTHENTICATED or FORBIDDEN unless the principal has the right.
    *
    * @param token null when none was sent
    */
@@ -176,7 +181,10 @@ public final class Principals implements Authenticator {
   @Internal
   public boolean knows(String token) {
     byte[] hash = sha256(token);
-    return rules.known.stream().filter(one -> MessageDigest.isEqual(one.hash(), hash)).count() > 0;
+    return rules.hashedTokens.stream()
+            .filter(one -> MessageDigest.isEqual(one.hash(), hash))
+            .count()
+        > 0;
   }
 
   /** Sets whether the metrics need a token. */
@@ -206,8 +214,8 @@ public final class Principals implements Authenticator {
   }
 
   /**
-   * Fails as UNAUTHENTICATED or FORBIDDEN unless the sender of this header has a right; null asks
-   * for none.
+   * Fails as UNAUTHENTICATED or FORBIDDEN unless the sender of this header has the right; a null
+   * right admits every caller.
    */
   Principal authorize(@Nullable String authorization, @Nullable Right right) {
     if (right == null) {
@@ -236,14 +244,14 @@ public final class Principals implements Authenticator {
   public Principal admit(MultiMap headers, @Nullable Right right) {
     String authorization = headers.get("authorization");
     String cluster = headers.get(ProxyHeaders.CERTIFIED);
-    Rules now = rules;
+    Rules current = rules;
     if (right == null
         || authorization != null
         || cluster == null
-        || (right == Right.READ && now.anonymous != null)) {
+        || (right == Right.READ && current.anonymous != null)) {
       return authorize(authorization, right);
     }
-    var principal = new Principal(cluster, now.isOpen() ? EVERYTHING : OF_CLUSTERS);
+    var principal = new Principal(cluster, current.isOpen() ? ALL_RIGHTS : CLUSTER_RIGHTS);
     demand(principal, right);
     return principal;
   }

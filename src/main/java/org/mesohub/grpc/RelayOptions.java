@@ -4,12 +4,12 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.tls.PeerTls;
 
 /**
- * What the public port needs to proxy calls to the leader.
+ * The settings for proxying calls to the leader.
  *
  * @param nodeId id of this node
- * @param leadership who leads
- * @param stale how old this node's state is
- * @param tls what this node proves itself with; null: plain text
+ * @param leadership identifies the current leader
+ * @param stale bounds the staleness of this node's state
+ * @param tls this node's TLS credentials; null for plaintext
  */
 public record RelayOptions(
     String nodeId, Leadership leadership, StaleBound stale, @Nullable PeerTls tls) {}

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 
-/** The words that a call ended with, for clients. */
+/** Decodes the status message ({@code grpc-message}) of a call, for clients. */
 public final class StatusText {
   /** Trailer of {@code PutFiles}: the position of the file that failed. No later one is stored. */
   @Internal(shared = true)
@@ -16,15 +16,16 @@ public final class StatusText {
   private StatusText() {}
 
   /**
-   * The other side's words: in the headers when nothing else came, else in the trailers, which the
-   * library leaves encoded. Empty when it said nothing. To be asked at the end of a response.
+   * Returns the server's status message, or an empty string; call it after the response has ended.
+   * It is in the headers of a trailers-only response, otherwise in the trailers, which Vert.x
+   * leaves encoded.
    */
   public static String of(GrpcClientResponse<?, ?> response) {
     String text = response.statusMessage();
     return text == null ? decoded(response.trailers().get(GrpcHeaderNames.GRPC_MESSAGE)) : text;
   }
 
-  /** Words as they are written; empty for none. */
+  /** Percent-decodes a status message; empty for null, and unchanged if malformed. */
   @Internal
   public static String decoded(@Nullable String encoded) {
     if (encoded == null) {

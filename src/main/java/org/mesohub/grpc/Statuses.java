@@ -12,7 +12,7 @@ public final class Statuses {
    * A failure as clients see it.
    *
    * @param status gRPC status, never OK
-   * @param description what to do next, for people
+   * @param description the cause and the next step, for users
    */
   public record Failure(GrpcStatus status, String description) {}
 
@@ -33,7 +33,7 @@ public final class Statuses {
     };
   }
 
-  /** What to tell the client; see {@link Refusal#of(Throwable)}. */
+  /** Maps a failure to its status and message; see {@link Refusal#of(Throwable)}. */
   public static Failure of(Throwable failure) {
     Refusal refusal = Refusal.of(failure);
     return new Failure(grpc(refusal.reason()), refusal.text());

@@ -28,12 +28,12 @@ import org.mesohub.segment.Tombstone;
 
 /** Version reads and deletions on the wire between clusters. Reading fails as INVALID. */
 public final class VersionCodec {
-  /** Beyond this many parts, nothing is filtered. */
+  /** Most unfiltered parts of a request; with more, the entire read is unfiltered. */
   private static final int UNFILTERED_MAX = 256;
 
   private VersionCodec() {}
 
-  /** The message of a deletion; this cluster's own carry no name. */
+  /** Encodes a deletion; the cluster name is empty for this cluster's own. */
   public static RowDeletion write(Tombstone deletion) {
     Tombstone.Author author = Objects.requireNonNull(deletion.exported("").author());
     var selection =
@@ -43,29 +43,29 @@ public final class VersionCodec {
             .setCluster(author.cluster())
             .setCommit(author.commit())
             .setTimeUs(author.timeMicros());
-    Retraction only = author.retraction();
-    if (only == null) {
+    Retraction reverted = author.retraction();
+    if (reverted == null) {
       return message.setSelection(FederationCodec.write(selection)).build();
     }
     return message
         .setReverted(
             RevertedVersions.newBuilder()
                 .setSelection(FederationCodec.write(selection))
-                .addAllCommits(only.commits())
-                .setSource(only.source())
-                .setSourceUpTo(only.sourceUpTo())
-                .setSinceUs(only.sinceMicros()))
+                .addAllCommits(reverted.commits())
+                .setSource(reverted.source())
+                .setSourceUpTo(reverted.sourceUpTo())
+                .setSinceUs(reverted.sinceMicros()))
         .build();
   }
 
-  /** A deletion in its exported form. */
+  /** Decodes a deletion into its exported form. */
   public static Tombstone read(RowDeletion message, String sender) {
-    RevertedVersions only = message.getReverted();
+    RevertedVersions reverted = message.getReverted();
     Selection selection =
         RequestCodec.selection(
-            message.hasReverted() ? only.getSelection() : message.getSelection());
+            message.hasReverted() ? reverted.getSelection() : message.getSelection());
     TimeRange range = selection.range().intersect(TimeRange.ALL);
-    if (!(message.hasReverted() ? only.hasSelection() : message.hasSelection())
+    if (!(message.hasReverted() ? reverted.hasSelection() : message.hasSelection())
         || selection.hasFilter()
         || range.isEmpty()
         || message.getCommit() < 1
@@ -76,7 +76,10 @@ public final class VersionCodec {
     Retraction retraction =
         message.hasReverted()
             ? new Retraction(
-                only.getCommitsList(), only.getSource(), only.getSourceUpTo(), only.getSinceUs())
+                reverted.getCommitsList(),
+                reverted.getSource(),
+                reverted.getSourceUpTo(),
+                reverted.getSinceUs())
             : null;
     var author =
         new Tombstone.Author(
@@ -122,7 +125,7 @@ public final class VersionCodec {
     return new StationKey(station.getNetwork(), station.getId());
   }
 
-  /** A cluster's context, with exported deletions. */
+  /** Decodes a cluster's context, with exported deletions. */
   public static VersionRead.Context read(VersionContext message, String sender) {
     if (message.getEditsCount() > QueryEdits.EDITS_MAX) {
       throw invalid("versions.edits: at most " + QueryEdits.EDITS_MAX);

@@ -14,7 +14,7 @@ final class CommitPacing {
   /** Leaves most of a client timeout of 2 s for the commits before and after it. */
   private static final long PAUSE_NANOS_MAX = 750_000_000;
 
-  /** The same before a put that may have waited through the previous pause. */
+  /** The shorter limit of a pause before a put that may have waited through the previous pause. */
   private static final long REPEATED_PAUSE_NANOS_MAX = 100_000_000;
 
   private CommitPacing() {}
@@ -22,12 +22,12 @@ final class CommitPacing {
   /**
    * The pause after a commit.
    *
-   * @param puts those that shared it
-   * @param waiting those in the queue; a long queue makes large groups without a pause
-   * @param leftOver whether a job that was queued before the commit could not join it
+   * @param puts number of puts that shared the commit
+   * @param waiting number of queued jobs; a long queue makes large groups without a pause
+   * @param hasDeferred whether a job that was queued before the commit could not join it
    */
-  static long pauseNanos(int puts, int waiting, boolean leftOver, long queryDelayNanos) {
-    long max = leftOver ? REPEATED_PAUSE_NANOS_MAX : PAUSE_NANOS_MAX;
+  static long pauseNanos(int puts, int waiting, boolean hasDeferred, long queryDelayNanos) {
+    long max = hasDeferred ? REPEATED_PAUSE_NANOS_MAX : PAUSE_NANOS_MAX;
     return puts < WRITERS_MIN || waiting >= IngestLimits.GROUP_PUTS_MAX / 2
         ? 0
         : Math.min(max, PAUSE_FACTOR * queryDelayNanos);

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread on which this node compares, stores and proposes, one commit after the other:
- * waiting small puts go together, and whatever else must not run beside a commit (deletion,
- * collection) takes its turn here.
+ * The single writer thread, which diffs, stores and proposes one commit at a time. Queued small
+ * puts share a group commit. Work that must exclude commits, such as deletion and garbage
+ * collection, also runs here.
  */
 public final class Committer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
@@ -35,9 +35,9 @@ public final class Committer implements AutoCloseable {
   /** Longest wait for the running commit when closing, milliseconds. */
   private static final long CLOSE_TIMEOUT_MS = 20_000;
 
-  /** What waits for its turn. */
+  /** An item of the commit queue. */
   private sealed interface Job {
-    /** Fails a job whose turn never came. */
+    /** Fails a job that will never run. */
     void reject(RuntimeException failure);
   }
 
@@ -49,14 +49,16 @@ public final class Committer implements AutoCloseable {
   }
 
   /**
-   * @param skipped releases what the work would have
+   * Work that runs between two commits.
+   *
+   * @param skipped releases the work's resources if it is rejected
    */
   private record Exclusive<T>(Callable<T> work, CompletableFuture<T> done, Runnable skipped)
       implements Job {
     void run() {
       try {
         done.complete(work.call());
-      } catch (Throwable e) { // whoever waits must hear of it, whatever it is
+      } catch (Throwable e) { // every failure must reach the waiting caller
         done.completeExceptionally(e);
       }
     }
@@ -117,26 +119,29 @@ public final class Committer implements AutoCloseable {
   }
 
   /** Queues files that were prepared together; see {@link PutGroupCommit#commitPrepared}. */
-  CompletableFuture<Boolean> putTogether(List<PutJob> jobs, PreparedCommit draft) {
+  CompletableFuture<Boolean> putTogether(List<PutJob> jobs, PreparedCommit prepared) {
     var done = new CompletableFuture<Boolean>();
-    offer(new Exclusive<>(() -> commit.commitPrepared(jobs, draft), done, draft::release));
+    offer(new Exclusive<>(() -> commit.commitPrepared(jobs, prepared), done, prepared::release));
     return done;
   }
 
-  /** The answer that a put's token had before for the same content, if any; without waiting. */
+  /**
+   * Returns the outcome recorded under a put's idempotency token for the same content, or null.
+   * Does not block.
+   */
   @Internal
   public @Nullable PutOutcome answerOf(PutInfo info) {
-    return commit.answerOf(info);
+    return commit.recordedOutcome(info);
   }
 
-  /** Runs something between two commits, on the committer's thread; it may block. */
+  /** Runs a task between two commits, on the committer's thread; it may block. */
   public <T> CompletableFuture<T> exclusively(Callable<T> work) {
     var done = new CompletableFuture<T>();
     offer(new Exclusive<>(work, done, () -> {}));
     return done;
   }
 
-  /** Number of jobs that wait. */
+  /** Returns the number of queued jobs. */
   public int waiting() {
     return queue.size();
   }
@@ -178,13 +183,16 @@ public final class Committer implements AutoCloseable {
         }
       } catch (InterruptedException e) {
         return;
-      } catch (Throwable e) { // the thread must outlive it: nobody else commits
+      } catch (Throwable e) { // the only commit thread must survive
         LOG.error("commit failed unexpectedly", e);
       }
     }
   }
 
-  /** Commits a put with those that can share its commit. Each gets a response, whatever fails. */
+  /**
+   * Commits a put with the queued puts that can share its commit. Each gets a response, whatever
+   * fails.
+   */
   private void commitWith(PutJob first) throws InterruptedException {
     List<PutJob> jobs = List.of(first);
     boolean leftOver;
@@ -220,7 +228,7 @@ public final class Committer implements AutoCloseable {
     }
   }
 
-  /** Finishes what is queued, then stops; what comes later fails as UNAVAILABLE. */
+  /** Finishes the queued jobs, then stops; later jobs fail with UNAVAILABLE. */
   @Override
   public void close() {
     closed = true;
@@ -233,8 +241,8 @@ public final class Committer implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    List<Job> left = new ArrayList<>();
-    queue.drainTo(left);
-    left.forEach(job -> job.reject(shuttingDown()));
+    List<Job> remaining = new ArrayList<>();
+    queue.drainTo(remaining);
+    remaining.forEach(job -> job.reject(shuttingDown()));
   }
 }

@@ -88,8 +88,8 @@ public final class Ingest implements AutoCloseable {
   /**
    * Settings of the write path.
    *
-   * @param spillFolder for temporary runs; {@link #emptyFolder} comes first
-   * @param networks what is known of networks beforehand
+   * @param spillFolder for temporary runs; {@link #emptyFolder} must be called first
+   * @param networks the configured default network, aliases and licences
    * @param profiles the producers' formats that are recognized
    */
   public record Settings(
@@ -100,21 +100,20 @@ public final class Ingest implements AutoCloseable {
     @Internal(shared = true)
     public Settings {}
 
-    /** With the shipped profiles. */
+    /** Creates settings with the built-in format profiles. */
     public Settings(Path spillFolder, NetworkRules networks, IngestLimits limits) {
       this(spillFolder, networks, limits, Profiles.SHIPPED);
     }
   }
 
   /**
-   * Rows in a batch of a reader: an hour of a large network of networks is one batch and is never
-   * copied together. Below 2^16, where a column would be a humongous object in G1's smallest
-   * regions.
+   * Rows in a batch of a reader: an hour of a large network of networks is one batch and needs no
+   * concatenation. Below 2^16, where a column would be a humongous object in G1's smallest regions.
    */
   private static final int BATCH_ROWS = 65_000;
 
-  /** Comparisons after which a node that prepares itself has compiled what they need. */
-  private static final int PREPARING_PUTS = 200;
+  /** Number of warm-up diffs after which the JIT has compiled the write path. */
+  private static final int WARM_UP_DIFFS = 200;
 
   /** Rows of files that share a commit; reverting one of them reads the keys of all. */
   private static final int SERIES_ROWS_MAX = 1 << 19;
@@ -125,7 +124,7 @@ public final class Ingest implements AutoCloseable {
   private final Vertx vertx;
   private final WorkerExecutor workers;
   private final CatalogueLog catalogue;
-  private final ExecutorService encoders = IdleThreads.pool(encoders(), "mesohub-encode");
+  private final ExecutorService encoders = IdleThreads.pool(encoderThreads(), "mesohub-encode");
 
   /** Bounded by {@link #parsers}. */
   private final ExecutorService parserThreads =
@@ -134,22 +133,22 @@ public final class Ingest implements AutoCloseable {
   private final FairScheduler parsers =
       new FairScheduler(2 * Runtime.getRuntime().availableProcessors(), parserThreads);
 
-  /** For puts on disk: on the parsers, a few of them would keep all others from being read. */
-  private final ExecutorService longDrafts =
-      IdleThreads.pool(PutQueue.LONG_DRAFT_THREADS, "mesohub-long-draft");
+  /** Prepares spilled puts; on the parser threads, a few of them would block all parsing. */
+  private final ExecutorService spilledPreparers =
+      IdleThreads.pool(PutQueue.SPILLED_THREADS, "mesohub-long-draft");
 
   private final ExecutorService reverts = IdleThreads.pool(1, "mesohub-revert");
   private final ExecutorService editors = IdleThreads.pool(1, "mesohub-edit");
   private final Reverter reverter;
-  private final CommitPreparer drafter;
+  private final CommitPreparer preparer;
   private final EditWriter editWriter;
   private final StationPut stationPut;
   private final Committer committer;
   private final PutQueue puts;
   private final SpellingCheck spellings;
   private final ReplacingPut replacing;
-  private final FollowerCacheWarmer understudy;
-  private final CacheWarmerSchedule standby;
+  private final FollowerCacheWarmer cacheWarmer;
+  private final CacheWarmerSchedule warmerSchedule;
   private final Pins pins;
   private final Settings settings;
   private final LongSupplier clockMicros;
@@ -158,7 +157,7 @@ public final class Ingest implements AutoCloseable {
   private final AtomicLong rowsInMemory = new AtomicLong();
   private final PutMemory memory;
   private final LargePutLimiter largePuts;
-  private final OverflowPut surplus;
+  private final OverflowPut overflow;
   private final StreamingPutSession.Shared shared;
   private final Map<PutOptions.Series, PutSeries> series =
       Collections.synchronizedMap(new WeakHashMap<>());
@@ -194,7 +193,7 @@ public final class Ingest implements AutoCloseable {
   }
 
   /**
-   * @param stations that of the readers, so that writers compare with what those see
+   * @param stations the register that reads use, so that writes are compared with what readers see
    */
   @Internal(shared = true)
   public Ingest(
@@ -218,7 +217,7 @@ public final class Ingest implements AutoCloseable {
     this.space = space;
     this.clockMicros = clockMicros;
     this.putIds = new PutIds(clockMicros);
-    this.drafter =
+    this.preparer =
         new CommitPreparer(
             engine,
             store,
@@ -230,7 +229,7 @@ public final class Ingest implements AutoCloseable {
             clockMicros);
     this.memory = new PutMemory(settings.limits.readerBytesMax());
     this.largePuts = new LargePutLimiter(settings.limits.largePutsMax());
-    this.surplus = new OverflowPut(vertx, catalogue, rejects, settings.limits.waitingPutsMax());
+    this.overflow = new OverflowPut(vertx, catalogue, rejects, settings.limits.waitingPutsMax());
     this.shared =
         new StreamingPutSession.Shared(
             vertx,
@@ -239,41 +238,39 @@ public final class Ingest implements AutoCloseable {
             largePuts,
             new StationDictionaryPool(vertx),
             new Target(),
-            surplus);
+            overflow);
     this.spellings = new SpellingCheck(catalogue::state);
     this.committer =
         new Committer(
-            new PutGroupCommit(catalogue, drafter, pins, rejects, space),
+            new PutGroupCommit(catalogue, preparer, pins, rejects, space),
             settings.limits.waitingPutsMax());
     this.editWriter =
         new EditWriter(catalogue, stations, store, leases, pins, committer::featureLevel);
     this.stationPut = new StationPut(editWriter, rejects);
-    this.understudy = new FollowerCacheWarmer(committer, drafter, engine, pins, catalogue::state);
-    this.standby =
+    this.cacheWarmer = new FollowerCacheWarmer(committer, preparer, engine, pins, catalogue::state);
+    this.warmerSchedule =
         new CacheWarmerSchedule(
-            understudy::keepUp, () -> catalogue.state().commit(), System::nanoTime);
+            cacheWarmer::refresh, () -> catalogue.state().commit(), System::nanoTime);
     this.puts =
-        new PutQueue(committer, this::draftEarly, longDrafts, settings.limits.waitingPutsMax());
+        new PutQueue(
+            committer, this::prepareEarly, spilledPreparers, settings.limits.waitingPutsMax());
     Supplier<RunUpload> uploads = () -> new RunUpload(store, leases, catalogue::state, encoders);
     this.reverter = new Reverter(catalogue, engine, pins, uploads, committer, space);
     var cleanup = new SourceCleanup(catalogue, engine, pins, uploads);
-    this.replacing = new ReplacingPut(this::put, cleanup, committer, longDrafts);
+    this.replacing = new ReplacingPut(this::put, cleanup, committer, spilledPreparers);
   }
 
-  /**
-   * Names clusters that take what there is no room for; to be called once, before there are puts.
-   */
+  /** Sets the clusters that store puts when this one is full. Call it once, before any put. */
   public void overflowTo(Overflow clusters) {
-    surplus.to(clusters);
+    overflow.setTargets(clusters);
   }
 
-  /** By name, the descriptions of the user's own format profiles. */
+  /** Returns the descriptions of the user's own format profiles, by name. */
   @Internal(shared = true)
   public Map<String, String> profiles() {
     return settings.profiles.ownDescriptions();
   }
 
-  /** Opens a put. */
   public PutSession open(PutOptions options) {
     String putId = putIds.next();
     String network =
@@ -285,7 +282,7 @@ public final class Ingest implements AutoCloseable {
             putId,
             origin(options),
             settings.limits,
-            settings.networks.naming(network),
+            settings.networks.withDefaultNetwork(network),
             rowsInMemory,
             memory,
             settings.spillFolder,
@@ -300,19 +297,22 @@ public final class Ingest implements AutoCloseable {
             options.hints().mapping(),
             !options.defaultNetwork().isEmpty(),
             options.hints().settings());
-    var reading =
+    var readerOptions =
         new ReaderOptions(BATCH_ROWS, network, settings.limits.putBytesMax())
             .withTemporary(settings.spillFolder)
             .withProfiles(settings.profiles.select(options.format()))
             .withHints(hints);
-    PutSeries.Turn turn =
+    PutSeries.Ticket ticket =
         options.series() == null
             ? null
             : series.computeIfAbsent(options.series(), key -> newSeries()).join();
-    return new StreamingPutSession(shared, options, reading, putId, collector, turn);
+    return new StreamingPutSession(shared, options, readerOptions, putId, collector, ticket);
   }
 
-  /** Leaves its caller half of the slots for large puts, and all puts half of the row memory. */
+  /**
+   * Creates a series that uses at most half of the slots for large puts, and half of the row
+   * memory.
+   */
   private PutSeries newSeries() {
     int readers =
         Math.min(
@@ -324,19 +324,19 @@ public final class Ingest implements AutoCloseable {
   }
 
   /**
-   * Stores rows of other clusters with their origins, as one commit; for workers. Those that are
-   * here already, or that others here win over, change nothing.
+   * Stores rows replicated from other clusters, with their origins, as one commit; call it on a
+   * worker thread. Rows that are already stored, or superseded by stored versions, change nothing.
    *
    * @param rows in any order; commits of their origins are {@link Origin#OWN}
    */
   public CompletableFuture<PutOutcome> take(VersionBatch rows, String principal) {
-    needRoom();
-    LargePutLimiter.Place place = largePuts.place(principal, null);
-    place.take();
+    requireCapacity();
+    LargePutLimiter.Slot slot = largePuts.newSlot(principal, null);
+    slot.acquire();
     try {
-      ObservationBatch named = settings.networks.canonical(rows.rows());
-      Sorter.Sorted sorted = Sorter.sort(named, Origin.local("", ""));
-      var origin = new int[named.rows()];
+      ObservationBatch canonical = settings.networks.canonical(rows.rows());
+      Sorter.Sorted sorted = Sorter.sort(canonical, Origin.local("", ""));
+      var origin = new int[canonical.rows()];
       for (int row = 0; row < origin.length; row++) {
         origin[row] = rows.origin()[sorted.inputRow()[row]];
       }
@@ -355,32 +355,35 @@ public final class Ingest implements AutoCloseable {
               null,
               PutFindings.NONE);
       return puts.put(info, new PutRows.Stamped(new VersionBatch(ready, rows.origins(), origin)))
-          .whenComplete((outcome, failure) -> place.leave());
+          .whenComplete((outcome, failure) -> slot.release());
     } catch (RuntimeException | Error e) {
-      place.leave();
+      slot.release();
       throw e;
     }
   }
 
-  /** Completes when the puts that wait for their commit now have it. */
+  /** Drains the write path: completes when the commits queued before this call have finished. */
   public CompletableFuture<?> settled() {
     // Station lists commit on the thread of edits.
     return committer.exclusively(() -> "settled").thenRunAsync(() -> {}, editors);
   }
 
-  /** Prepares this node for puts, for so long at most, as another one is about to let it lead. */
+  /**
+   * Warms the write path for about the given time at most, before leadership is transferred to this
+   * node.
+   */
   public Future<Void> prepare(long millis) {
     return workers.executeBlocking(
         () -> {
-          understudy.play(PREPARING_PUTS, millis);
+          cacheWarmer.warmUp(WARM_UP_DIFFS, millis);
           return null;
         },
         false);
   }
 
-  /** From now on keeps this node ready for puts whenever another one leads. */
-  public void standBy(BooleanSupplier follows) {
-    standby.start(follows);
+  /** Starts warming the write path's caches periodically while this node is a follower. */
+  public void standBy(BooleanSupplier isFollower) {
+    warmerSchedule.start(isFollower);
   }
 
   /** Commits the rows of a received put, and closes them. */
@@ -392,7 +395,7 @@ public final class Ingest implements AutoCloseable {
   /**
    * Lists and reverts commits.
    *
-   * @param featureLevel what every voter can read of the catalogue
+   * @param featureLevel the lowest catalogue feature level of the voters
    */
   public Commits commits(IntSupplier featureLevel) {
     return new CommitService(
@@ -431,10 +434,10 @@ public final class Ingest implements AutoCloseable {
     return rowsInMemory.get();
   }
 
-  /** The large puts in progress. */
+  /** Returns the number of large puts in progress, including retries that wait for them. */
   @Internal(shared = true)
   public long largePuts() {
-    return largePuts.taken();
+    return largePuts.inUse();
   }
 
   /** The heap that puts hold in rows, buffers and tables. Takes no lock. */
@@ -474,7 +477,7 @@ public final class Ingest implements AutoCloseable {
     }
 
     private PutOutcome putStations(PutInfo info, List<Edit> list) {
-      needRoom();
+      requireCapacity();
       return stationPut.commit(
           spellings.noteList(info, list.stream().map(one -> one.station().network()).toList()),
           list);
@@ -482,8 +485,8 @@ public final class Ingest implements AutoCloseable {
 
     @Override
     public void requireSpace(PutOptions options) {
-      if (!surplus.mayTake(options)) {
-        needRoom();
+      if (!overflow.canRedirect(options)) {
+        requireCapacity();
       } else if (!space.lends()) {
         throw new ApiException(
             ApiException.Reason.OVERLOADED,
@@ -508,13 +511,13 @@ public final class Ingest implements AutoCloseable {
 
     @Override
     public CompletableFuture<Boolean> commitTogether(List<PutJob> jobs) {
-      return puts.draft(
+      return puts.prepare(
               jobs,
               () -> {
-                needRoom();
-                return draftNow(state -> drafter.draftGroup(state, jobs, false), false);
+                requireCapacity();
+                return prepareCommit(state -> preparer.prepareGroup(state, jobs, false), false);
               })
-          .thenCompose(draft -> committer.putTogether(jobs, draft))
+          .thenCompose(prepared -> committer.putTogether(jobs, prepared))
           // The series forms its next group on the thread that completes this.
           .whenCompleteAsync((done, failure) -> {});
     }
@@ -531,8 +534,8 @@ public final class Ingest implements AutoCloseable {
     }
   }
 
-  /** Refuses whatever needs room while there is none. */
-  private void needRoom() {
+  /** Throws OVERLOADED if storage is full. */
+  private void requireCapacity() {
     ApiException shortage = PutGroupCommit.shortage(space);
     if (shortage != null) {
       throw shortage;
@@ -540,10 +543,11 @@ public final class Ingest implements AutoCloseable {
   }
 
   /**
-   * A draft made beside the committer, for a put that would keep it busy for long; null when it has
-   * the answer sooner: that there is no room, or the one that the put's token had before.
+   * Prepares a large put's commit off the committer's thread, which it would block for long.
+   * Returns null if the committer can respond without it: storage is full, or the put's token has a
+   * recorded outcome.
    */
-  private @Nullable PreparedCommit draftEarly(PutInfo info, PutRows rows) {
+  private @Nullable PreparedCommit prepareEarly(PutInfo info, PutRows rows) {
     PutOptions options = info.options();
     boolean isFull = !options.dryRun() && space.shortage().isPresent();
     if (isFull || committer.answerOf(info) != null) {
@@ -552,10 +556,10 @@ public final class Ingest implements AutoCloseable {
     try {
       // Rows in memory are counted already, and do not wait behind long puts.
       return rows instanceof PutRows.Spilled
-          ? memory.process(rows.columns(), () -> draftNow(rows, options))
-          : draftNow(rows, options);
+          ? memory.process(rows.columns(), () -> prepareCommit(rows, options))
+          : prepareCommit(rows, options);
     } catch (StoreException e) {
-      if (surplus.mayTake(options) && e.reason() == StoreException.Reason.FULL) {
+      if (overflow.canRedirect(options) && e.reason() == StoreException.Reason.FULL) {
         return null;
       }
       throw e;
@@ -566,48 +570,52 @@ public final class Ingest implements AutoCloseable {
     return Origin.local(options.source(), options.licence());
   }
 
-  private PreparedCommit draftNow(PutRows rows, PutOptions options) {
-    return draftNow(
-        state -> drafter.draft(state, rows, origin(options), options.dryRun()), options.dryRun());
+  private PreparedCommit prepareCommit(PutRows rows, PutOptions options) {
+    return prepareCommit(
+        state -> preparer.prepare(state, rows, origin(options), options.dryRun()),
+        options.dryRun());
   }
 
-  private PreparedCommit draftNow(
+  private PreparedCommit prepareCommit(
       Function<CatalogueState, PreparedCommit> prepare, boolean dryRun) {
-    PreparedCommit draft;
+    PreparedCommit prepared;
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
-      draft = prepare.apply(pinned.state());
+      prepared = prepare.apply(pinned.state());
     }
     if (dryRun) {
-      return draft;
+      return prepared;
     }
-    // What was committed during a long draft is looked at here, however much it is.
+    // Validate against concurrent commits here, where no row limit is needed.
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
-      PreparedCommit current = drafter.rebased(draft, pinned.state(), Long.MAX_VALUE);
-      return current == null ? draft.outdated() : current;
+      PreparedCommit current = preparer.rebased(prepared, pinned.state(), Long.MAX_VALUE);
+      return current == null ? prepared.outdated() : current;
     } catch (RuntimeException | Error e) {
-      draft.release();
+      prepared.release();
       throw e;
     }
   }
 
   @Override
   public void close() {
-    standby.close();
+    warmerSchedule.close();
     parserThreads.shutdown();
     puts.close();
-    longDrafts.shutdown();
+    spilledPreparers.shutdown();
     reverts.shutdown();
     editors.shutdown();
     committer.close();
     encoders.shutdownNow();
   }
 
-  /** The thread that drafts encodes as well. */
-  private static int encoders() {
+  /**
+   * Returns the size of the encoder pool, leaving one core for the preparing thread, which encodes
+   * too.
+   */
+  private static int encoderThreads() {
     return Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
   }
 
-  /** Makes the spill folder, without what an earlier run left; blocks. */
+  /** Creates the spill folder and deletes the spill files of an earlier process. Blocks. */
   public static Path emptyFolder(Path folder) {
     try {
       Files.createDirectories(folder);

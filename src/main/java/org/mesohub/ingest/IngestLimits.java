@@ -10,7 +10,7 @@ import org.mesohub.heap.HeapPlan;
  *     disk
  * @param rowsPerPutMax rows of one put held in memory before it spills
  * @param waitingPutsMax finished puts that may wait for their commit
- * @param putBytesMax longest put: bytes as they arrive, and unpacked ones
+ * @param putBytesMax largest put, both as received and decompressed
  * @param largePutsMax puts in progress at once that are longer than a piece of input; shorter ones
  *     are bounded by {@code waitingPutsMax}
  */
@@ -26,33 +26,33 @@ public record IngestLimits(
    */
   static final int ROW_BYTES = 320;
 
-  /** Cells of small puts that are committed together, unless they are narrow. */
+  /** Most cells in a group commit of small puts, unless their rows are narrow. */
   @Internal public static final int GROUP_CELLS_MAX = 1 << 19;
 
-  /** Rejects of one put that are kept; the rest is only counted. */
+  /** Most rejects stored per put; further ones are only counted. */
   @Internal public static final int REJECTS_KEPT_MAX = 1_000;
 
-  /** Stations that station lists may describe, if the heap has room for them. */
+  /** Most stations that station lists may describe; the heap may impose a lower limit. */
   @Internal public static final int STATIONS_MAX = 250_000;
 
-  /** Encoded rows of a commit up to this size travel inside the log entry, bytes. */
+  /** Largest encoded commit that is inlined in its log entry. */
   @Internal public static final int INLINE_BYTES_MAX = 64 << 10;
 
   /** Inline bytes in the catalogue beyond which small commits go to the store instead. */
   @Internal public static final int INLINE_TOTAL_BYTES_MAX = 8 << 20;
 
-  /** Rows of waiting small puts that are committed together. */
+  /** Most rows in a group commit of small puts. */
   static final int GROUP_ROWS_MAX = 16_384;
 
-  /** Puts that are committed together. */
+  /** Most puts in a group commit. */
   static final int GROUP_PUTS_MAX = 2_048;
 
   /** Rows of a put that may always stay in memory, so that a tiny limit does not make tiny runs. */
   private static final long ROWS_PER_PUT_MIN = 16_384;
 
   /**
-   * What buffered rows count towards the row limits: their number, or more if they are wide or have
-   * long texts. Sorting makes a copy, so their bytes count twice.
+   * Returns the weight of buffered rows towards the row limits: their number, or more if they are
+   * wide or have long texts. Sorting makes a copy, so their bytes count twice.
    */
   @Internal
   public static long weight(long rows, long bytes) {
@@ -66,15 +66,19 @@ public record IngestLimits(
   }
 
   /**
-   * Limits for a heap.
+   * Derives the limits from the heap size.
    *
-   * @param putMemoryBytes heap that one put may fill with rows before it goes on disk
+   * @param putMemoryBytes heap that one put may fill with rows before it spills
    */
   public static IngestLimits of(
       long heapBytesMax, long putMemoryBytes, long putBytesMax, int largePutsMax) {
     long rows = Math.max(65_536, HeapPlan.PUT_ROWS.of(heapBytesMax) / ROW_BYTES);
-    long ofOne = Math.max(ROWS_PER_PUT_MIN, putMemoryBytes / ROW_BYTES);
+    long rowsPerPut = Math.max(ROWS_PER_PUT_MIN, putMemoryBytes / ROW_BYTES);
     return new IngestLimits(
-        rows, (int) Math.min(Math.min(ofOne, rows), 1 << 24), 4_096, putBytesMax, largePutsMax);
+        rows,
+        (int) Math.min(Math.min(rowsPerPut, rows), 1 << 24),
+        4_096,
+        putBytesMax,
+        largePutsMax);
   }
 }

@@ -17,27 +17,31 @@ public final class Leases {
   private final Map<ChunkId, Integer> held = new HashMap<>();
   private Watch watch = new Watch();
 
-  /** Condemnations after the first epoch, up to the second, have spared what was held here. */
-  private long keptFrom;
+  /**
+   * The GC marks of the epochs in {@code (safeFromEpoch, safeToEpoch]} included no leased chunk.
+   */
+  private long safeFromEpoch;
 
-  private long keptTo;
+  private long safeToEpoch;
 
-  /** Some chunks of which it is noted whether somebody takes them; until others are watched. */
+  /**
+   * Tracks whether candidates for garbage collection are leased. Valid until the next watch starts.
+   */
   public final class Watch {
     private final Set<ChunkId> untouched = new HashSet<>();
 
     private Watch() {}
 
-    /** Watches some of them no more. */
-    public void forget(Predicate<ChunkId> which) {
+    /** Stops watching the matching chunks. */
+    public void forget(Predicate<ChunkId> filter) {
       synchronized (Leases.this) {
-        untouched.removeIf(which);
+        untouched.removeIf(filter);
       }
     }
 
     /**
-     * Those that nobody has held since: nothing can have come to refer to them. None once others
-     * are watched.
+     * Returns the watched chunks that were never leased since the watch began, and so cannot have
+     * gained a reference. Empty once a newer watch has started.
      */
     public Set<ChunkId> untouched() {
       synchronized (Leases.this) {
@@ -46,7 +50,7 @@ public final class Leases {
     }
   }
 
-  /** Holds a chunk until {@link #release}; holds nest. */
+  /** Leases a chunk until {@link #release}; leases are reference-counted. */
   public synchronized void hold(ChunkId id) {
     held.merge(id, 1, Integer::sum);
     watch.untouched.remove(id);
@@ -62,31 +66,40 @@ public final class Leases {
     return held.size();
   }
 
-  /** What is held now. */
+  /** Returns the chunks that are currently leased. */
   public synchronized Set<ChunkId> held() {
     return Set.copyOf(held.keySet());
   }
 
-  /** From now on notes whether somebody takes one of the ids; those held now are taken. */
+  /**
+   * Starts watching chunks for leases, replacing the previous watch. Chunks leased now count as
+   * touched.
+   */
   public synchronized Watch watch(Collection<ChunkId> ids) {
     watch = new Watch();
     ids.stream().filter(id -> !held.containsKey(id)).forEach(watch.untouched::add);
     return watch;
   }
 
-  /** Notes a condemnation, unless one of its chunks was taken while it was on its way. */
+  /**
+   * Records a GC mark's epoch as safe, unless one of its chunks was leased while the mark was in
+   * flight.
+   */
   public synchronized void condemned(Set<ChunkId> ids, long condemnEpoch) {
     if (ids.stream().noneMatch(held::containsKey)) {
-      if (condemnEpoch != keptTo + 1) {
-        keptFrom = condemnEpoch - 1;
+      if (condemnEpoch != safeToEpoch + 1) {
+        safeFromEpoch = condemnEpoch - 1;
       }
-      keptTo = condemnEpoch;
+      safeToEpoch = condemnEpoch;
     }
   }
 
-  /** Whether what was held here all the time between two epochs is sure not to be condemned. */
+  /**
+   * Whether no chunk that was leased throughout two epochs can have been marked for GC between
+   * them.
+   */
   @Internal
   public synchronized boolean keptBetween(long from, long to) {
-    return from == to || (from >= keptFrom && to <= keptTo);
+    return from == to || (from >= safeFromEpoch && to <= safeToEpoch);
   }
 }

@@ -10,10 +10,10 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.query.Selection;
 
 /**
- * What is known of networks beforehand.
+ * The configured defaults and aliases of networks.
  *
  * @param defaultNetwork network of rows that name none
- * @param aliases other name → network
+ * @param aliases alias → network
  * @param licences network → licence of rows whose put names none
  */
 public record NetworkRules(
@@ -23,19 +23,19 @@ public record NetworkRules(
     licences = Map.copyOf(licences);
   }
 
-  /** The same for a put whose rows are of some network where they name none. */
-  NetworkRules naming(String network) {
-    var named = new HashMap<>(aliases);
-    named.put("", network(network));
-    return new NetworkRules(network, named, licences);
+  /** Returns these rules with another default network, to which the empty name also resolves. */
+  NetworkRules withDefaultNetwork(String network) {
+    var extended = new HashMap<>(aliases);
+    extended.put("", network(network));
+    return new NetworkRules(network, extended, licences);
   }
 
-  /** Network meant by a name. */
+  /** Resolves an alias to its canonical network; other names are returned unchanged. */
   public String network(String name) {
     return aliases.getOrDefault(name, name);
   }
 
-  /** Selection with every network under its own name. */
+  /** Returns the selection with its network aliases resolved. */
   public Selection canonical(Selection selection) {
     if (aliases.isEmpty()) {
       return selection;
@@ -50,7 +50,7 @@ public record NetworkRules(
         selection.where());
   }
 
-  /** Rows with every network under its own name. */
+  /** Returns the rows with their network aliases resolved. */
   @Internal
   public ObservationBatch canonical(ObservationBatch batch) {
     return NetworkAliases.resolve(batch, aliases);

@@ -44,26 +44,29 @@ public final class RestoreMerge {
     this.upload = new RunUpload(store, leases, catalogue, Runnable::run);
   }
 
-  /** To be called once, with a pinned state. */
-  public CatalogueState merge(CatalogueState here, CatalogueState backup) {
-    return RestoreOverlay.of(here, backup, rows(here, backup), stationPages(here, backup));
+  /**
+   * Returns the backup with the local rows and stations added. Call it once, with a pinned local
+   * state.
+   */
+  public CatalogueState merge(CatalogueState local, CatalogueState backup) {
+    return RestoreOverlay.of(local, backup, rows(local, backup), stationPages(local, backup));
   }
 
-  private CommitRows rows(CatalogueState here, CatalogueState backup) {
-    if (here.days().isEmpty()) {
+  private CommitRows rows(CatalogueState local, CatalogueState backup) {
+    if (local.days().isEmpty()) {
       return CommitRows.getDefaultInstance();
     }
     SortedMap<Day, List<RunRef>> runs = new TreeMap<>();
-    here.days().forEach((day, entry) -> runs.put(day, entry.runs()));
+    local.days().forEach((day, entry) -> runs.put(day, entry.runs()));
     var days = new DayTally();
     var outcome = PutOutcome.newBuilder();
-    try (VersionCursor versions = engine.existing(here, engine.keptVersions(here, runs))) {
+    try (VersionCursor versions = engine.existing(local, engine.keptVersions(local, runs))) {
       for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
         List<Origin> origins = batch.origins().stream().map(RestoreMerge::renumbered).toList();
         try (VersionDiff diff =
             engine.difference(backup, new VersionBatch(batch.rows(), origins, batch.origin()))) {
           for (PutDiff.Result part = diff.next(); part != null; part = diff.next()) {
-            take(part, days, outcome);
+            addChanges(part, days, outcome);
           }
         }
       }
@@ -75,7 +78,7 @@ public final class RestoreMerge {
     return (body == null ? command : command.setBody(RunBodies.toProto(body))).build();
   }
 
-  private void take(PutDiff.Result part, DayTally days, PutOutcome.Builder outcome) {
+  private void addChanges(PutDiff.Result part, DayTally days, PutOutcome.Builder outcome) {
     VersionBatch changed = part.changed();
     if (changed != null) {
       days.changed(changed.rows(), part.created());
@@ -86,7 +89,9 @@ public final class RestoreMerge {
     }
   }
 
-  /** This cluster's commit numbers denote the backup's commits from now on. */
+  /**
+   * Drops an origin's local commit numbers, which denote the backup's commits after the restore.
+   */
   private static Origin renumbered(Origin old) {
     return old.cluster().isEmpty()
         ? new Origin(
@@ -94,19 +99,19 @@ public final class RestoreMerge {
         : old.recommitted();
   }
 
-  private List<ChunkId> stationPages(CatalogueState here, CatalogueState backup) {
-    if (here.stationPages().isEmpty()) {
+  private List<ChunkId> stationPages(CatalogueState local, CatalogueState backup) {
+    if (local.stationPages().isEmpty()) {
       return backup.stationPages();
     }
     var all = new TreeMap<>(stations.described(backup).undated());
     stations
-        .described(here)
+        .described(local)
         .undated()
         .forEach((key, later) -> all.merge(key, later, StationDescription::with));
     var pages = new LinkedHashSet<ChunkId>();
     StationPages.encode(all.values()).forEach(page -> pages.add(upload.addPage(page)));
     upload.settle();
-    for (CatalogueState state : List.of(backup, here)) {
+    for (CatalogueState state : List.of(backup, local)) {
       state.stationPages().stream().filter(state.edits().pages()::contains).forEach(pages::add);
     }
     return List.copyOf(pages);

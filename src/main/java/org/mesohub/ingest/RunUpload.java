@@ -25,21 +25,20 @@ import org.mesohub.store.ChunkStore;
 import org.mesohub.store.ChunkStore.Blob;
 
 /**
- * Encodes sorted rows and stores the chunks while more rows come; at the end names them by a
- * manifest, or keeps a single small chunk for the log entry. Blocks when storage is behind. Holds
- * leases on its chunks until {@link #release}.
+ * Encodes a sorted run and uploads its chunks while rows are still being added. The result is a
+ * manifest, or a single small chunk to inline in the log entry. Blocks for back-pressure from the
+ * store. Holds leases on its chunks until {@link #release}.
  */
 public final class RunUpload {
-  /** Bytes gathered before they are sent to the store. */
+  /** Bytes buffered before they are sent to the store. */
   private static final int BATCH_BYTES = 4 << 20;
 
-  /** Batches on their way to the store at once. */
   private static final int BATCHES_IN_FLIGHT_MAX = 2;
 
   /** Longest wait for one batch to be durable, milliseconds. */
   private static final long PUT_TIMEOUT_MS = 30_000;
 
-  /** Longest wait for the removal of a condemned chunk that is wanted again, milliseconds. */
+  /** Longest wait for the sweep of a chunk that is marked for GC but needed again. */
   private static final long COLLECT_TIMEOUT_MS = 30_000;
 
   private final ChunkStore store;
@@ -47,7 +46,7 @@ public final class RunUpload {
   private final Supplier<CatalogueState> catalogue;
   private final ParallelChunkEncoder encoder;
   private final List<ChunkSummary> summaries = new ArrayList<>();
-  private final Set<ChunkId> held = new HashSet<>();
+  private final Set<ChunkId> leased = new HashSet<>();
   private final Deque<Future<Void>> inFlight = new ArrayDeque<>();
   private List<Blob> batch = new ArrayList<>();
   private int batchBytes;
@@ -55,14 +54,14 @@ public final class RunUpload {
   private long bytes;
 
   /**
-   * @param workers threads that encode beside the caller's
+   * @param workers threads that encode in parallel with the calling thread
    */
   public RunUpload(
       ChunkStore store, Leases leases, Supplier<CatalogueState> catalogue, Executor workers) {
     this.store = store;
     this.leases = leases;
     this.catalogue = catalogue;
-    this.encoder = new ParallelChunkEncoder(workers, this::take);
+    this.encoder = new ParallelChunkEncoder(workers, this::onChunk);
   }
 
   /** Adds rows that follow those added before. */
@@ -73,7 +72,7 @@ public final class RunUpload {
   /** Adds an encoded chunk that follows those added before; only before any rows are added. */
   @Internal
   public void addEncoded(EncodedChunk chunk) {
-    take(chunk);
+    onChunk(chunk);
   }
 
   /** Encodes the pending rows as one chunk; {@link #finish} would split them between threads. */
@@ -82,10 +81,10 @@ public final class RunUpload {
   }
 
   /**
-   * Stores the rest; when this returns everything is durable but a chunk that travels inline.
+   * Uploads the remaining rows. On return, every chunk is durable except an inlined one.
    *
-   * @param inlineBytesMax largest chunk that may travel inside the log entry; 0: none
-   * @return where the rows are; null when there were none
+   * @param inlineBytesMax largest chunk to inline in the log entry; 0 disables inlining
+   * @return the run's manifest or inline chunk; null if there were no rows
    */
   public RunRef.@Nullable Body finish(int inlineBytesMax) {
     encoder.finish();
@@ -101,16 +100,18 @@ public final class RunUpload {
     }
     byte[] manifest = new Manifest(List.of(summaries)).encode();
     ChunkId id = ChunkId.of(manifest);
-    hold(id);
+    lease(id);
     batch.add(new Blob(id, manifest));
     settle();
     return new RunRef.Body.Stored(id);
   }
 
-  /** Adds a page of something else; durable after {@link #settle}. */
+  /**
+   * Adds a blob that is not part of the run, such as a station page; durable after {@link #settle}.
+   */
   public ChunkId addPage(byte[] page) {
     ChunkId id = ChunkId.of(page);
-    hold(id);
+    lease(id);
     batch.add(new Blob(id, page));
     batchBytes += page.length;
     if (batchBytes >= BATCH_BYTES) {
@@ -119,11 +120,11 @@ public final class RunUpload {
     return id;
   }
 
-  /** Waits until everything that was sent is durable. */
+  /** Flushes the buffered blobs and blocks until all uploads are durable. */
   public void settle() {
     flush();
     while (!inFlight.isEmpty()) {
-      await();
+      awaitOldest();
     }
   }
 
@@ -137,29 +138,29 @@ public final class RunUpload {
     return summaries.size();
   }
 
-  /** Lets go of the leases: the catalogue names the chunks now, or nobody will. */
+  /** Releases the leases. Call it once the catalogue references the chunks, or never will. */
   public void release() {
-    leases.release(held);
-    held.clear();
+    leases.release(leased);
+    leased.clear();
   }
 
-  /** The first chunk is held back: it may be the only one, and small. */
-  private void take(EncodedChunk chunk) {
+  /** Uploads a chunk, but defers the first one, which may be inlined if no other follows. */
+  private void onChunk(EncodedChunk chunk) {
     summaries.add(chunk.summary());
     bytes += chunk.bytes().length;
-    EncodedChunk held = first;
-    if (held == null) {
+    EncodedChunk deferred = first;
+    if (deferred == null) {
       first = chunk;
       return;
     }
     if (summaries.size() == 2) {
-      enqueue(held);
+      enqueue(deferred);
     }
     enqueue(chunk);
   }
 
   private void enqueue(EncodedChunk chunk) {
-    hold(chunk.summary().id());
+    lease(chunk.summary().id());
     batch.add(new Blob(chunk.summary().id(), chunk.bytes()));
     batchBytes += chunk.bytes().length;
     if (batchBytes >= BATCH_BYTES) {
@@ -169,19 +170,19 @@ public final class RunUpload {
 
   private void flush() {
     if (inFlight.size() == BATCHES_IN_FLIGHT_MAX) {
-      await();
+      awaitOldest();
     }
     inFlight.add(store.put(batch));
     batch = new ArrayList<>();
     batchBytes = 0;
   }
 
-  private void await() {
+  private void awaitOldest() {
     Blocking.await(inFlight.remove(), PUT_TIMEOUT_MS, "the store");
   }
 
-  private void hold(ChunkId id) {
-    if (held.add(id)) {
+  private void lease(ChunkId id) {
+    if (leased.add(id)) {
       leases.hold(id);
     }
     awaitRemoval(catalogue, id);

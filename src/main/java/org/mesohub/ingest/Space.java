@@ -7,15 +7,15 @@ import java.util.Optional;
  * of input, so it must be cheap.
  */
 public interface Space {
-  /** Room for ever. */
+  /** Never reports a shortage. */
   Space UNLIMITED = Optional::empty;
 
-  /** Why nothing more can be stored, and what to do about it; empty while there is room. */
+  /** Why nothing more can be stored, and what to do about it; empty while there is capacity. */
   Optional<String> shortage();
 
   /**
-   * Whether files may be written that are gone again soon, such as those of a put that another
-   * cluster is to take: a node that is full has some room for them.
+   * Whether temporary files may be written, such as the spill of an overflow put. A full node may
+   * still have a reserve for them.
    */
   default boolean lends() {
     return shortage().isEmpty();

@@ -24,7 +24,10 @@ final class SpellingCheck {
 
   private final Supplier<CatalogueState> catalogue;
 
-  /** May lag; read again only when a put has a network that it lacks. */
+  /**
+   * The networks with stored rows. May be stale; reloaded only when a put has a network that it
+   * lacks.
+   */
   private volatile NetworkSpellings stored = new NetworkSpellings(List.of());
 
   /** The new networks of each put that is being committed. */
@@ -52,7 +55,7 @@ final class SpellingCheck {
       outcome = commit.apply(with(info, List.of(), warnings(networks, others)));
       return outcome;
     } finally {
-      outcome.whenComplete((done, failure) -> forget(info.putId()));
+      outcome.whenComplete((done, failure) -> removePending(info.putId()));
     }
   }
 
@@ -64,7 +67,7 @@ final class SpellingCheck {
     return networks.stream().allMatch(stored::contains);
   }
 
-  private void forget(String putId) {
+  private void removePending(String putId) {
     synchronized (pending) {
       pending.remove(putId);
     }

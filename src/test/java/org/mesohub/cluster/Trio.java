@@ -118,7 +118,7 @@ public final class Trio implements AutoCloseable {
       deployment = await(deploying);
       log = verticle.log();
       if (patient) {
-        log.admin().handOverMillis = 25_000;
+        log.admin().transferTimeoutMillis = 25_000;
       }
       verticle.takePart();
     }

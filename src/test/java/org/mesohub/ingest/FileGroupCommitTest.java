@@ -36,7 +36,7 @@ class FileGroupCommitTest {
   }
 
   private PreparedCommit draft(List<PutJob> jobs) {
-    return world.drafter.draftGroup(world.state(), jobs, false);
+    return world.drafter.prepareGroup(world.state(), jobs, false);
   }
 
   @Test

@@ -121,7 +121,8 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
 
   /** Commits rows as another leader does. */
   public void commitElsewhere(Row... rows) {
-    PreparedCommit draft = drafter.draftGroup(state(), List.of(batch(rows)), Origin.local("s", ""));
+    PreparedCommit draft =
+        drafter.prepareGroup(state(), List.of(batch(rows)), Origin.local("s", ""));
     var command =
         CommitRows.newBuilder()
             .setBody(RunBodies.toProto(Objects.requireNonNull(draft.body())))

@@ -8,10 +8,10 @@ import java.util.Comparator;
  * would vote for the greatest among them.
  *
  * @param lastTerm term of the last entry; 0 when there is none
- * @param lastIndex its index
+ * @param lastIndex index of the last entry
  * @param priority as in the configuration of the voters
- * @param startedMillis when its process began, by its own clock: of equals the one that runs
- *     longest leads, as its code is compiled and its caches are full
+ * @param startedMillis when its process began, by its own clock: the longest-running node wins a
+ *     tie, as its code is compiled and its caches are full
  */
 record CandidateRank(long lastTerm, long lastIndex, int priority, long startedMillis, String id)
     implements Comparable<CandidateRank> {

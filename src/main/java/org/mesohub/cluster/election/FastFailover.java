@@ -22,35 +22,35 @@ import org.slf4j.LoggerFactory;
  * Starts an election as soon as the leader's process has exited, instead of after Ratis' election
  * timeout. A node that detects the exit polls the other voters; if a majority agrees and none still
  * reaches the leader, the one with the most up-to-date log becomes a candidate. This replaces
- * Ratis' pre-vote: no node that can reach the leader is disrupted. A round that elects nobody is
+ * Ratis' pre-vote: no node that can reach the leader is disrupted. A round that elects no leader is
  * repeated, as nodes detect the exit at different times and a busy one replies late. The election
  * timeout remains the fallback.
  *
  * <p>Threading: any.
  */
 public final class FastFailover implements Closeable {
-  /** The place of this node among the voters. */
-  interface Seat {
+  /** This node's Raft state and its means to start an election. */
+  interface LocalVoter {
     long term();
 
-    /** Whom it follows; empty when it follows nobody. */
+    /** Returns the id of the leader that this node follows; empty if it follows none. */
     String leader();
 
-    CandidateRank standing();
+    CandidateRank rank();
 
-    /** Stands for election after a leader that has ended; may block. */
-    void stand(String leader);
+    /** Starts an election to replace a leader that has exited; may block. */
+    void startElection(String leader);
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(FastFailover.class);
 
-  /** Answers that come later are not waited for, if there are enough. */
-  static final long WAIT_MS = 100;
+  /** Time after which a round stops waiting for replies, if it has a quorum by then. */
+  static final long STRAGGLER_WAIT_MS = 100;
 
   /** Pause between two rounds, milliseconds. */
   static final long PAUSE_MS = 25;
 
-  /** Rounds after one end; together they last as long as the silence would. */
+  /** Most rounds per detected exit; together they last about one election timeout. */
   static final int ROUNDS_MAX = 40;
 
   private static final byte NO = 0;
@@ -58,106 +58,102 @@ public final class FastFailover implements Closeable {
 
   private final String selfId;
   private final PeerCalls calls;
-  private final Supplier<List<Set<String>>> electorates;
-  private final Seat seat;
-  private final Executor elections;
-  private final Executor paused;
+  private final Supplier<List<Set<String>>> voterSets;
+  private final LocalVoter voter;
+  private final Executor electionExecutor;
+  private final Executor retryExecutor;
   private volatile boolean closed;
 
-  /** Term in which rounds of this node are under way. */
-  private final AtomicLong askedTerm = new AtomicLong(-1);
+  /** The latest term in which this node is polling; prevents concurrent series of rounds. */
+  private final AtomicLong pollingTerm = new AtomicLong(-1);
 
-  /** Term in which this node has asked because another one did. */
-  private final AtomicLong heardTerm = new AtomicLong(-1);
+  /** The last term in which another voter's poll prompted this node to poll. */
+  private final AtomicLong promptedTerm = new AtomicLong(-1);
 
   /**
-   * @param electorates voters; two sets while a change of them is under way, each of which elects
-   * @param elections where this node stands for election
-   * @param paused runs a task {@link #PAUSE_MS} later
+   * @param voterSets the voters; two sets in a joint configuration, each of which needs a majority
+   * @param electionExecutor runs the blocking start of an election
+   * @param retryExecutor runs a task {@link #PAUSE_MS} later
    */
   FastFailover(
       String selfId,
       PeerCalls calls,
-      Supplier<List<Set<String>>> electorates,
-      Seat seat,
-      Executor elections,
-      Executor paused) {
+      Supplier<List<Set<String>>> voterSets,
+      LocalVoter voter,
+      Executor electionExecutor,
+      Executor retryExecutor) {
     this.selfId = selfId;
     this.calls = calls;
-    this.electorates = electorates;
-    this.seat = seat;
-    this.elections = elections;
-    this.paused = paused;
-    calls.answerSuspicions(this::answer);
-    calls.onGone(this::gone);
+    this.voterSets = voterSets;
+    this.voter = voter;
+    this.electionExecutor = electionExecutor;
+    this.retryExecutor = retryExecutor;
+    calls.answerSuspicions(this::handlePoll);
+    calls.onGone(this::onPeerExit);
   }
 
-  /** The process of a node has ended. */
-  void gone(String peer) {
-    long term = seat.term();
-    if (seat.leader().equals(peer) && askedTerm.getAndAccumulate(term, Math::max) < term) {
-      round(peer, term, 1);
+  /** Starts polling if the node that exited is the current leader. */
+  void onPeerExit(String peer) {
+    long term = voter.term();
+    if (voter.leader().equals(peer) && pollingTerm.getAndAccumulate(term, Math::max) < term) {
+      runRound(peer, term, 1);
     }
   }
 
-  private void round(String leader, long term, int number) {
+  private void runRound(String leader, long term, int number) {
     CompletableFuture.completedFuture(leader)
-        .thenCompose(ended -> ask(ended, term))
+        .thenCompose(exited -> poll(exited, term))
         .whenComplete(
-            (asked, failure) -> {
+            (ignored, failure) -> {
               if (failure != null && number == 1 && !closed) {
                 LOG.warn("cannot query the other members about node {}", leader, failure);
               }
               if (number < ROUNDS_MAX && follows(leader, term)) {
-                paused.execute(() -> round(leader, term, number + 1));
+                retryExecutor.execute(() -> runRound(leader, term, number + 1));
               } else { // a false alarm must not hide a true one of the same term
-                askedTerm.compareAndSet(term, term - 1);
+                pollingTerm.compareAndSet(term, term - 1);
               }
             });
   }
 
   private boolean follows(String leader, long term) {
-    return !closed && seat.term() == term && seat.leader().equals(leader);
+    return !closed && voter.term() == term && voter.leader().equals(leader);
   }
 
-  private CompletableFuture<Void> ask(String leader, long term) {
-    List<Set<String>> voters = electorates.get();
+  private CompletableFuture<Void> poll(String leader, long term) {
+    List<Set<String>> voters = voterSets.get();
     Set<String> others = new HashSet<>();
     voters.forEach(others::addAll);
     others.remove(leader);
     if (!others.remove(selfId) || !follows(leader, term)) {
       return CompletableFuture.completedFuture(null);
     }
-    byte[] question = question(leader, term);
-    var answers = new Answers(voters);
-    CompletableFuture<?>[] each =
+    byte[] request = encodeRequest(leader, term);
+    var tally = new Tally(voters);
+    CompletableFuture<?>[] replies =
         others.stream()
-            .map(
-                id ->
-                    calls
-                        .suspect(id, question)
-                        .handle((answer, failure) -> answers.add(id, answer)))
+            .map(id -> calls.suspect(id, request).handle((reply, failure) -> tally.add(id, reply)))
             .toArray(CompletableFuture<?>[]::new);
-    CompletableFuture<Void> all = CompletableFuture.allOf(each);
+    CompletableFuture<Void> all = CompletableFuture.allOf(replies);
     return all.copy()
-        .completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS)
+        .completeOnTimeout(null, STRAGGLER_WAIT_MS, TimeUnit.MILLISECONDS)
         .thenCompose(
-            waited -> answers.areEnough(selfId) ? CompletableFuture.completedFuture(null) : all)
+            waited -> tally.hasQuorum(selfId) ? CompletableFuture.completedFuture(null) : all)
         .thenRunAsync(
             () -> {
-              if (answers.elect(seat.standing()) && follows(leader, term)) {
-                seat.stand(leader);
+              if (tally.wouldElect(voter.rank()) && follows(leader, term)) {
+                voter.startElection(leader);
               }
             },
-            elections);
+            electionExecutor);
   }
 
-  private CompletableFuture<byte[]> answer(byte[] question) {
-    ByteBuffer in = ByteBuffer.wrap(question);
+  private CompletableFuture<byte[]> handlePoll(byte[] request) {
+    ByteBuffer in = ByteBuffer.wrap(request);
     long term = in.getLong();
     String leader = StandardCharsets.UTF_8.decode(in).toString();
-    String followed = seat.leader();
-    if (seat.term() != term || !(followed.isEmpty() || followed.equals(leader))) {
+    String followed = voter.leader();
+    if (voter.term() != term || !(followed.isEmpty() || followed.equals(leader))) {
       return CompletableFuture.completedFuture(new byte[] {NO});
     }
     return calls
@@ -167,63 +163,67 @@ public final class FastFailover implements Closeable {
               if (!gone) {
                 return new byte[] {NO};
               }
-              if (heardTerm.getAndSet(term) != term) {
-                gone(leader);
+              if (promptedTerm.getAndSet(term) != term) {
+                onPeerExit(leader);
               }
-              ByteBuffer answer = ByteBuffer.allocate(1 + CandidateRank.BYTES).put(GONE);
-              seat.standing().write(answer);
-              return answer.array();
+              ByteBuffer reply = ByteBuffer.allocate(1 + CandidateRank.BYTES).put(GONE);
+              voter.rank().write(reply);
+              return reply.array();
             });
   }
 
-  private static byte[] question(String leader, long term) {
+  private static byte[] encodeRequest(String leader, long term) {
     byte[] id = leader.getBytes(StandardCharsets.UTF_8);
     return ByteBuffer.allocate(Long.BYTES + id.length).putLong(term).put(id).array();
   }
 
-  /** What the others say. */
-  static final class Answers {
-    private final List<Set<String>> electorates;
+  /** The replies to one poll. */
+  static final class Tally {
+    private final List<Set<String>> voterSets;
 
     // Guarded by this.
-    private final Map<String, CandidateRank> gone = new HashMap<>();
+    private final Map<String, CandidateRank> agreeing = new HashMap<>();
     private boolean denied;
 
-    Answers(List<Set<String>> electorates) {
-      this.electorates = electorates;
+    Tally(List<Set<String>> voterSets) {
+      this.voterSets = voterSets;
     }
 
     /**
-     * Takes an answer in.
+     * Records a voter's reply.
      *
-     * @param answer null when there is none
+     * @param reply null if the request failed
      */
-    synchronized @Nullable Void add(String id, byte @Nullable [] answer) {
-      if (answer == null) {
+    synchronized @Nullable Void add(String id, byte @Nullable [] reply) {
+      if (reply == null) {
         return null;
       }
-      if (answer.length == 1 + CandidateRank.BYTES && answer[0] == GONE) {
-        gone.put(id, CandidateRank.read(ByteBuffer.wrap(answer).position(1), id));
+      if (reply.length == 1 + CandidateRank.BYTES && reply[0] == GONE) {
+        agreeing.put(id, CandidateRank.read(ByteBuffer.wrap(reply).position(1), id));
       } else {
         denied = true;
       }
       return null;
     }
 
-    /** Whether all that have answered, a majority with this node, would elect it. */
-    synchronized boolean elect(CandidateRank mine) {
+    /**
+     * Whether a quorum confirms the exit, no voter denies it and this node outranks all that
+     * replied.
+     */
+    synchronized boolean wouldElect(CandidateRank ownRank) {
       return !denied
-          && gone.values().stream().allMatch(other -> other.compareTo(mine) < 0)
-          && areEnough(mine.id());
+          && agreeing.values().stream().allMatch(other -> other.compareTo(ownRank) < 0)
+          && hasQuorum(ownRank.id());
     }
 
-    /** Whether those that find the leader gone are a majority with this node. */
-    synchronized boolean areEnough(String self) {
-      return electorates.stream().allMatch(voters -> isMajority(voters, self));
+    /** Whether this node and the voters that confirm the exit are a majority of every voter set. */
+    synchronized boolean hasQuorum(String self) {
+      return voterSets.stream().allMatch(voters -> isMajority(voters, self));
     }
 
     private boolean isMajority(Set<String> voters, String self) {
-      long agree = voters.stream().filter(id -> id.equals(self) || gone.containsKey(id)).count();
+      long agree =
+          voters.stream().filter(id -> id.equals(self) || agreeing.containsKey(id)).count();
       return 2 * agree > voters.size();
     }
   }

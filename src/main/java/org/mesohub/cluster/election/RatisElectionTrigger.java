@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
  * exited.
  */
 public record RatisElectionTrigger(RaftServer server, RaftServer.Division division)
-    implements FastFailover.Seat {
+    implements FastFailover.LocalVoter {
   private static final Logger LOG = LoggerFactory.getLogger(RatisElectionTrigger.class);
 
   private static final long STARTED_MILLIS = ManagementFactory.getRuntimeMXBean().getStartTime();
 
-  /** Has leaders succeeded at once from now on; null for a node alone. */
-  public static @Nullable FastFailover succession(
+  /** Enables fast failover; returns null for a standalone node. */
+  public static @Nullable FastFailover startFailover(
       RaftConfig config, RaftServer server, RaftAdmin admin, RaftServer.Division division) {
     RaftConfig.Peers peers = config.rpc().peers();
     return peers == null
@@ -59,9 +59,9 @@ public record RatisElectionTrigger(RaftServer server, RaftServer.Division divisi
   }
 
   @Override
-  public CandidateRank standing() {
+  public CandidateRank rank() {
     RaftPeer self = division.getRaftConf().getPeer(server.getId());
-    TermIndex last = last();
+    TermIndex last = lastEntry();
     return new CandidateRank(
         last == null ? 0 : last.getTerm(),
         last == null ? -1 : last.getIndex(),
@@ -70,7 +70,7 @@ public record RatisElectionTrigger(RaftServer server, RaftServer.Division divisi
         server.getId().toString());
   }
 
-  private @Nullable TermIndex last() {
+  private @Nullable TermIndex lastEntry() {
     TermIndex last = division.getRaftLog().getLastEntryTermIndex();
     if (last != null) {
       return last;
@@ -80,13 +80,13 @@ public record RatisElectionTrigger(RaftServer server, RaftServer.Division divisi
   }
 
   @Override
-  public void stand(String leader) {
-    TermIndex last = last();
+  public void startElection(String leader) {
+    TermIndex last = lastEntry();
     if (last == null) {
       return;
     }
     try {
-      boolean stands =
+      boolean started =
           server
               .startLeaderElection(
                   StartLeaderElectionRequestProto.newBuilder()
@@ -102,7 +102,7 @@ public record RatisElectionTrigger(RaftServer server, RaftServer.Division divisi
               .getServerReply()
               .getSuccess();
       LOG.info(
-          stands
+          started
               ? "node {} has exited: starting an election"
               : "no immediate election after the exit of {}",
           leader);

@@ -10,16 +10,16 @@ import org.mesohub.cluster.storage.LogScan;
 
 /**
  * Compares what this node knows to be committed with what a leader has applied. Raft guarantees
- * that they agree, but only while no member forgets; one that was started from an old disk image
- * can help to elect a leader that lacks acknowledged entries. Pure.
+ * that they agree, but only while no member loses state; one that was started from an old disk
+ * image can help to elect a leader that lacks acknowledged entries. Pure.
  *
  * @param committed histories of entries that this node has seen committed
  */
 record DivergenceCheck(List<LogHistory> committed) {
-  /** That of a node without a past. */
+  /** The check of a node that knows of no committed entries. */
   static final DivergenceCheck NONE = new DivergenceCheck(List.of());
 
-  /** From a log that is about to open and the evidence outside of it. */
+  /** Builds the check from a log that is about to open and the evidence stored outside it. */
   static DivergenceCheck of(LogScan scan, List<LogWitness.Evidence> evidence) {
     List<LogHistory> committed = new ArrayList<>();
     committed.add(scan.history().upTo(scan.committedIndex(evidence)));
@@ -27,14 +27,17 @@ record DivergenceCheck(List<LogHistory> committed) {
     return new DivergenceCheck(committed);
   }
 
-  /** With what the open log has applied. */
+  /** Returns a check that also covers the entries that the open log has applied. */
   DivergenceCheck and(LogHistory applied) {
     List<LogHistory> all = new ArrayList<>(committed);
     all.add(applied);
     return new DivergenceCheck(all);
   }
 
-  /** What a leader among the responses lacks; empty when none lacks anything. */
+  /**
+   * Describes the divergence if a responding leader's history conflicts with the committed entries;
+   * otherwise empty.
+   */
   Optional<String> conflict(JoinTally responses) {
     for (Map.Entry<String, LogHistory> leader : responses.leaderHistories().entrySet()) {
       if (committed.stream().anyMatch(leader.getValue()::conflictsWith)) {
@@ -47,7 +50,7 @@ record DivergenceCheck(List<LogHistory> committed) {
     return Optional.empty();
   }
 
-  /** Whether a leader among the responses has all of it. */
+  /** Whether a responding leader has all the committed entries. */
   boolean isConfirmed(JoinTally responses) {
     return responses.leaderHistories().values().stream()
         .anyMatch(leader -> committed.stream().allMatch(leader::contains));

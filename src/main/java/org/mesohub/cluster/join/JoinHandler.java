@@ -37,13 +37,13 @@ import org.slf4j.LoggerFactory;
 final class JoinHandler {
   private static final Logger LOG = LoggerFactory.getLogger(JoinHandler.class);
 
-  /** A voter that has answered the leader within this time runs, milliseconds. */
+  /** Time since the last contact within which a follower or leader counts as alive. */
   private static final long ALIVE_MS = 3_000;
 
   private final RaftConfig config;
   private final Membership membership;
-  private final PeerIncarnations roll;
-  private final Supplier<Incarnation> own;
+  private final PeerIncarnations incarnations;
+  private final Supplier<Incarnation> ownIncarnation;
   private final Supplier<@Nullable RatisLog> log;
   private final AtomicBoolean changing = new AtomicBoolean();
 
@@ -53,44 +53,44 @@ final class JoinHandler {
   JoinHandler(
       RaftConfig config,
       Membership membership,
-      PeerIncarnations roll,
-      Supplier<Incarnation> own,
+      PeerIncarnations incarnations,
+      Supplier<Incarnation> ownIncarnation,
       Supplier<@Nullable RatisLog> log) {
     this.config = config;
     this.membership = membership;
-    this.roll = roll;
-    this.own = own;
+    this.incarnations = incarnations;
+    this.ownIncarnation = ownIncarnation;
     this.log = log;
   }
 
-  byte[] answer(byte[] message) {
+  byte[] handle(byte[] message) {
     Verdict verdict = Verdict.UNKNOWN;
-    long metLife = 0;
+    long seenGeneration = 0;
     try {
-      Greeting greeting = Greeting.parseFrom(message);
-      membership.levels().told(greeting.getNode(), greeting.getFeatureLevel());
-      verdict = verdict(greeting);
-      metLife = metLife(greeting, verdict);
+      Greeting request = Greeting.parseFrom(message);
+      membership.levels().told(request.getNode(), request.getFeatureLevel());
+      verdict = verdict(request);
+      seenGeneration = seenGeneration(request, verdict);
     } catch (IOException e) {
-      LOG.warn("no response to a join request", e); // the roll cannot be written, as a rule
+      LOG.warn("no response to a join request", e); // usually a failure to persist incarnations
     }
-    Incarnation me = own.get();
-    RatisLog open = log.get();
+    Incarnation self = ownIncarnation.get();
+    RatisLog openLog = log.get();
     Members members = membership.now();
-    var answer = GreetingAnswer.newBuilder();
-    if (open != null && open.reign() > 0) {
-      answer.setLeaderHistory(open.history().toProto());
+    var response = GreetingAnswer.newBuilder();
+    if (openLog != null && openLog.reign() > 0) {
+      response.setLeaderHistory(openLog.history().toProto());
     }
-    return answer
+    return response
         .setVerdict(verdict)
-        .setIncarnation(JoinHandshake.bytes(me.id()))
-        .setStanding(me.standing())
-        .setLife(me.life())
-        .setMetLife(metLife)
+        .setIncarnation(JoinHandshake.bytes(self.id()))
+        .setStanding(self.standing())
+        .setLife(self.generation())
+        .setMetLife(seenGeneration)
         .setFeatureLevel(Snapshots.FEATURE_LEVEL)
-        .setCurrent(open != null && isCurrent(open))
+        .setCurrent(openLog != null && isCurrent(openLog))
         .setMembersEpoch(membership.epoch())
-        .addAllVoters(open == null ? configured() : voters(open))
+        .addAllVoters(openLog == null ? configuredVoters() : voters(openLog))
         .addAllMembers(
             members.all().stream()
                 .map(m -> Rosters.toProto(m, members.leaving().contains(m.id())))
@@ -99,135 +99,149 @@ final class JoinHandler {
         .toByteArray();
   }
 
-  /** Who is FORGOTTEN without having been met has had a life that a lost roll knew of. */
-  private long metLife(Greeting greeting, Verdict verdict) {
-    long life = roll.met(greeting.getNode()).map(PeerIncarnations.Met::life).orElse(0L);
-    return verdict == Verdict.FORGOTTEN && hasNoLog(greeting) ? Math.max(1, life) : life;
+  /**
+   * Returns the requester's latest known generation. It is at least 1 for a FORGOTTEN node without
+   * a log, whose record may have been lost.
+   */
+  private long seenGeneration(Greeting request, Verdict verdict) {
+    long generation =
+        incarnations.lastSeen(request.getNode()).map(PeerIncarnations.Seen::generation).orElse(0L);
+    return verdict == Verdict.FORGOTTEN && hasNoLog(request) ? Math.max(1, generation) : generation;
   }
 
-  /** Whether this node's log knows who votes now: it leads, or has heard from a leader lately. */
-  private static boolean isCurrent(RatisLog open) {
-    if (open.stopped().isDone()) {
+  /**
+   * Whether this node's voter set is current: it is the leader, or has had recent contact with one.
+   */
+  private static boolean isCurrent(RatisLog openLog) {
+    if (openLog.stopped().isDone()) {
       return false;
     }
-    OptionalLong contact = open.progress().leaderContactMillis();
-    return open.reign() > 0 || (contact.isPresent() && contact.getAsLong() < ALIVE_MS);
+    OptionalLong contact = openLog.progress().leaderContactMillis();
+    return openLog.reign() > 0 || (contact.isPresent() && contact.getAsLong() < ALIVE_MS);
   }
 
-  private Set<String> configured() {
+  private Set<String> configuredVoters() {
     return config.voters().stream().map(Voter::id).collect(Collectors.toSet());
   }
 
-  private synchronized Verdict verdict(Greeting greeting) throws IOException {
-    String node = greeting.getNode();
-    UUID incarnation = JoinHandshake.id(greeting.getIncarnation());
-    RatisLog open = log.get();
-    if (open != null && open.stopped().isDone()) {
-      return Verdict.UNKNOWN; // what it knows is of the moment when it failed
+  private synchronized Verdict verdict(Greeting request) throws IOException {
+    String node = request.getNode();
+    UUID incarnation = JoinHandshake.id(request.getIncarnation());
+    RatisLog openLog = log.get();
+    if (openLog != null && openLog.stopped().isDone()) {
+      return Verdict.UNKNOWN; // a failed log's state is stale
     }
-    return switch (greeting.getStep()) {
-      case HELLO -> hello(open, greeting, incarnation);
-      case LEAVE -> leave(open, node);
-      case JOIN -> join(open, node, incarnation, greeting.getLife());
+    return switch (request.getStep()) {
+      case HELLO -> hello(openLog, request, incarnation);
+      case LEAVE -> leave(openLog, node);
+      case JOIN -> join(openLog, node, incarnation, request.getLife());
       case UNRECOGNIZED -> Verdict.UNKNOWN;
     };
   }
 
-  private Verdict hello(@Nullable RatisLog open, Greeting greeting, UUID incarnation)
+  private Verdict hello(@Nullable RatisLog openLog, Greeting request, UUID incarnation)
       throws IOException {
-    String node = greeting.getNode();
-    Standing standing = greeting.getStanding();
-    Optional<PeerIncarnations.Met> met = roll.met(node);
-    boolean other =
-        met.isPresent()
-            && !met.get().id().equals(incarnation)
-            && greeting.getLife() <= met.get().life();
-    Set<String> voters = open == null ? Set.of() : voters(open);
-    if (open != null && !voters.isEmpty() && !voters.contains(node)) {
-      if (!isCurrent(open)) {
+    String node = request.getNode();
+    Standing standing = request.getStanding();
+    Optional<PeerIncarnations.Seen> seen = incarnations.lastSeen(node);
+    boolean incarnationMismatch =
+        seen.isPresent()
+            && !seen.get().id().equals(incarnation)
+            && request.getLife() <= seen.get().generation();
+    Set<String> voters = openLog == null ? Set.of() : voters(openLog);
+    if (openLog != null && !voters.isEmpty() && !voters.contains(node)) {
+      if (!isCurrent(openLog)) {
         return Verdict.UNKNOWN;
       }
       if (standing == Standing.MEMBER) {
-        return other ? Verdict.FORGOTTEN : Verdict.GONE;
+        return incarnationMismatch ? Verdict.FORGOTTEN : Verdict.GONE;
       }
-      roll.meet(node, incarnation, greeting.getLife());
+      incarnations.put(node, incarnation, request.getLife());
       return Verdict.GONE;
     }
-    // A log with something in it, whose roll may have been lost, has seen every voter vote.
-    boolean late =
-        met.isEmpty()
-            && hasNoLog(greeting)
-            && open != null
+    // If the log has entries, any voter may have voted, even one whose record was lost.
+    boolean presumedLost =
+        seen.isEmpty()
+            && hasNoLog(request)
+            && openLog != null
             && !voters.isEmpty()
-            && open.admin().hasEntries();
-    if (other || late) {
+            && openLog.admin().hasEntries();
+    if (incarnationMismatch || presumedLost) {
       return Verdict.FORGOTTEN;
     }
-    if (isUnlike(greeting, voters)) {
+    if (hasConfigurationMismatch(request, voters)) {
       return Verdict.UNLIKE;
     }
-    if (met.isEmpty() && voters.isEmpty() && own.get().standing() != Standing.NEW) {
+    if (seen.isEmpty() && voters.isEmpty() && ownIncarnation.get().standing() != Standing.NEW) {
       return Verdict.UNKNOWN;
     }
-    roll.meet(node, incarnation, greeting.getLife());
+    incarnations.put(node, incarnation, request.getLife());
     return Verdict.WELCOME;
   }
 
-  private static boolean hasNoLog(Greeting greeting) {
-    return greeting.getStanding() == Standing.NEW || greeting.getStanding() == Standing.JOINING;
+  private static boolean hasNoLog(Greeting request) {
+    return request.getStanding() == Standing.NEW || request.getStanding() == Standing.JOINING;
   }
 
-  /** Whether a new node is configured for another group than the one it would begin with us. */
-  private boolean isUnlike(Greeting greeting, Set<String> voters) {
-    Set<String> here =
-        voters.isEmpty() && own.get().standing() == Standing.NEW ? configured() : voters;
-    return greeting.getStanding() == Standing.NEW
-        && greeting.getVotersCount() > 0
-        && !here.isEmpty()
-        && !here.equals(new HashSet<>(greeting.getVotersList()));
+  /** Whether a new node is configured with different voters than this node has. */
+  private boolean hasConfigurationMismatch(Greeting request, Set<String> voters) {
+    Set<String> localVoters =
+        voters.isEmpty() && ownIncarnation.get().standing() == Standing.NEW
+            ? configuredVoters()
+            : voters;
+    return request.getStanding() == Standing.NEW
+        && request.getVotersCount() > 0
+        && !localVoters.isEmpty()
+        && !localVoters.equals(new HashSet<>(request.getVotersList()));
   }
 
-  /** All that vote in any of the electorates; empty while none is known. */
-  private static Set<String> voters(RatisLog open) {
+  /** Returns the voters of both sides of a joint configuration; empty while none is known. */
+  private static Set<String> voters(RatisLog openLog) {
     var all = new HashSet<String>();
-    open.admin().electorates().forEach(all::addAll);
+    openLog.admin().electorates().forEach(all::addAll);
     return all;
   }
 
-  /** Asked by a node whose log is not open. */
-  private Verdict leave(@Nullable RatisLog open, String node) {
-    if (open == null || open.reign() == 0) {
+  /**
+   * Handles a request to remove a node's lost incarnation from the voters. The requester's log is
+   * not open.
+   */
+  private Verdict leave(@Nullable RatisLog openLog, String node) {
+    if (openLog == null || openLog.reign() == 0) {
       return Verdict.NOT_LEADER;
     }
-    if (!voters(open).contains(node)) {
+    if (!voters(openLog).contains(node)) {
       return Verdict.GONE;
     }
-    Progress.Follower follower = open.progress().followers().get(node);
+    Progress.Follower follower = openLog.progress().followers().get(node);
     if (follower == null) {
       return Verdict.UNDER_WAY; // members just changed
     }
     if (follower.contactMillis() < ALIVE_MS) {
       return Verdict.ALIVE;
     }
-    return change("removing the lost incarnation of node " + node, () -> open.admin().remove(node));
+    return startChange(
+        "removing the lost incarnation of node " + node, () -> openLog.admin().remove(node));
   }
 
-  private Verdict join(@Nullable RatisLog open, String node, UUID incarnation, long life)
+  private Verdict join(@Nullable RatisLog openLog, String node, UUID incarnation, long generation)
       throws IOException {
-    Optional<PeerIncarnations.Met> met = roll.met(node);
-    if (met.isPresent() && !met.get().id().equals(incarnation) && life <= met.get().life()) {
+    Optional<PeerIncarnations.Seen> seen = incarnations.lastSeen(node);
+    if (seen.isPresent()
+        && !seen.get().id().equals(incarnation)
+        && generation <= seen.get().generation()) {
       return Verdict.FORGOTTEN;
     }
-    roll.meetLater(node, incarnation, life);
-    if (open == null || open.reign() == 0) {
+    incarnations.putIfNewer(node, incarnation, generation);
+    if (openLog == null || openLog.reign() == 0) {
       return Verdict.NOT_LEADER;
     }
-    List<Set<String>> electorates = open.admin().electorates();
-    if (electorates.stream().anyMatch(voters -> voters.contains(node))) {
-      if (electorates.size() > 1) {
+    List<Set<String>> voterSets = openLog.admin().electorates();
+    if (voterSets.stream().anyMatch(voters -> voters.contains(node))) {
+      if (voterSets.size() > 1) {
         return Verdict.UNDER_WAY;
       }
-      roll.meet(node, incarnation, life);
+      incarnations.put(node, incarnation, generation);
       return Verdict.MEMBER;
     }
     Optional<Member> member =
@@ -235,29 +249,30 @@ final class JoinHandler {
     if (member.isEmpty()) {
       return Verdict.GONE;
     }
-    roll.meet(node, incarnation, life);
+    incarnations.put(node, incarnation, generation);
     var voter = new Voter(node, member.get().contact());
-    return change("adding node " + node, () -> open.admin().add(voter));
+    return startChange("adding node " + node, () -> openLog.admin().add(voter));
   }
 
   private interface Change {
     CompletableFuture<Void> begin();
   }
 
-  private Verdict change(String what, Change change) {
+  private Verdict startChange(String description, Change change) {
     if (changing.compareAndSet(false, true)) {
-      LOG.info("{}", what);
-      CompletableFuture<Void> begun;
+      LOG.info("{}", description);
+      CompletableFuture<Void> result;
       try {
-        begun = change.begin();
+        result = change.begin();
       } catch (RuntimeException e) {
-        begun = CompletableFuture.failedFuture(e);
+        result = CompletableFuture.failedFuture(e);
       }
-      begun.whenComplete(
+      result.whenComplete(
           (done, failure) -> {
             changing.set(false);
             if (failure != null) {
-              LOG.warn("{}: not complete yet, will be retried: {}", what, failure.toString());
+              LOG.warn(
+                  "{}: not complete yet, will be retried: {}", description, failure.toString());
             }
           });
     }

@@ -38,20 +38,21 @@ import org.slf4j.LoggerFactory;
  * acknowledged entry.
  *
  * <pre>
- *   NEW ── all others welcome it ─────────────────────────────────────► MEMBER ─► open
+ *   NEW ── all others say WELCOME ────────────────────────────────────► MEMBER ─► open
  *    │                                                                     ▲
- *    └─ LEAVE while a voter says FORGOTTEN ─ enough voters say GONE ─► JOINING ─► open as nobody's
- *                                                                     voter, JOIN until the leader
+ *    └─ LEAVE while a voter says FORGOTTEN ─ enough voters say GONE ─► JOINING ─► open as a
+ *                                                                     non-voter, JOIN until the leader
  *                                                                     says MEMBER
  * </pre>
  *
- * <p>A node that is added to a cluster hears GONE at once and goes the same way, as ADDED.
+ * <p>A node that is added to a cluster receives GONE immediately and follows the same path, as
+ * ADDED.
  *
- * <p>Before its log opened, an earlier incarnation was met by all others, or by {@code n - quorum +
- * 1} of them, and any two such sets of others share a node, which has met both; one whose roll was
- * lost objects to whomever it has not met. See {@code
- * docs/development/design/003-replicated-log.md}. What is asked of this node is answered by {@link
- * JoinHandler}.
+ * <p>Before its log opened, an earlier incarnation was recorded by all others, or by {@code n -
+ * quorum + 1} of them, and any two such sets of others share a node, which has seen both
+ * incarnations. A node that lost its records rejects every unrecorded voter without a log. See
+ * {@code docs/development/design/003-replicated-log.md}. {@link JoinHandler} serves the requests of
+ * other nodes.
  *
  * <p>Threading: futures complete on the context that called {@link #mayOpen}.
  */
@@ -60,26 +61,32 @@ public final class JoinHandshake {
 
   private static final long PAUSE_MS = 300;
 
-  /** Pause between two greetings of those that take part, so that who has lost its roll learns. */
+  /**
+   * Interval between a member's handshake rounds, from which others rebuild lost incarnation
+   * records.
+   */
   private static final long MEMBER_PAUSE_MS = 30_000;
 
-  /** A member does not wait longer for objections before it opens its log. */
-  private static final long OBJECTIONS_MS = 700;
+  /**
+   * Time that a member waits for objections before it opens its log, unless a leader's response is
+   * pending.
+   */
+  private static final long OBJECTION_TIMEOUT_MS = 700;
 
-  /** One that was to be taken out waits longer. */
-  private static final long LEAVING_MS = 5_000;
+  /** The longer wait for objections of a member that was marked for removal. */
+  private static final long LEAVING_OBJECTION_TIMEOUT_MS = 5_000;
 
-  /** How often a wait is told of, in rounds. */
-  private static final int ROUNDS_PER_NOTICE = 30;
+  /** Rounds between two warnings that this node is still waiting. */
+  private static final int ROUNDS_PER_WARNING = 30;
 
-  private static final int FIRST_NOTICE = 2;
+  private static final int FIRST_WARNING_ROUND = 2;
 
-  /** A new leader's log is compared with this node's so often, until it has confirmed all of it. */
+  /** Most attempts to confirm that a new leader has all entries committed on this node. */
   private static final int COMPARISONS_MAX = 30;
 
   private static final long COMPARISON_PAUSE_MS = 1_000;
 
-  /** Rounds without a leader after which one that lost its vote does not wait for it any more. */
+  /** Leaderless rounds after which a node that lost only its vote resumes in a later term. */
   private static final int LEADERLESS_ROUNDS = 30;
 
   private static final String OLD_COPY =
@@ -99,28 +106,28 @@ public final class JoinHandshake {
   private final LongSupplier clockMicros;
   private final LogWitness witness;
   private final QuorumLoss quorumLoss = new QuorumLoss();
-  private final PeerIncarnations roll;
-  private final JoinHandler answers;
-  private final JoinRound asking;
+  private final PeerIncarnations incarnations;
+  private final JoinHandler handler;
+  private final JoinRound broadcaster;
   private final Promise<Boolean> mayOpen = Promise.promise();
-  private volatile Incarnation own;
+  private volatile Incarnation incarnation;
   private volatile @Nullable RatisLog log;
   private volatile boolean closed;
-  private volatile long metLife;
+  private volatile long seenGeneration;
   private int rounds;
 
-  /** Whether that is all this node has lost. */
+  /** Whether only the term and vote were lost, while the log and the voter set are intact. */
   private volatile boolean voteLost;
 
-  private int leaderless;
+  private int leaderlessRounds;
 
   /** Why this node's log cannot be used; null when it can, or has been replaced. */
   private volatile @Nullable String damage;
 
-  /** What this node knew to be committed when it started. */
-  private volatile DivergenceCheck past = DivergenceCheck.NONE;
+  /** The entries that this node knew to be committed when it started. */
+  private volatile DivergenceCheck startupCheck = DivergenceCheck.NONE;
 
-  /** Reads the folder: blocks. Answers the others from now on. */
+  /** Reads the log's folder, which blocks, and starts serving join requests. */
   public JoinHandshake(
       Vertx vertx,
       RaftConfig config,
@@ -134,65 +141,70 @@ public final class JoinHandshake {
     this.calls = peers.calls();
     this.membership = peers.membership();
     this.clockMicros = clockMicros;
-    this.own = incarnation();
+    this.incarnation = loadIncarnation();
     Files.createDirectories(config.raftFolder());
-    this.roll = new PeerIncarnations(config.raftFolder());
-    if (own.standing() == Standing.NEW && config.voters().size() == 1) {
+    this.incarnations = new PeerIncarnations(config.raftFolder());
+    if (incarnation.standing() == Standing.NEW && config.voters().size() == 1) {
       throw new IllegalStateException(
           "cluster.members lists only this node, and its data folder is new: a cluster cannot be"
               + " bootstrapped this way. To create one, list all its nodes (at least three), or"
               + " first start this node without cluster.members; to join one, list some of its"
               + " nodes");
     }
-    this.asking = new JoinRound(vertx, config, peers, roll);
-    this.answers = new JoinHandler(config, membership, roll, () -> own, () -> log);
-    calls.answerGreetings(answers::answer);
+    this.broadcaster = new JoinRound(vertx, config, peers, incarnations);
+    this.handler = new JoinHandler(config, membership, incarnations, () -> incarnation, () -> log);
+    calls.answerGreetings(handler::handle);
   }
 
-  private Incarnation incarnation() throws IOException {
+  private Incarnation loadIncarnation() throws IOException {
     Path log = logFolder();
     boolean hasOthers = config.voters().size() > 1;
     LogScan scan = LogScan.of(config);
     List<String> problems = RaftFolder.damage(config, scan, witness.evidence(), witness.hasData());
     if (!hasOthers) {
-      RaftFolder.refuse(problems);
+      RaftFolder.requireNoProblems(problems);
     }
-    past = DivergenceCheck.of(scan, witness.evidence());
-    Optional<String> harm = problems.stream().findFirst();
-    if (harm.isEmpty() && hasOthers && HardStateRecovery.isLost(log)) {
+    startupCheck = DivergenceCheck.of(scan, witness.evidence());
+    Optional<String> problem = problems.stream().findFirst();
+    if (problem.isEmpty() && hasOthers && HardStateRecovery.isLost(log)) {
       voteLost = !HardStateRecovery.areVotersLost(log);
-      harm = Optional.of("a full disk caused the loss of the Raft term or voters in " + log);
+      problem = Optional.of("a full disk caused the loss of the Raft term or voters in " + log);
     }
-    if (harm.isEmpty()) {
+    if (problem.isEmpty()) {
       return Incarnation.of(config.raftFolder(), log);
     }
-    damage = harm.get();
+    damage = problem.get();
     LOG.warn("{}. This node does not vote; it rejoins as a new member through a leader", damage);
     return Incarnation.lost();
   }
 
   /**
-   * Completes when the log may open; true when it is to open as nobody's voter. Fails when the
-   * folder must not be used.
+   * Completes when the log may open; true when it is to open as a non-voter. Fails when the folder
+   * must not be used.
    */
   public Future<Boolean> mayOpen() {
-    if (own.standing() == Standing.MEMBER || (own.standing() == Standing.ADDED && hasLog())) {
-      Map<String, Future<Optional<GreetingAnswer>>> asked = asking.ask(Step.HELLO, own);
+    if (incarnation.standing() == Standing.MEMBER
+        || (incarnation.standing() == Standing.ADDED && hasLog())) {
+      Map<String, Future<Optional<GreetingAnswer>>> pending =
+          broadcaster.send(Step.HELLO, incarnation);
       onOldCopy(
-          List.copyOf(asked.values()), () -> mayOpen.tryFail(new IllegalStateException(OLD_COPY)));
-      Future<?> all = Future.join(List.copyOf(asked.values()));
-      all.timeout(isLeaving() ? LEAVING_MS : OBJECTIONS_MS, TimeUnit.MILLISECONDS)
+          List.copyOf(pending.values()),
+          () -> mayOpen.tryFail(new IllegalStateException(OLD_COPY)));
+      Future<?> all = Future.join(List.copyOf(pending.values()));
+      all.timeout(
+              isLeaving() ? LEAVING_OBJECTION_TIMEOUT_MS : OBJECTION_TIMEOUT_MS,
+              TimeUnit.MILLISECONDS)
           .transform(
-              early -> early.failed() && isLeaderPending(asked) ? all : Future.succeededFuture())
-          .transform(answered -> asking.noted(asked, own))
-          .onSuccess(this::openAgain)
+              early -> early.failed() && isLeaderPending(pending) ? all : Future.succeededFuture())
+          .transform(ignored -> broadcaster.tallyReceived(pending, incarnation))
+          .onSuccess(this::reopenOrRejoin)
           .onFailure(
-              failure -> { // the roll, on a full disk: it can be written later
+              failure -> { // disk full: a later round records the incarnations
                 LOG.warn("cannot record the results of the join handshake", failure);
-                mayOpen.tryComplete(own.standing() != Standing.MEMBER);
+                mayOpen.tryComplete(incarnation.standing() != Standing.MEMBER);
               });
     } else {
-      round();
+      helloRound();
     }
     return mayOpen.future();
   }
@@ -201,9 +213,9 @@ public final class JoinHandshake {
    * Whether the response of a leader, whose log this one is compared with, may still come. Where
    * others have responded and know of none, they may need this node's vote.
    */
-  private static boolean isLeaderPending(Map<String, Future<Optional<GreetingAnswer>>> asked) {
+  private static boolean isLeaderPending(Map<String, Future<Optional<GreetingAnswer>>> pending) {
     List<GreetingAnswer> responses =
-        asked.values().stream()
+        pending.values().stream()
             .filter(Future::succeeded)
             .flatMap(f -> f.result().stream())
             .toList();
@@ -212,48 +224,51 @@ public final class JoinHandshake {
   }
 
   /**
-   * A log of a node that was taken out meanwhile is of no use to anybody, and would only be told to
-   * stop: the node begins anew, to wait until it is added again.
+   * Lets a member's log open, unless it has diverged, is retired or the node was removed while it
+   * was down. In those cases the node rejoins as a new incarnation, since the cluster cannot use
+   * its log.
    */
-  private void openAgain(JoinTally told) {
+  private void reopenOrRejoin(JoinTally tally) {
     if (mayOpen.future().isComplete()) {
       return;
     }
-    Optional<String> conflict = past.conflict(told);
+    Optional<String> conflict = startupCheck.conflict(tally);
     if (conflict.isPresent() || damage != null) {
       vertx
           .executeBlocking(
               () -> {
                 conflict.ifPresent(this::retire);
-                own = Incarnation.lost();
-                return own;
+                incarnation = Incarnation.lost();
+                return incarnation;
               })
-          .onSuccess(lost -> round())
+          .onSuccess(lost -> helloRound())
           .onFailure(mayOpen::tryFail);
-    } else if (own.standing() == Standing.MEMBER && told.isGone() && !told.any(Verdict.FORGOTTEN)) {
+    } else if (incarnation.standing() == Standing.MEMBER
+        && tally.isConfirmedNonVoter()
+        && !tally.any(Verdict.FORGOTTEN)) {
       LOG.warn(
           "node {} was removed from the cluster; it restarts with an empty log", config.nodeId());
       vertx
           .executeBlocking(
               () -> {
-                releaseLog(told);
-                own = Incarnation.anew(config.raftFolder(), logFolder());
-                roll.clear();
-                return own;
+                releaseLog(tally);
+                incarnation = Incarnation.replace(config.raftFolder(), logFolder());
+                incarnations.clear();
+                return incarnation;
               })
-          .onSuccess(anew -> round())
+          .onSuccess(fresh -> helloRound())
           .onFailure(mayOpen::tryFail);
     } else {
-      mayOpen.tryComplete(own.standing() != Standing.MEMBER);
+      mayOpen.tryComplete(incarnation.standing() != Standing.MEMBER);
     }
   }
 
   /**
-   * Takes the log out of service for good, and restarts the node if it is open. It stays on disk
+   * Takes the log out of service permanently, and restarts the node if it is open. It stays on disk
    * until the node rejoins, and is set aside then. Blocks.
    */
   public synchronized void retire(String reason) {
-    Standing standing = own.standing();
+    Standing standing = incarnation.standing();
     if (damage != null || (standing != Standing.MEMBER && standing != Standing.ADDED)) {
       return;
     }
@@ -270,22 +285,28 @@ public final class JoinHandshake {
     }
   }
 
-  /** Before the log is replaced by the leader's: keeps what only this node has. Blocks. */
+  /**
+   * Prepares for the leader's log to replace this one, setting it aside if it is retired or has
+   * diverged. Blocks.
+   */
   private void releaseLog(JoinTally responses) throws IOException {
-    Optional<String> reason = RaftFolder.retired(config).or(() -> past.conflict(responses));
+    Optional<String> reason = RaftFolder.retired(config).or(() -> startupCheck.conflict(responses));
     if (reason.isPresent()) {
       witness.setAside(logFolder(), reason.get());
     }
     witness.reset();
-    past = DivergenceCheck.NONE;
+    startupCheck = DivergenceCheck.NONE;
     damage = null;
   }
 
-  /** Retires the open log if a leader lacks what is committed here; gives whether one has it. */
-  private Future<Boolean> compare(RatisLog open, DivergenceCheck own, JoinTally responses) {
-    Optional<String> conflict = open.reign() > 0 ? Optional.empty() : own.conflict(responses);
+  /**
+   * Retires the open log if a leader's history conflicts with it. Returns whether a leader has all
+   * entries committed here.
+   */
+  private Future<Boolean> compare(RatisLog open, DivergenceCheck check, JoinTally responses) {
+    Optional<String> conflict = open.reign() > 0 ? Optional.empty() : check.conflict(responses);
     return conflict.isEmpty()
-        ? Future.succeededFuture(own.isConfirmed(responses))
+        ? Future.succeededFuture(check.isConfirmed(responses))
         : vertx.executeBlocking(
             () -> {
               retire(conflict.get());
@@ -297,12 +318,12 @@ public final class JoinHandshake {
     if (attempts == 0 || open.stopped().isDone() || open.status().term() > term) {
       return;
     }
-    greetAll(Step.HELLO)
+    broadcast(Step.HELLO)
         .compose(responses -> compare(open, check, responses))
         .onComplete(
             confirmed -> {
               if (confirmed.failed() || !confirmed.result()) {
-                later(
+                schedule(
                     COMPARISON_PAUSE_MS, () -> compareWithLeader(open, check, term, attempts - 1));
               }
             });
@@ -312,7 +333,7 @@ public final class JoinHandshake {
     return config.groupFolder();
   }
 
-  /** Whether it was to be taken out when it last heard of that. */
+  /** Whether the last known membership marks this node for removal. */
   private boolean isLeaving() {
     return membership.now().leaving().contains(config.nodeId());
   }
@@ -322,30 +343,30 @@ public final class JoinHandshake {
   }
 
   /**
-   * Acts when some other has met a later life, or as soon as enough object that do not know which
-   * is later.
+   * Runs the action if this folder proves to be an old copy: a member has seen a later generation,
+   * or enough members report an incarnation mismatch.
    */
-  private void onOldCopy(List<Future<Optional<GreetingAnswer>>> asked, Runnable action) {
-    long life = own.life();
+  private void onOldCopy(List<Future<Optional<GreetingAnswer>>> pending, Runnable action) {
+    long generation = incarnation.generation();
     int voters = membership.now().all().size();
-    int enough = Math.max(1, voters - JoinTally.needed(voters));
+    int threshold = Math.max(1, voters - JoinTally.confirmationsNeeded(voters));
     int[] objections = new int[1];
-    for (Future<Optional<GreetingAnswer>> one : asked) {
-      one.onSuccess(
-          answer -> {
-            if (answer.isEmpty() || answer.get().getVerdict() != Verdict.FORGOTTEN) {
+    for (Future<Optional<GreetingAnswer>> future : pending) {
+      future.onSuccess(
+          response -> {
+            if (response.isEmpty() || response.get().getVerdict() != Verdict.FORGOTTEN) {
               return;
             }
-            boolean later = answer.get().getMetLife() > life;
-            if (++objections[0] == enough || later) {
+            boolean superseded = response.get().getMetLife() > generation;
+            if (++objections[0] == threshold || superseded) {
               action.run();
             }
           });
     }
   }
 
-  /** Tells of the log from now on. */
-  public void opened(RatisLog opened) {
+  /** Makes the open log available to join requests, and compares it with each new leader's. */
+  public void onLogOpened(RatisLog opened) {
     log = opened;
     String retired = damage;
     if (retired != null) {
@@ -353,19 +374,22 @@ public final class JoinHandshake {
     }
     opened.onLeader(
         change -> {
-          if (own.standing() == Standing.MEMBER
+          if (incarnation.standing() == Standing.MEMBER
               && !change.leaderId().isEmpty()
               && !change.leaderId().equals(config.nodeId())) {
-            DivergenceCheck check = past.and(opened.history());
+            DivergenceCheck check = startupCheck.and(opened.history());
             long term = opened.status().term();
-            later(PAUSE_MS, () -> compareWithLeader(opened, check, term, COMPARISONS_MAX));
+            schedule(PAUSE_MS, () -> compareWithLeader(opened, check, term, COMPARISONS_MAX));
           }
         });
   }
 
-  /** Takes part, or asks to; when everything else of this node works that others need then. */
-  public void takePart() {
-    afterOpening();
+  /**
+   * Starts the periodic rounds, which request to join if this node is not a voter. Call it once the
+   * services that other members need are running.
+   */
+  public void startPeriodicRounds() {
+    periodicRound();
   }
 
   public void close() {
@@ -374,28 +398,28 @@ public final class JoinHandshake {
     mayOpen.tryFail(new IllegalStateException("the node is stopping"));
   }
 
-  private void round() {
+  private void helloRound() {
     if (closed) {
       return;
     }
-    greetAll(Step.HELLO)
+    broadcast(Step.HELLO)
         .onSuccess(
-            told -> {
-              metLife = Math.max(metLife, told.metLife());
-              if (told.isGone() && !told.isForgotten()) {
-                open(metLife == 0 ? Standing.ADDED : Standing.JOINING, told);
-              } else if (isQuorumLost(told)) {
+            tally -> {
+              seenGeneration = Math.max(seenGeneration, tally.seenGeneration());
+              if (tally.isConfirmedNonVoter() && !tally.hasIncarnationMismatch()) {
+                open(seenGeneration == 0 ? Standing.ADDED : Standing.JOINING, tally);
+              } else if (isQuorumLost(tally)) {
                 mayOpen.tryFail(new IllegalStateException(damage + ". " + NO_QUORUM));
-              } else if (told.any(Verdict.FORGOTTEN)) {
-                leave();
-              } else if (own.standing() == Standing.NEW && told.isWelcome(config)) {
-                open(Standing.MEMBER, told);
+              } else if (tally.any(Verdict.FORGOTTEN)) {
+                leaveRound();
+              } else if (incarnation.standing() == Standing.NEW && tally.canBootstrap(config)) {
+                open(Standing.MEMBER, tally);
               } else {
-                notice(reasonToWait(told), told);
-                later(PAUSE_MS, this::round);
+                warnPeriodically(reasonToWait(tally), tally);
+                schedule(PAUSE_MS, this::helloRound);
               }
             })
-        .onFailure(this::again);
+        .onFailure(this::retryRound);
   }
 
   private String reasonToWait(JoinTally responses) {
@@ -411,13 +435,15 @@ public final class JoinHandshake {
   private boolean isQuorumLost(JoinTally responses) {
     return damage != null
         && !voteLost
-        && quorumLoss.isFinal(responses, membership.now().all().size(), System.nanoTime());
+        && quorumLoss.isPermanent(responses, membership.now().all().size(), System.nanoTime());
   }
 
-  /** After a round that could not be noted, on a full disk as a rule. */
-  private void again(Throwable failure) {
+  /**
+   * Schedules a retry after a failed round, usually one that could not be recorded on a full disk.
+   */
+  private void retryRound(Throwable failure) {
     LOG.warn("a join handshake round failed and will be retried", failure);
-    later(PAUSE_MS * ROUNDS_PER_NOTICE, this::round);
+    schedule(PAUSE_MS * ROUNDS_PER_WARNING, this::helloRound);
   }
 
   private void open(Standing standing, JoinTally responses) {
@@ -428,10 +454,11 @@ public final class JoinHandshake {
               if (joins) {
                 releaseLog(responses);
               }
-              own = own.become(config.raftFolder(), standing, metLife + 1);
+              incarnation =
+                  incarnation.transition(config.raftFolder(), standing, seenGeneration + 1);
               if (joins) {
-                RaftFolder.empty(config.raftFolder(), logFolder());
-                roll.clear(); // what others that are new have said is worth nothing now
+                RaftFolder.deleteLog(config.raftFolder(), logFolder());
+                incarnations.clear(); // records of other new nodes are obsolete
               }
               return joins;
             })
@@ -439,118 +466,127 @@ public final class JoinHandshake {
         .onFailure(mayOpen::tryFail);
   }
 
-  /** Another incarnation of this node took part; it is taken out before this one comes in. */
-  private void leave() {
-    greetAll(Step.LEAVE)
+  /**
+   * Requests the removal of this node's previous incarnation from the voters, which must precede
+   * joining.
+   */
+  private void leaveRound() {
+    broadcast(Step.LEAVE)
         .onSuccess(
-            told -> {
-              leaderless = told.isLeaderless(membership.now().others()) ? leaderless + 1 : 0;
-              if (voteLost && leaderless >= LEADERLESS_ROUNDS) {
-                voteLater();
+            tally -> {
+              leaderlessRounds =
+                  tally.isLeaderless(membership.now().others()) ? leaderlessRounds + 1 : 0;
+              if (voteLost && leaderlessRounds >= LEADERLESS_ROUNDS) {
+                resumeInLaterTerm();
                 return;
               }
-              notice(
-                  told.any(Verdict.ALIVE)
+              warnPeriodically(
+                  tally.any(Verdict.ALIVE)
                       ? "was lost, but two processes may run under its id: stop one of them"
                       : "was lost; it opens when enough members confirm that the previous"
                           + " incarnation was removed from the voters, which requires a leader",
-                  told);
-              later(PAUSE_MS, this::round);
+                  tally);
+              schedule(PAUSE_MS, this::helloRound);
             })
-        .onFailure(this::again);
+        .onFailure(this::retryRound);
   }
 
   /**
-   * Goes on with a log that is whole: others may have lost their votes as well, and all would wait
-   * for a leader that nobody can elect.
+   * Resumes with the intact log in a later term. Other members may have lost their votes too, and
+   * all would otherwise wait for a leader that cannot be elected.
    */
-  private void voteLater() {
-    asking
+  private void resumeInLaterTerm() {
+    broadcaster
         .latestTerm()
         .compose(
             term ->
                 vertx.executeBlocking(
                     () -> {
                       long now = clockMicros.getAsLong();
-                      HardStateRecovery.voteLater(logFolder(), config.nodeId(), term, now);
+                      HardStateRecovery.resumeInLaterTerm(logFolder(), config.nodeId(), term, now);
                       voteLost = false;
                       damage = null;
-                      own = Incarnation.of(config.raftFolder(), logFolder());
-                      return own;
+                      incarnation = Incarnation.of(config.raftFolder(), logFolder());
+                      return incarnation;
                     }))
         .onSuccess(voter -> mayOpen())
-        .onFailure(this::again);
+        .onFailure(this::retryRound);
   }
 
-  private void notice(String what, JoinTally told) {
-    if (rounds++ % ROUNDS_PER_NOTICE == FIRST_NOTICE) {
+  private void warnPeriodically(String status, JoinTally tally) {
+    if (rounds++ % ROUNDS_PER_WARNING == FIRST_WARNING_ROUND) {
       LOG.warn(
           "the log of node {} {}; known members: {}, responses: {}{}",
           config.nodeId(),
-          what,
+          status,
           membership.now().all().stream().map(Member::id).toList(),
-          told,
-          (asking.silence().isEmpty() ? "" : "; errors: " + asking.silence())
+          tally,
+          (broadcaster.lastError().isEmpty() ? "" : "; errors: " + broadcaster.lastError())
               + (damage == null
                   ? ""
                   : ". If the quorum is permanently lost, see 'mesohub recover'"));
     }
   }
 
-  private void afterOpening() {
+  private void periodicRound() {
     RatisLog open = log;
     if (closed || open == null || open.stopped().isDone()) {
       return;
     }
-    Incarnation me = own;
-    boolean joining = me.standing() != Standing.MEMBER;
-    DivergenceCheck check = past.and(open.history());
-    Map<String, Future<Optional<GreetingAnswer>>> asked =
-        asking.ask(joining ? Step.JOIN : Step.HELLO, me);
-    onOldCopy(List.copyOf(asked.values()), () -> open.fail(OLD_COPY));
-    asking
-        .counted(asked, me)
-        .compose(told -> compare(open, check, told).map(told))
-        .compose(told -> joining ? joined(told) : goOn(told))
+    Incarnation self = incarnation;
+    boolean joining = self.standing() != Standing.MEMBER;
+    DivergenceCheck check = startupCheck.and(open.history());
+    Map<String, Future<Optional<GreetingAnswer>>> pending =
+        broadcaster.send(joining ? Step.JOIN : Step.HELLO, self);
+    onOldCopy(List.copyOf(pending.values()), () -> open.fail(OLD_COPY));
+    broadcaster
+        .awaitTally(pending, self)
+        .compose(tally -> compare(open, check, tally).map(tally))
+        .compose(tally -> joining ? completeJoin(tally) : rejoinIfRemoved(tally))
         .onComplete(
             done -> {
               boolean settled = done.succeeded() && done.result();
-              later(settled ? MEMBER_PAUSE_MS : PAUSE_MS, this::afterOpening);
+              schedule(settled ? MEMBER_PAUSE_MS : PAUSE_MS, this::periodicRound);
             });
   }
 
-  private Future<Boolean> joined(JoinTally told) {
-    if (!told.any(Verdict.MEMBER)) {
-      if (told.any(Verdict.GONE)) {
-        notice("is waiting to be added: run 'mesohub node add' with its configuration", told);
+  private Future<Boolean> completeJoin(JoinTally tally) {
+    if (!tally.any(Verdict.MEMBER)) {
+      if (tally.any(Verdict.GONE)) {
+        warnPeriodically(
+            "is waiting to be added: run 'mesohub node add' with its configuration", tally);
       }
       return Future.succeededFuture(false);
     }
     LOG.info("node {} is a voter", config.nodeId());
     return vertx.executeBlocking(
         () -> {
-          own = own.become(config.raftFolder(), Standing.MEMBER, own.life());
-          return false; // the others are told at once
+          incarnation =
+              incarnation.transition(
+                  config.raftFolder(), Standing.MEMBER, incarnation.generation());
+          return false; // announce the new state promptly
         });
   }
 
-  /** Asks to be taken in where it is no voter although a member. */
-  private Future<Boolean> goOn(JoinTally told) {
-    return told.isGone() && !told.any(Verdict.FORGOTTEN)
-        ? greetAll(Step.JOIN).map(false)
+  /**
+   * Requests to join if this member is no longer a voter; returns true if no request was needed.
+   */
+  private Future<Boolean> rejoinIfRemoved(JoinTally tally) {
+    return tally.isConfirmedNonVoter() && !tally.any(Verdict.FORGOTTEN)
+        ? broadcast(Step.JOIN).map(false)
         : Future.succeededFuture(true);
   }
 
-  private void later(long millis, Runnable action) {
+  private void schedule(long millis, Runnable action) {
     if (!closed) {
       vertx.setTimer(millis, timer -> action.run());
     }
   }
 
-  /** Asks all and notes who answers. */
-  private Future<JoinTally> greetAll(Step step) {
-    Incarnation me = own;
-    return asking.counted(asking.ask(step, me), me);
+  /** Sends a request to all other members and records their responses. */
+  private Future<JoinTally> broadcast(Step step) {
+    Incarnation self = incarnation;
+    return broadcaster.awaitTally(broadcaster.send(step, self), self);
   }
 
   static ByteString bytes(UUID id) {

@@ -37,47 +37,52 @@ final class JoinRound {
   private final RaftConfig config;
   private final PeerCalls calls;
   private final Membership membership;
-  private final PeerIncarnations roll;
-  private volatile String silence = "";
+  private final PeerIncarnations incarnations;
+  private volatile String lastError = "";
 
-  JoinRound(Vertx vertx, RaftConfig config, RaftConfig.Peers peers, PeerIncarnations roll) {
+  JoinRound(Vertx vertx, RaftConfig config, RaftConfig.Peers peers, PeerIncarnations incarnations) {
     this.vertx = vertx;
     this.config = config;
     this.calls = peers.calls();
     this.membership = peers.membership();
-    this.roll = roll;
+    this.incarnations = incarnations;
   }
 
-  /** Why one of those that did not answer last did not; empty when all did. */
-  String silence() {
-    return silence;
+  /**
+   * Returns the error of the last failed request since the latest broadcast; empty if none failed.
+   */
+  String lastError() {
+    return lastError;
   }
 
-  /** Asks all; each completes, with nothing where there is no answer. */
-  Map<String, Future<Optional<GreetingAnswer>>> ask(Step step, Incarnation me) {
-    var greeting =
+  /**
+   * Sends a request to all other members. Every future succeeds, with an empty result if there was
+   * no valid response.
+   */
+  Map<String, Future<Optional<GreetingAnswer>>> send(Step step, Incarnation self) {
+    var request =
         Greeting.newBuilder()
             .setNode(config.nodeId())
-            .setIncarnation(JoinHandshake.bytes(me.id()))
+            .setIncarnation(JoinHandshake.bytes(self.id()))
             .setStep(step)
-            .setStanding(me.standing())
-            .setLife(me.life())
+            .setStanding(self.standing())
+            .setLife(self.generation())
             .setFeatureLevel(Snapshots.FEATURE_LEVEL);
-    if (me.standing() == Standing.NEW) {
-      config.voters().forEach(voter -> greeting.addVoters(voter.id()));
+    if (self.standing() == Standing.NEW) {
+      config.voters().forEach(voter -> request.addVoters(voter.id()));
     }
-    byte[] message = greeting.build().toByteArray();
-    silence = "";
-    Map<String, Future<Optional<GreetingAnswer>>> asked = new LinkedHashMap<>();
+    byte[] message = request.build().toByteArray();
+    lastError = "";
+    Map<String, Future<Optional<GreetingAnswer>>> pending = new LinkedHashMap<>();
     for (Member peer : membership.now().others()) {
-      CompletableFuture<Optional<GreetingAnswer>> answer =
-          calls.greet(peer.id(), message).handle(this::parsed);
-      asked.put(peer.id(), Future.fromCompletionStage(answer, vertx.getOrCreateContext()));
+      CompletableFuture<Optional<GreetingAnswer>> response =
+          calls.greet(peer.id(), message).handle(this::parse);
+      pending.put(peer.id(), Future.fromCompletionStage(response, vertx.getOrCreateContext()));
     }
-    return asked;
+    return pending;
   }
 
-  /** The latest term that the log of another one is in; 0 while none is open. */
+  /** Returns the highest term among the other members; 0 if none reports one. */
   Future<Long> latestTerm() {
     List<Future<Long>> terms =
         membership.now().others().stream()
@@ -89,64 +94,69 @@ final class JoinRound {
     return Future.join(terms).map(all -> terms.stream().mapToLong(Future::result).max().orElse(0));
   }
 
-  /** Who has answered when all have or are silent, noted durably. */
-  Future<JoinTally> counted(Map<String, Future<Optional<GreetingAnswer>>> asked, Incarnation me) {
-    return Future.join(new ArrayList<>(asked.values())).compose(all -> noted(asked, me));
+  /** Waits for all requests to finish, then durably records and tallies the responses. */
+  Future<JoinTally> awaitTally(
+      Map<String, Future<Optional<GreetingAnswer>>> pending, Incarnation self) {
+    return Future.join(new ArrayList<>(pending.values()))
+        .compose(all -> tallyReceived(pending, self));
   }
 
-  /** Who has answered until now, noted durably. */
-  Future<JoinTally> noted(Map<String, Future<Optional<GreetingAnswer>>> asked, Incarnation me) {
-    Map<String, GreetingAnswer> told = new LinkedHashMap<>();
-    asked.forEach(
+  /** Durably records and tallies the responses received so far. */
+  Future<JoinTally> tallyReceived(
+      Map<String, Future<Optional<GreetingAnswer>>> pending, Incarnation self) {
+    Map<String, GreetingAnswer> responses = new LinkedHashMap<>();
+    pending.forEach(
         (peer, future) -> {
           if (future.succeeded()) {
-            future.result().ifPresent(answer -> told.put(peer, answer));
+            future.result().ifPresent(response -> responses.put(peer, response));
           }
         });
-    return vertx.executeBlocking(() -> note(told, me));
+    return vertx.executeBlocking(() -> recordResponses(responses, self));
   }
 
   /**
-   * Notes members that were not met before, and while this node is new itself others that are: the
-   * word of a new one is worth nothing where there was a log. And whom they know.
+   * Records the responders' incarnations, feature levels and member lists. A NEW responder's
+   * incarnation is trusted only while this node is NEW too, since it may otherwise have lost a log.
    */
-  private JoinTally note(Map<String, GreetingAnswer> told, Incarnation me) throws IOException {
-    for (Map.Entry<String, GreetingAnswer> one : told.entrySet()) {
-      GreetingAnswer answer = one.getValue();
-      membership.levels().told(one.getKey(), answer.getFeatureLevel());
+  private JoinTally recordResponses(Map<String, GreetingAnswer> responses, Incarnation self)
+      throws IOException {
+    for (Map.Entry<String, GreetingAnswer> entry : responses.entrySet()) {
+      GreetingAnswer response = entry.getValue();
+      membership.levels().told(entry.getKey(), response.getFeatureLevel());
       boolean reliable =
-          answer.getStanding() == Standing.MEMBER
-              || answer.getStanding() == Standing.ADDED
-              || (answer.getStanding() == Standing.NEW && me.standing() == Standing.NEW);
+          response.getStanding() == Standing.MEMBER
+              || response.getStanding() == Standing.ADDED
+              || (response.getStanding() == Standing.NEW && self.standing() == Standing.NEW);
       if (reliable) {
-        roll.meetLater(one.getKey(), JoinHandshake.id(answer.getIncarnation()), answer.getLife());
+        incarnations.putIfNewer(
+            entry.getKey(), JoinHandshake.id(response.getIncarnation()), response.getLife());
       }
-      if (answer.getCurrent()) {
-        heardOf(answer);
+      if (response.getCurrent()) {
+        updateMembership(response);
       }
     }
-    return new JoinTally(config.nodeId(), told);
+    return new JoinTally(config.nodeId(), responses);
   }
 
-  private void heardOf(GreetingAnswer answer) {
+  private void updateMembership(GreetingAnswer response) {
     try {
-      if (answer.getMembersEpoch() > 0) {
-        membership.heardOf(Rosters.of(answer.getMembersEpoch(), answer.getMembersList()));
+      if (response.getMembersEpoch() > 0) {
+        membership.heardOf(Rosters.of(response.getMembersEpoch(), response.getMembersList()));
       } else {
-        membership.heardOf(answer.getMembersList().stream().map(Rosters::fromProto).toList());
+        membership.heardOf(response.getMembersList().stream().map(Rosters::fromProto).toList());
       }
     } catch (IllegalArgumentException e) {
       LOG.warn("ignoring the members reported by another node", e);
     }
   }
 
-  private Optional<GreetingAnswer> parsed(byte[] answer, @Nullable Throwable failure) {
+  private Optional<GreetingAnswer> parse(byte[] response, @Nullable Throwable failure) {
     if (failure != null) {
-      silence = String.valueOf(failure.getMessage());
+      lastError = String.valueOf(failure.getMessage());
       return Optional.empty();
     }
     try {
-      GreetingAnswer parsed = GreetingAnswer.parseFrom(answer);
+      GreetingAnswer parsed = GreetingAnswer.parseFrom(response);
       return parsed.getIncarnation().size() == 2 * Long.BYTES
           ? Optional.of(parsed)
           : Optional.empty();

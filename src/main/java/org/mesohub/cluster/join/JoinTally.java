@@ -17,88 +17,90 @@ import org.mesohub.proto.internal.v1.GreetingAnswer.Verdict;
 /**
  * The tally of the replies to one {@code JoinRound}. Pure.
  *
- * @param node who greeted
- * @param answers by node that answered
+ * @param node id of the requester
+ * @param responses by id of the responder
  */
-record JoinTally(String node, Map<String, GreetingAnswer> answers) {
+record JoinTally(String node, Map<String, GreetingAnswer> responses) {
   JoinTally {
-    answers = Map.copyOf(answers);
+    responses = Map.copyOf(responses);
   }
 
-  /** How many others must agree, of n voters with the one that asks. */
-  static int needed(int n) {
+  /** Returns how many other nodes must agree, among {@code n} voters including the requester. */
+  static int confirmationsNeeded(int n) {
     int quorum = n / 2 + 1;
     return n - quorum + 1;
   }
 
   boolean any(Verdict verdict) {
-    return answers.values().stream().anyMatch(answer -> answer.getVerdict() == verdict);
+    return responses.values().stream().anyMatch(response -> response.getVerdict() == verdict);
   }
 
-  /** Whether a voter that knows what is so now counts another incarnation in. */
-  boolean isForgotten() {
-    return answers.values().stream()
+  /** Whether a responder with a current voter set reports another incarnation of this node. */
+  boolean hasIncarnationMismatch() {
+    return responses.values().stream()
         .anyMatch(a -> a.getCurrent() && a.getVerdict() == Verdict.FORGOTTEN);
   }
 
   /**
-   * Whether a cluster begins with this node and the others that its configuration names: all
-   * welcome it, and they are not two, of which one may be a member of a cluster that has lost the
-   * other.
+   * Whether a new cluster may start: all other configured voters accept this node, and there are at
+   * least two. A single other node could belong to a cluster that has lost this one.
    */
-  boolean isWelcome(RaftConfig config) {
+  boolean canBootstrap(RaftConfig config) {
     Set<String> others = config.voters().stream().map(Voter::id).collect(Collectors.toSet());
     others.remove(node);
-    return others.size() >= 2 && said(others, Verdict.WELCOME) == others.size();
+    return others.size() >= 2 && count(others, Verdict.WELCOME) == others.size();
   }
 
   /**
-   * Whether enough of those that vote, as some member's log says, have nothing of this node among
-   * the voters: any majority that still counts it in has one of them.
+   * Whether enough current voters confirm that this node is not a voter, so that every majority
+   * that still includes it contains one of them.
    */
-  boolean isGone() {
-    for (GreetingAnswer answer : answers.values()) {
-      var voters = new HashSet<>(answer.getVotersList());
-      if (answer.getCurrent()
-          && isTakenIn(answer.getStanding())
+  boolean isConfirmedNonVoter() {
+    for (GreetingAnswer response : responses.values()) {
+      var voters = new HashSet<>(response.getVotersList());
+      if (response.getCurrent()
+          && isAdmitted(response.getStanding())
           && !voters.isEmpty()
           && !voters.contains(node)
-          && said(voters, Verdict.GONE) >= needed(voters.size() + 1)) {
+          && count(voters, Verdict.GONE) >= confirmationsNeeded(voters.size() + 1)) {
         return true;
       }
     }
     return false;
   }
 
-  /** Whether all others have answered, and none of them knows a leader. */
+  /** Whether all other members have responded and none knows a leader. */
   boolean isLeaderless(Collection<Member> others) {
-    return others.stream().allMatch(other -> answers.containsKey(other.id()))
-        && answers.values().stream().noneMatch(GreetingAnswer::getCurrent);
+    return others.stream().allMatch(other -> responses.containsKey(other.id()))
+        && responses.values().stream().noneMatch(GreetingAnswer::getCurrent);
   }
 
-  private static boolean isTakenIn(Standing standing) {
+  private static boolean isAdmitted(Standing standing) {
     return standing == Standing.MEMBER || standing == Standing.ADDED;
   }
 
-  /** What a leader among them has applied, by its id; a deposed one may answer beside the next. */
+  /**
+   * Returns the applied history of each responding leader by id; a deposed leader may respond as
+   * well as its successor.
+   */
   Map<String, LogHistory> leaderHistories() {
     Map<String, LogHistory> histories = new TreeMap<>();
-    answers.forEach(
-        (id, answer) -> {
-          if (answer.hasLeaderHistory()) {
-            histories.put(id, LogHistory.fromProto(answer.getLeaderHistory()));
+    responses.forEach(
+        (id, response) -> {
+          if (response.hasLeaderHistory()) {
+            histories.put(id, LogHistory.fromProto(response.getLeaderHistory()));
           }
         });
     return histories;
   }
 
-  /** Latest life of this node that any of them has met. */
-  long metLife() {
-    return answers.values().stream().mapToLong(GreetingAnswer::getMetLife).max().orElse(0);
+  /** Returns the latest generation of this node that any responder has seen; 0 if none has. */
+  long seenGeneration() {
+    return responses.values().stream().mapToLong(GreetingAnswer::getMetLife).max().orElse(0);
   }
 
-  private long said(Set<String> nodes, Verdict verdict) {
-    return answers.entrySet().stream()
+  private long count(Set<String> nodes, Verdict verdict) {
+    return responses.entrySet().stream()
         .filter(entry -> nodes.contains(entry.getKey()))
         .filter(entry -> entry.getValue().getVerdict() == verdict)
         .count();
@@ -106,7 +108,7 @@ record JoinTally(String node, Map<String, GreetingAnswer> answers) {
 
   @Override
   public String toString() {
-    return answers.entrySet().stream()
+    return responses.entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
         .map(
             entry ->

@@ -11,7 +11,7 @@ import org.mesohub.proto.internal.v1.GreetingAnswer;
  * theirs that it can never rejoin. Pure; for one thread at a time.
  */
 final class QuorumLoss {
-  /** Longer than members take that have lost only their vote, and repair that by themselves. */
+  /** Exceeds the time in which members that lost only their vote recover by themselves. */
   static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** Members whose last response showed no log; they may have given up and exited since. */
@@ -21,30 +21,30 @@ final class QuorumLoss {
   private long sinceNanos;
 
   /**
-   * Takes the responses of one round.
+   * Records the responses of one round.
    *
    * @param members all members, this node included
    * @return whether there has been no possible quorum for {@link #TIMEOUT_NANOS}
    */
-  boolean isFinal(JoinTally responses, int members, long nowNanos) {
+  boolean isPermanent(JoinTally responses, int members, long nowNanos) {
     responses
-        .answers()
+        .responses()
         .forEach(
-            (id, answer) -> {
-              Standing standing = answer.getStanding();
+            (id, response) -> {
+              Standing standing = response.getStanding();
               if (standing == Standing.NEW || standing == Standing.JOINING) {
                 withoutLog.add(id);
               } else {
                 withoutLog.remove(id);
               }
             });
-    boolean hopeless =
-        responses.answers().values().stream().noneMatch(GreetingAnswer::getCurrent)
+    boolean noQuorum =
+        responses.responses().values().stream().noneMatch(GreetingAnswer::getCurrent)
             && 2 * (members - 1 - withoutLog.size()) <= members;
-    if (hopeless && !lost) {
+    if (noQuorum && !lost) {
       sinceNanos = nowNanos;
     }
-    lost = hopeless;
+    lost = noQuorum;
     return lost && nowNanos - sinceNanos >= TIMEOUT_NANOS;
   }
 }

@@ -1,6 +1,6 @@
 package org.mesohub.cluster.ratis;
 
-/** Decides, once per period, whether an idle log is worth a snapshot. For one thread. */
+/** Decides, once per period, whether an idle log is worth a snapshot. Not thread-safe. */
 public final class IdleSnapshotSchedule {
   /** One segment: Ratis purges nothing smaller. */
   private static final long LOG_BYTES_MIN = 4 << 20;
@@ -14,7 +14,7 @@ public final class IdleSnapshotSchedule {
   private long bytesDue = LOG_BYTES_MIN;
 
   /**
-   * @param logBytes of the entries since the latest snapshot
+   * @param logBytes size of the entries since the latest snapshot
    * @param postponed whether the state is about to shrink
    */
   public boolean isDue(long logBytes, boolean postponed) {

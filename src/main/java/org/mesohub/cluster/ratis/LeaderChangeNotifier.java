@@ -15,14 +15,14 @@ import org.slf4j.LoggerFactory;
 public final class LeaderChangeNotifier implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderChangeNotifier.class);
 
-  private final ExecutorService thread;
+  private final ExecutorService executor;
 
-  // Used on the thread only.
+  // Confined to the executor's thread.
   private final List<Consumer<LeaderChange>> listeners = new ArrayList<>();
   private LeaderChange latest = new LeaderChange("", false, 0);
 
   public LeaderChangeNotifier(String nodeId) {
-    thread =
+    executor =
         Executors.newSingleThreadExecutor(work -> Threads.daemon("raft-leader-" + nodeId, work));
   }
 
@@ -30,27 +30,27 @@ public final class LeaderChangeNotifier implements AutoCloseable {
     run(
         () -> {
           listeners.add(listener);
-          tell(listener, latest);
+          publish(listener, latest);
         });
   }
 
-  public void tell(LeaderChange change) {
+  public void publish(LeaderChange change) {
     run(
         () -> {
           latest = change;
-          listeners.forEach(listener -> tell(listener, change));
+          listeners.forEach(listener -> publish(listener, change));
         });
   }
 
   private void run(Runnable work) {
     try {
-      thread.execute(work);
+      executor.execute(work);
     } catch (RejectedExecutionException e) {
       LOG.debug("the log is closed; the leader change is not published", e);
     }
   }
 
-  private static void tell(Consumer<LeaderChange> listener, LeaderChange change) {
+  private static void publish(Consumer<LeaderChange> listener, LeaderChange change) {
     try {
       listener.accept(change);
     } catch (RuntimeException e) {
@@ -60,6 +60,6 @@ public final class LeaderChangeNotifier implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdown();
+    executor.shutdown();
   }
 }

@@ -8,13 +8,13 @@ import org.mesohub.cluster.LogStop;
 
 /** The health of the log: its fatal failure or failed snapshot, if any. Threading: any. */
 public final class LogHealth {
-  /** Ends the log until the node is started again; the first one stays. */
+  /** Completed by the first fatal failure, which stops the log until the node restarts. */
   private final CompletableFuture<LogStop> stopped = new CompletableFuture<>();
 
-  /** Goes away with the next snapshot that succeeds. */
-  private final AtomicReference<@Nullable String> snapshotTrouble = new AtomicReference<>();
+  /** The error of the last snapshot; null once a snapshot succeeds. */
+  private final AtomicReference<@Nullable String> snapshotError = new AtomicReference<>();
 
-  /** Whether this was the first failure. */
+  /** Records a fatal failure; returns whether it was the first. */
   public boolean fail(LogStop stop) {
     return stopped.complete(stop);
   }
@@ -24,19 +24,19 @@ public final class LogHealth {
     return stopped;
   }
 
-  void snapshotFailed(String why) {
-    snapshotTrouble.set(why);
+  void snapshotFailed(String reason) {
+    snapshotError.set(reason);
   }
 
   void snapshotDone() {
-    snapshotTrouble.set(null);
+    snapshotError.set(null);
   }
 
   public Optional<String> failure() {
     return Optional.ofNullable(stopped.getNow(null)).map(LogStop::why);
   }
 
-  public Optional<String> trouble() {
-    return failure().or(() -> Optional.ofNullable(snapshotTrouble.get()));
+  public Optional<String> problem() {
+    return failure().or(() -> Optional.ofNullable(snapshotError.get()));
   }
 }

@@ -23,39 +23,39 @@ import org.mesohub.concurrent.Threads;
  * Entries that arrive meanwhile share the next proposal, which amortizes the cost of a sync.
  *
  * <pre>
- *   submit ──► queue ──(flight free)──► in flight ──► answered, one answer each
+ *   submit ──► queue ──(slot free)────► in flight ──► completed, one result each
  *     │          │                          │
- *     │          ├─ deadline: OVERLOADED    ├─ deadline: INDETERMINATE (the flight stays taken)
+ *     │          ├─ deadline: OVERLOADED    ├─ deadline: INDETERMINATE (the slot stays occupied)
  *     │          └─ close: CLOSED           └─ close: INDETERMINATE
  *     └─ full: OVERLOADED, closed: CLOSED
  * </pre>
  *
- * <p>Threading: callable from any thread, and never blocks. Whoever finds the flight free proposes,
- * be it a caller or the thread that brings an outcome, so that no entry waits for a thread to wake;
- * futures complete outside the lock, on the thread that brings the outcome. A thread of its own
- * watches deadlines.
+ * <p>Threading: callable from any thread, and never blocks. The thread that finds no proposal in
+ * flight sends the next one, whether it is a caller or has just completed a proposal, so that no
+ * entry waits for a thread to wake. Futures complete outside the lock, on the thread that delivers
+ * the outcome. A dedicated thread enforces deadlines.
  */
 public final class ProposalBatcher implements AutoCloseable {
-  /** Where batches go. */
+  /** Appends batches to the Raft log. */
   public interface Proposer {
     /**
-     * Proposes entries as one; fails with a {@link LogException} that tells whether they may be
-     * appended. Must not block. Called by one thread at a time, never while an earlier proposal is
-     * unanswered.
+     * Proposes entries as one batch; fails with a {@link LogException} whose reason indicates
+     * whether they may be appended. Must not block. Called by one thread at a time, never while an
+     * earlier proposal is in flight.
      *
-     * @return one answer per entry, in order
+     * @return one result per entry, in order
      */
     CompletableFuture<List<byte[]>> propose(List<byte[]> entries);
   }
 
-  /** Deadlines are looked at this often while somebody waits. */
+  /** Interval between deadline checks while any caller is waiting. */
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private static final byte[] NOTHING = {};
+  private static final byte[] BARRIER_RESULT = {};
 
-  /** One caller; without an entry it waits for a barrier. */
+  /** A pending submit, or a pending barrier if the entry is null. */
   private record Waiter(
-      byte @Nullable [] entry, long deadlineNanos, CompletableFuture<byte[]> answer) {
+      byte @Nullable [] entry, long deadlineNanos, CompletableFuture<byte[]> result) {
     int bytes() {
       return entry == null ? 0 : entry.length;
     }
@@ -77,10 +77,10 @@ public final class ProposalBatcher implements AutoCloseable {
   private long queuedBytes;
   private List<Waiter> inFlight = List.of();
   private long inFlightSinceNanos;
-  private @Nullable String closedWhy;
+  private @Nullable String closeReason;
 
-  /** Whether the thread that watches deadlines wakes by itself. */
-  private boolean watching;
+  /** Whether the deadline thread wakes periodically, so that it needs no signal. */
+  private boolean ticking;
 
   public ProposalBatcher(
       String name,
@@ -92,7 +92,7 @@ public final class ProposalBatcher implements AutoCloseable {
     this.timeout = timeout;
     this.clockNanos = clockNanos;
     this.proposer = proposer;
-    Threads.daemon(name, this::run).start();
+    Threads.daemon(name, this::watchDeadlines).start();
   }
 
   /** Queues an entry; the array must not change until the future completes. */
@@ -100,7 +100,7 @@ public final class ProposalBatcher implements AutoCloseable {
     return enqueue(entry);
   }
 
-  /** Completes after a proposal that began after this call; all that wait share it. */
+  /** Completes after a proposal that began after this call; concurrent callers share it. */
   public CompletableFuture<byte[]> barrier() {
     return enqueue(null);
   }
@@ -110,8 +110,8 @@ public final class ProposalBatcher implements AutoCloseable {
         new Waiter(entry, clockNanos.getAsLong() + timeout.toNanos(), new CompletableFuture<>());
     lock.lock();
     try {
-      if (closedWhy != null) {
-        return failed(Reason.CLOSED, closedWhy + "; nothing was appended");
+      if (closeReason != null) {
+        return failed(Reason.CLOSED, closeReason + "; nothing was appended");
       }
       if (queue.size() >= limits.opsMax() || queuedBytes + waiter.bytes() > limits.bytesMax()) {
         return failed(
@@ -121,17 +121,17 @@ public final class ProposalBatcher implements AutoCloseable {
       }
       queue.add(waiter);
       queuedBytes += waiter.bytes();
-      if (!watching) {
+      if (!ticking) {
         changed.signal();
       }
     } finally {
       lock.unlock();
     }
-    launch();
-    return waiter.answer;
+    proposeQueued();
+    return waiter.result;
   }
 
-  /** How long the proposal in flight has been out beyond the deadline; zero when all is well. */
+  /** Returns the time by which the proposal in flight has exceeded the timeout, or zero. */
   public Duration overdue() {
     lock.lock();
     try {
@@ -148,32 +148,35 @@ public final class ProposalBatcher implements AutoCloseable {
     close("the log is closed");
   }
 
-  /** Ends it for good; every future is complete when this returns. The first reason stays. */
-  public void close(String why) {
+  /**
+   * Closes the batcher and fails all pending futures before returning. Repeated calls retain the
+   * first reason.
+   */
+  public void close(String reason) {
     List<Waiter> queued;
-    List<Waiter> flying;
+    List<Waiter> proposed;
     lock.lock();
     try {
-      if (closedWhy == null) {
-        closedWhy = why;
+      if (closeReason == null) {
+        closeReason = reason;
       }
-      why = closedWhy;
+      reason = closeReason;
       queued = List.copyOf(queue);
       queue.clear();
       queuedBytes = 0;
-      flying = inFlight;
+      proposed = inFlight;
       inFlight = List.of();
       changed.signalAll();
     } finally {
       lock.unlock();
     }
-    fail(flying, new LogException(Reason.INDETERMINATE, why + "; " + MAY_BE_APPLIED, null));
-    fail(queued, new LogException(Reason.CLOSED, why + "; nothing was appended", null));
+    fail(proposed, new LogException(Reason.INDETERMINATE, reason + "; " + MAY_BE_APPLIED, null));
+    fail(queued, new LogException(Reason.CLOSED, reason + "; nothing was appended", null));
   }
 
-  /** Proposes what waits, unless a proposal is out. */
-  private void launch() {
-    for (List<Waiter> batch = take(); !batch.isEmpty(); batch = take()) {
+  /** Proposes the queued entries, unless a proposal is in flight. */
+  private void proposeQueued() {
+    for (List<Waiter> batch = takeBatch(); !batch.isEmpty(); batch = takeBatch()) {
       List<byte[]> entries = new ArrayList<>(batch.size());
       for (Waiter waiter : batch) {
         if (waiter.entry != null) {
@@ -187,24 +190,27 @@ public final class ProposalBatcher implements AutoCloseable {
         outcome = CompletableFuture.failedFuture(e);
       }
       if (!outcome.isDone()) {
-        List<Waiter> flying = batch;
+        List<Waiter> proposed = batch;
         CompletableFuture<List<byte[]>> awaited = outcome;
         outcome.whenComplete(
-            (answers, failure) -> {
-              land(flying, entries.size(), awaited);
-              launch();
+            (results, failure) -> {
+              finishBatch(proposed, entries.size(), awaited);
+              proposeQueued();
             });
         return;
       }
-      land(batch, entries.size(), outcome);
+      finishBatch(batch, entries.size(), outcome);
     }
   }
 
-  /** What is to be proposed now, in flight from here on; nothing when nothing can be. */
-  private List<Waiter> take() {
+  /**
+   * Dequeues the next batch and marks it in flight; empty if closed, idle or another batch is in
+   * flight.
+   */
+  private List<Waiter> takeBatch() {
     lock.lock();
     try {
-      if (closedWhy != null || !inFlight.isEmpty()) {
+      if (closeReason != null || !inFlight.isEmpty()) {
         return List.of();
       }
       List<Waiter> batch = new ArrayList<>();
@@ -227,14 +233,15 @@ public final class ProposalBatcher implements AutoCloseable {
   }
 
   /**
-   * Answers a batch, then frees the flight: what the answered submit at once goes together with
-   * what came meanwhile.
+   * Completes a batch's futures before allowing the next proposal, so that entries submitted by
+   * their callbacks share it with those already queued.
    */
-  private void land(List<Waiter> batch, int entries, CompletableFuture<List<byte[]>> outcome) {
-    settle(batch, entries, outcome);
+  private void finishBatch(
+      List<Waiter> batch, int entries, CompletableFuture<List<byte[]>> outcome) {
+    completeWaiters(batch, entries, outcome);
     lock.lock();
     try {
-      if (closedWhy == null) {
+      if (closeReason == null) {
         inFlight = List.of();
       }
     } finally {
@@ -242,11 +249,11 @@ public final class ProposalBatcher implements AutoCloseable {
     }
   }
 
-  /** Tells those whose time is up, until closed. */
-  private void run() {
+  /** Fails expired waiters until the batcher is closed. */
+  private void watchDeadlines() {
     try {
-      while (watch()) {
-        tellLate();
+      while (awaitTick()) {
+        failExpired();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -254,74 +261,77 @@ public final class ProposalBatcher implements AutoCloseable {
     }
   }
 
-  /** Waits for the next look at deadlines; false when closed. */
-  private boolean watch() throws InterruptedException {
+  /** Waits for the next deadline check; returns false once closed. */
+  private boolean awaitTick() throws InterruptedException {
     lock.lock();
     try {
-      watching = false;
-      while (queue.isEmpty() && inFlight.isEmpty() && closedWhy == null) {
+      ticking = false;
+      while (queue.isEmpty() && inFlight.isEmpty() && closeReason == null) {
         changed.await();
       }
-      watching = true;
-      if (closedWhy == null) {
+      ticking = true;
+      if (closeReason == null) {
         changed.awaitNanos(TICK_NANOS);
       }
-      return closedWhy == null;
+      return closeReason == null;
     } finally {
       lock.unlock();
     }
   }
 
-  private void tellLate() {
-    List<Waiter> late = new ArrayList<>();
-    List<Waiter> flying;
+  private void failExpired() {
+    List<Waiter> expired = new ArrayList<>();
+    List<Waiter> proposed;
     lock.lock();
     try {
       long now = clockNanos.getAsLong();
-      flying = inFlight.stream().filter(w -> w.expired(now)).toList();
+      proposed = inFlight.stream().filter(w -> w.expired(now)).toList();
       for (Waiter w = queue.peek(); w != null && w.expired(now); w = queue.peek()) {
-        late.add(queue.remove());
+        expired.add(queue.remove());
         queuedBytes -= w.bytes();
       }
     } finally {
       lock.unlock();
     }
-    if (flying.isEmpty() && late.isEmpty()) {
+    if (proposed.isEmpty() && expired.isEmpty()) {
       return;
     }
-    String wait = "no response from the log within %d ms; ".formatted(timeout.toMillis());
-    fail(flying, new LogException(Reason.INDETERMINATE, wait + MAY_BE_APPLIED, null));
-    fail(late, new LogException(Reason.OVERLOADED, wait + "nothing was appended", null));
+    String prefix = "no response from the log within %d ms; ".formatted(timeout.toMillis());
+    fail(proposed, new LogException(Reason.INDETERMINATE, prefix + MAY_BE_APPLIED, null));
+    fail(expired, new LogException(Reason.OVERLOADED, prefix + "nothing was appended", null));
   }
 
   private static final String MAY_BE_APPLIED =
       "the entry may be applied, now or later: check its effect before repeating it";
 
-  private static void settle(
+  private static void completeWaiters(
       List<Waiter> batch, int entries, CompletableFuture<List<byte[]>> outcome) {
-    List<byte[]> answers;
+    List<byte[]> results;
     try {
-      answers = outcome.join();
+      results = outcome.join();
     } catch (CompletionException e) {
-      fail(batch, e.getCause() instanceof LogException known ? known : unknown(e.getCause()));
+      fail(batch, e.getCause() instanceof LogException known ? known : indeterminate(e.getCause()));
       return;
     }
-    if (answers.size() != entries) {
-      fail(batch, unknown(new IllegalStateException(answers.size() + " answers to " + entries)));
+    if (results.size() != entries) {
+      fail(
+          batch,
+          indeterminate(
+              new IllegalStateException(results.size() + " results for " + entries + " entries")));
       return;
     }
-    Iterator<byte[]> answer = answers.iterator();
+    Iterator<byte[]> result = results.iterator();
     for (Waiter waiter : batch) {
-      waiter.answer.complete(waiter.entry == null ? NOTHING : answer.next());
+      waiter.result.complete(waiter.entry == null ? BARRIER_RESULT : result.next());
     }
   }
 
-  private static LogException unknown(@Nullable Throwable cause) {
+  private static LogException indeterminate(@Nullable Throwable cause) {
     return new LogException(Reason.INDETERMINATE, "the log failed; " + MAY_BE_APPLIED, cause);
   }
 
   private static void fail(List<Waiter> waiters, LogException failure) {
-    waiters.forEach(waiter -> waiter.answer.completeExceptionally(failure));
+    waiters.forEach(waiter -> waiter.result.completeExceptionally(failure));
   }
 
   private static CompletableFuture<byte[]> failed(Reason reason, String message) {

@@ -46,7 +46,7 @@ public final class RatisProposer {
     this.notLeader = notLeader;
   }
 
-  /** Gives an answer for each entry; fails with a {@link LogException}. */
+  /** Proposes a batch and returns one result per entry; fails with a {@link LogException}. */
   public CompletableFuture<List<byte[]>> propose(List<byte[]> entries) {
     long callId = callIds.incrementAndGet();
     BatchFrame frame = new BatchFrame(clockMicros.getAsLong(), entries);
@@ -56,7 +56,7 @@ public final class RatisProposer {
             .setServerId(server.getId())
             .setGroupId(groupId)
             .setCallId(callId)
-            .setRepliedCallIds(List.of(callId - 1)) // Ratis forgets that answer at once
+            .setRepliedCallIds(List.of(callId - 1)) // evicts it from the retry cache
             .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(frame.encode())))
             .setType(RaftClientRequest.writeRequestType())
             .build();
@@ -66,13 +66,13 @@ public final class RatisProposer {
     } catch (IOException | RuntimeException e) {
       reply = CompletableFuture.failedFuture(e);
     }
-    return reply.handle((r, failure) -> answers(callId, r, failure));
+    return reply.handle((r, failure) -> results(callId, r, failure));
   }
 
-  private List<byte[]> answers(
+  private List<byte[]> results(
       long callId, @Nullable RaftClientReply reply, @Nullable Throwable failure) {
     if (reply != null && reply.isSuccess()) {
-      return ReplyFrame.decode(reply.getMessage().getContent().asReadOnlyByteBuffer()).answers();
+      return ReplyFrame.decode(reply.getMessage().getContent().asReadOnlyByteBuffer()).results();
     }
     Throwable cause = reply == null ? failure : reply.getException();
     if (cause instanceof CompletionException && cause.getCause() != null) {

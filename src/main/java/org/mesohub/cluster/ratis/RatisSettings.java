@@ -19,7 +19,7 @@ import org.mesohub.cluster.storage.BatchFrame;
  */
 public final class RatisSettings {
 
-  /** One entry with its length and checksum. */
+  /** Fits the largest entry with its length and checksum. */
   private static final int WRITE_BUFFER_BYTES = BatchFrame.RAFT_ENTRY_BYTES_MAX + (16 << 10);
 
   private static final String SEGMENT_SIZE = "4MB";
@@ -31,22 +31,22 @@ public final class RatisSettings {
   private static final int CACHED_SEGMENTS = 2;
 
   private static final String CACHED_BYTES = "8MB";
-  private static final int SNAPSHOTS_KEPT = 2;
+  private static final int SNAPSHOTS_RETAINED = 2;
 
-  /** One frame of the bus holds a chunk with what is around it. */
+  /** Small enough that a snapshot chunk and its envelope fit in one bus frame. */
   private static final String SNAPSHOT_CHUNK_SIZE = "224KB";
 
-  /** Ratis remembers answers this long; repeats are told apart by the state machine, not here. */
+  /** Lifetime of Ratis' cached replies; short, because the state machine deduplicates retries. */
   private static final int RETRY_CACHE_SECONDS = 2;
 
-  /** A sole voter has nobody to wait for: it stands for election at once. */
-  private static final Duration ALONE_FIRST_ELECTION_MIN = Duration.ofMillis(1);
+  /** A standalone node starts its first election immediately. */
+  private static final Duration STANDALONE_FIRST_ELECTION_MIN = Duration.ofMillis(1);
 
-  private static final Duration ALONE_FIRST_ELECTION_MAX = Duration.ofMillis(5);
+  private static final Duration STANDALONE_FIRST_ELECTION_MAX = Duration.ofMillis(5);
 
   /**
-   * A node that was paused (suspended machine) goes on afterwards: it does not shut down, and as a
-   * sole voter, who has nobody to hand over to, it does not step down. Ratis counts in int ms.
+   * Disables Ratis' pause thresholds, so that a node does not shut down, nor a sole voter step
+   * down, after the machine was suspended. Must fit in an int of milliseconds.
    */
   private static final TimeDuration NEVER = TimeDuration.valueOf(20, TimeUnit.DAYS);
 
@@ -80,7 +80,7 @@ public final class RatisSettings {
     Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
     Log.setPurgeUptoSnapshotIndex(p, true);
     Log.setPurgeGap(p, 1);
-    // A damaged entry is refused at start: going on without it would lose acknowledged data
+    // A damaged entry is refused at start: continuing without it would lose acknowledged data
     // silently.
     Log.setCorruptionPolicy(p, Log.CorruptionPolicy.EXCEPTION);
   }
@@ -89,7 +89,7 @@ public final class RatisSettings {
     Snapshot.setAutoTriggerEnabled(p, true);
     Snapshot.setAutoTriggerThreshold(p, snapshots.everyEntries());
     Snapshot.setTriggerWhenStopEnabled(p, snapshots.whenStopping());
-    Snapshot.setRetentionFileNum(p, SNAPSHOTS_KEPT);
+    Snapshot.setRetentionFileNum(p, SNAPSHOTS_RETAINED);
   }
 
   private static void elections(RaftProperties p, RaftConfig config) {
@@ -97,16 +97,15 @@ public final class RatisSettings {
     Rpc.setTimeoutMax(p, millis(config.election().timeoutMax()));
     RaftServerConfigKeys.setCloseThreshold(p, NEVER);
     if (config.isAlone()) {
-      Rpc.setFirstElectionTimeoutMin(p, millis(ALONE_FIRST_ELECTION_MIN));
-      Rpc.setFirstElectionTimeoutMax(p, millis(ALONE_FIRST_ELECTION_MAX));
+      Rpc.setFirstElectionTimeoutMin(p, millis(STANDALONE_FIRST_ELECTION_MIN));
+      Rpc.setFirstElectionTimeoutMax(p, millis(STANDALONE_FIRST_ELECTION_MAX));
       RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, NEVER);
     } else {
-      // Whoever has stepped down may be the only one with the whole log: the vote before an
-      // election
-      // keeps it from disturbing a leader that lives.
+      // A leader that stepped down may have the only complete log, so it must soon be eligible
+      // again. Pre-vote prevents it from disrupting a live leader.
       RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
           p, millis(config.election().timeoutMax()));
-      // Nobody leads yet who could be disturbed, however patient this group is.
+      // The first election disrupts no leader, so it ignores longer configured timeouts.
       Rpc.setFirstElectionTimeoutMin(p, millis(RaftConfig.Election.DEFAULT.timeoutMin()));
       Rpc.setFirstElectionTimeoutMax(p, millis(RaftConfig.Election.DEFAULT.timeoutMax()));
     }

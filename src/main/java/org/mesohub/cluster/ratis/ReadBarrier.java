@@ -14,60 +14,61 @@ import org.mesohub.cluster.RaftConfig;
  */
 public final class ReadBarrier implements Closeable {
   private final PeerCalls calls;
-  private final ReadIndexRound confirmation;
-  private final ProposalBatcher commits;
+  private final ReadIndexRound readIndex;
+  private final ProposalBatcher batcher;
   private final String selfId;
   private final RaftAdmin admin;
 
-  /** Tells the others this node's term from now on, too. */
+  /** Creates the barrier and starts serving this node's term to other members. */
   public ReadBarrier(
       PeerCalls calls,
       RaftConfig config,
       RaftServer.Division division,
       RaftAdmin admin,
-      ProposalBatcher commits,
-      LongSupplier reign) {
+      ProposalBatcher batcher,
+      LongSupplier leaderTerm) {
     this.calls = calls;
-    this.confirmation = new ReadIndexRound(config.nodeId(), reign, admin::electorates, calls::term);
-    this.commits = commits;
+    this.readIndex =
+        new ReadIndexRound(config.nodeId(), leaderTerm, admin::electorates, calls::term);
+    this.batcher = batcher;
     this.selfId = config.nodeId();
     this.admin = admin;
     calls.answerTerms(() -> division.getInfo().getCurrentTerm());
   }
 
-  /** Tells nobody the term any more. */
+  /** Stops serving term requests. */
   @Override
   public void close() {
     calls.answerTerms(null);
   }
 
-  /** Fails with a {@code LogException}. */
+  /** Completes when a local read is linearizable; fails with a {@code LogException}. */
   public CompletableFuture<Void> pass() {
     var passed = new CompletableFuture<Void>();
-    confirmation
+    readIndex
         .confirm()
         .whenComplete(
             (confirmed, failure) -> {
               if (failure == null) {
                 passed.complete(null);
               } else {
-                // Elsewhere: proposing may wait for Ratis' locks, and this is the bus' thread.
-                CompletableFuture.runAsync(() -> entry(passed));
+                // Leave the bus thread: proposing may block on Ratis' locks.
+                CompletableFuture.runAsync(() -> commitBarrierEntry(passed));
               }
             });
     return passed;
   }
 
-  /** One round that asks whether a majority is in a term in which this node is. */
+  /** Runs one round to confirm that a majority is in the given term, which must be this node's. */
   public CompletableFuture<Void> confirm(long term) {
     return new ReadIndexRound(selfId, () -> term, admin::electorates, calls::term).confirm();
   }
 
-  private void entry(CompletableFuture<Void> passed) {
-    commits
+  private void commitBarrierEntry(CompletableFuture<Void> passed) {
+    batcher
         .barrier()
         .whenComplete(
-            (nothing, failure) -> {
+            (ignored, failure) -> {
               if (failure == null) {
                 passed.complete(null);
               } else {

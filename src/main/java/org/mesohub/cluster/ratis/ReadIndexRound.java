@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any; completes on the threads that deliver the replies.
  */
 final class ReadIndexRound {
-  /** This round did not confirm it, for whatever reason. */
+  /** The failure of a round that did not confirm leadership. */
   static final class Unconfirmed extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -29,64 +29,67 @@ final class ReadIndexRound {
   }
 
   private final String selfId;
-  private final LongSupplier reign;
-  private final Supplier<List<Set<String>>> electorates;
-  private final Function<String, CompletableFuture<Long>> term;
+  private final LongSupplier leaderTerm;
+  private final Supplier<List<Set<String>>> voterSets;
+  private final Function<String, CompletableFuture<Long>> requestTerm;
 
   // Guarded by this.
   private List<CompletableFuture<Void>> waiting = new ArrayList<>();
-  private boolean out;
+  private boolean inFlight;
 
   /**
-   * @param reign term in which this node leads with everything applied; 0 while it does not
-   * @param electorates voters; two sets while a change of them is under way, each of which elects
-   * @param term asks a voter for its term
+   * @param leaderTerm the term in which this node is a ready leader; otherwise 0
+   * @param voterSets the voters; two sets in a joint configuration, each of which needs a majority
+   * @param requestTerm requests a voter's term
    */
   ReadIndexRound(
       String selfId,
-      LongSupplier reign,
-      Supplier<List<Set<String>>> electorates,
-      Function<String, CompletableFuture<Long>> term) {
+      LongSupplier leaderTerm,
+      Supplier<List<Set<String>>> voterSets,
+      Function<String, CompletableFuture<Long>> requestTerm) {
     this.selfId = selfId;
-    this.reign = reign;
-    this.electorates = electorates;
-    this.term = term;
+    this.leaderTerm = leaderTerm;
+    this.voterSets = voterSets;
+    this.requestTerm = requestTerm;
   }
 
-  /** Completes when it is confirmed for a moment after this call; fails as {@link Unconfirmed}. */
+  /**
+   * Completes when leadership is confirmed for an instant after this call; fails with {@link
+   * Unconfirmed}.
+   */
   CompletableFuture<Void> confirm() {
     var waiter = new CompletableFuture<Void>();
     synchronized (this) {
       waiting.add(waiter);
     }
-    launch();
+    startRound();
     return waiter;
   }
 
-  private void launch() {
+  private void startRound() {
     List<CompletableFuture<Void>> round;
     synchronized (this) {
-      if (out || waiting.isEmpty()) {
+      if (inFlight || waiting.isEmpty()) {
         return;
       }
-      out = true;
+      inFlight = true;
       round = waiting;
       waiting = new ArrayList<>();
     }
     CompletableFuture<Void> outcome;
     try {
-      outcome = ask();
+      outcome = pollVoters();
     } catch (RuntimeException e) {
       outcome = CompletableFuture.failedFuture(e);
     }
-    outcome.whenComplete((confirmed, failure) -> land(round, failure));
+    outcome.whenComplete((confirmed, failure) -> finishRound(round, failure));
   }
 
-  private void land(List<CompletableFuture<Void>> round, @Nullable Throwable failure) {
+  private void finishRound(List<CompletableFuture<Void>> round, @Nullable Throwable failure) {
     synchronized (this) {
-      out = false;
+      inFlight = false;
     }
-    launch();
+    startRound();
     for (CompletableFuture<Void> waiter : round) {
       if (failure == null) {
         waiter.complete(null);
@@ -96,59 +99,63 @@ final class ReadIndexRound {
     }
   }
 
-  private CompletableFuture<Void> ask() {
-    long mine = reign.getAsLong();
+  private CompletableFuture<Void> pollVoters() {
+    long ownTerm = leaderTerm.getAsLong();
     var outcome = new CompletableFuture<Void>();
-    if (mine == 0) {
+    if (ownTerm == 0) {
       outcome.completeExceptionally(new Unconfirmed("this node is not the leader"));
       return outcome;
     }
-    var count = new Count(electorates.get(), outcome);
-    count.told(selfId, true);
-    for (String voter : count.open()) {
-      term.apply(voter)
-          .whenComplete((told, failure) -> count.told(voter, failure == null && told == mine));
+    var tally = new Tally(voterSets.get(), outcome);
+    tally.add(selfId, true);
+    for (String voter : tally.pending()) {
+      requestTerm
+          .apply(voter)
+          .whenComplete(
+              (voterTerm, failure) -> tally.add(voter, failure == null && voterTerm == ownTerm));
     }
     return outcome;
   }
 
-  /** The answers of one round. */
-  private static final class Count {
-    private final List<Set<String>> electorates;
+  /** The replies of one round. */
+  private static final class Tally {
+    private final List<Set<String>> voterSets;
     private final CompletableFuture<Void> outcome;
-    private final Set<String> open = new HashSet<>();
-    private final Set<String> same = new HashSet<>();
+    private final Set<String> pending = new HashSet<>();
+    private final Set<String> agreeing = new HashSet<>();
 
-    Count(List<Set<String>> electorates, CompletableFuture<Void> outcome) {
-      this.electorates = electorates;
+    Tally(List<Set<String>> voterSets, CompletableFuture<Void> outcome) {
+      this.voterSets = voterSets;
       this.outcome = outcome;
-      electorates.forEach(open::addAll);
+      voterSets.forEach(pending::addAll);
     }
 
-    synchronized List<String> open() {
-      return List.copyOf(open);
+    synchronized List<String> pending() {
+      return List.copyOf(pending);
     }
 
-    void told(String voter, boolean sameTerm) {
-      boolean enough;
-      boolean possible;
+    void add(String voter, boolean sameTerm) {
+      boolean hasQuorum;
+      boolean quorumPossible;
       synchronized (this) {
-        open.remove(voter);
+        pending.remove(voter);
         if (sameTerm) {
-          same.add(voter);
+          agreeing.add(voter);
         }
-        enough = electorates.stream().allMatch(voters -> isMajority(voters, same, Set.of()));
-        possible = electorates.stream().allMatch(voters -> isMajority(voters, same, open));
+        hasQuorum = voterSets.stream().allMatch(voters -> isMajority(voters, agreeing, Set.of()));
+        quorumPossible =
+            voterSets.stream().allMatch(voters -> isMajority(voters, agreeing, pending));
       }
-      if (enough) {
+      if (hasQuorum) {
         outcome.complete(null);
-      } else if (!possible) {
+      } else if (!quorumPossible) {
         outcome.completeExceptionally(new Unconfirmed("no quorum of voters confirmed this term"));
       }
     }
 
-    private static boolean isMajority(Set<String> voters, Set<String> some, Set<String> more) {
-      return 2 * voters.stream().filter(v -> some.contains(v) || more.contains(v)).count()
+    private static boolean isMajority(
+        Set<String> voters, Set<String> agreed, Set<String> undecided) {
+      return 2 * voters.stream().filter(v -> agreed.contains(v) || undecided.contains(v)).count()
           > voters.size();
     }
   }

@@ -41,18 +41,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ratis' view of a {@link LogStateMachine}: unpacks batch frames, numbers and times their entries,
- * keeps snapshots. Removes no duplicates: that is for the state machine.
+ * Adapts a {@link LogStateMachine} to Ratis: decodes batch frames, assigns each entry its index and
+ * time, and stores snapshots. Deduplication is left to the state machine.
  *
  * <p>An entry's index counts entries, not Raft entries, so it is unique within a batch; it and the
  * time are part of every snapshot, hence equal on all nodes and in every replay. An entry that
- * cannot be applied stops the log of this node, because going on would let its state differ from
+ * cannot be applied stops the log of this node, because continuing would let its state differ from
  * the others'.
  *
  * <p>Threading: Ratis restores, applies and takes snapshots from one thread at a time.
  */
 public final class StateMachineAdapter extends BaseStateMachine {
-  /** What happened to the log; called from Ratis' threads, must not block. */
+  /** Receives log events; called from Ratis' threads, must not block. */
   public interface Events {
     /** This node leads, and its state includes everything acknowledged before. */
     void leaderReady();
@@ -60,10 +60,10 @@ public final class StateMachineAdapter extends BaseStateMachine {
     /** A leader was elected. */
     void leaderChanged(RaftPeerId leader);
 
-    /** This node leads no longer; who does is not known. */
-    void leaderNoMore();
+    /** This node is no longer the leader, and the new one is unknown. */
+    void steppedDown();
 
-    /** The log cannot go on: its disk failed or an entry cannot be applied. */
+    /** The log cannot continue: its disk failed or an entry cannot be applied. */
     void failed(LogStop stop, @Nullable Throwable cause);
 
     /** Ratis has closed the group. */
@@ -75,7 +75,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   private static final Logger LOG = LoggerFactory.getLogger(StateMachineAdapter.class);
 
-  /** A snapshot that failed (disk full) is not tried again before this. */
+  /** Delay before a failed snapshot, such as on a full disk, is retried. */
   private static final long SNAPSHOT_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** Time spent applying entries from which a snapshot is due, since a restart spends it again. */
@@ -99,12 +99,12 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private volatile long bytesSinceSnapshot;
   private long nanosSinceSnapshot;
   private long snapshotNanos;
-  private boolean snapshotAsked;
+  private boolean snapshotRequested;
   private long snapshotFailedNanos;
   private boolean snapshotFailed;
 
   /** Whether an entry was applied in part only: the state is neither changed nor saved then. */
-  private volatile boolean broken;
+  private volatile boolean halted;
 
   /** Call id of the last request that this node put into its log as leader. */
   private volatile long appendedCallId = -1;
@@ -121,7 +121,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     return bytesSinceSnapshot;
   }
 
-  /** Whether the request went into the log; asked for the latest request only. */
+  /** Whether a request was appended to the log; valid only for the latest request. */
   boolean appended(long callId) {
     return appendedCallId == callId;
   }
@@ -130,7 +130,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage)
       throws IOException {
     super.initialize(server, group, raftStorage);
-    // A copy of the folder may have left it out while it was empty.
+    // A copy of the data folder may have omitted an empty snapshot folder.
     deleteUnfinished(
         Files.createDirectories(raftStorage.getStorageDir().getStateMachineDir().toPath()));
     storage.init(raftStorage);
@@ -185,43 +185,44 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-    if (broken) { // nobody waits for an answer, and Ratis would log each failure
+    if (halted) { // no caller is waiting, and Ratis would log each failure
       return CompletableFuture.completedFuture(Message.EMPTY);
     }
     LogEntryProto entry = transaction.getLogEntry();
     long started = System.nanoTime();
     try {
       ByteString data = entry.getStateMachineLogEntry().getLogData();
-      ReplyFrame answers = apply(BatchFrame.decode(data.asReadOnlyByteBuffer()));
+      ReplyFrame results = apply(BatchFrame.decode(data.asReadOnlyByteBuffer()));
       machine.advanced(entry.getTerm(), entry.getIndex(), BatchFrame.stamp(entry));
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-      watchReplay(data.size(), System.nanoTime() - started);
+      trackReplayCost(data.size(), System.nanoTime() - started);
       return CompletableFuture.completedFuture(
-          Message.valueOf(UnsafeByteOperations.unsafeWrap(answers.encode())));
+          Message.valueOf(UnsafeByteOperations.unsafeWrap(results.encode())));
     } catch (OutOfMemoryError e) { // nothing is wrong with the entry
-      String what = "out of memory while applying log entry %d".formatted(entry.getIndex());
-      return breakOff(new LogStop(LogStop.Kind.SHUT_DOWN, what), e);
+      String reason = "out of memory while applying log entry %d".formatted(entry.getIndex());
+      return halt(new LogStop(LogStop.Kind.SHUT_DOWN, reason), e);
     } catch (RuntimeException | Error e) {
-      String what =
+      String reason =
           "log entry %d cannot be applied (%s); start a release that supports it"
               .formatted(entry.getIndex(), e.getMessage());
-      return breakOff(new LogStop(LogStop.Kind.OTHER, what), e);
+      return halt(new LogStop(LogStop.Kind.OTHER, reason), e);
     }
   }
 
   /**
-   * Does not throw: in Ratis 3.3 a thread that applies entries, and catches something while the
-   * group is being closed, spins for ever, and the folder stays locked.
+   * Stops applying entries and reports the failure. Does not throw: in Ratis 3.3 a thread that
+   * applies entries, and catches something while the group is being closed, spins for ever, and the
+   * folder stays locked.
    */
-  private CompletableFuture<Message> breakOff(LogStop stop, Throwable cause) {
-    broken = true;
+  private CompletableFuture<Message> halt(LogStop stop, Throwable cause) {
+    halted = true;
     events.failed(stop, cause);
     return CompletableFuture.failedFuture(cause);
   }
 
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
-    if (!broken) {
+    if (!halted) {
       machine.advanced(term, index, LogHistory.NO_STAMP);
       super.notifyTermIndexUpdated(term, index);
     }
@@ -229,33 +230,33 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   private ReplyFrame apply(BatchFrame frame) {
     timeMicros = Math.max(timeMicros, frame.timeMicros());
-    List<byte[]> answers = new ArrayList<>(frame.entries().size());
+    List<byte[]> results = new ArrayList<>(frame.entries().size());
     for (byte[] entry : frame.entries()) {
-      answers.add(machine.apply(opIndex + 1, timeMicros, entry));
+      results.add(machine.apply(opIndex + 1, timeMicros, entry));
       opIndex++;
     }
-    return new ReplyFrame(answers);
+    return new ReplyFrame(results);
   }
 
-  private void watchReplay(int bytes, long nanos) {
+  private void trackReplayCost(int bytes, long nanos) {
     bytesSinceSnapshot += bytes;
     nanosSinceSnapshot += nanos;
     boolean slow =
         nanosSinceSnapshot >= Math.max(REPLAY_NANOS_MAX, REPLAY_PER_SNAPSHOT * snapshotNanos);
-    if ((slow || bytesSinceSnapshot >= limits.everyBytes()) && !snapshotAsked) {
-      snapshotAsked = true;
+    if ((slow || bytesSinceSnapshot >= limits.everyBytes()) && !snapshotRequested) {
+      snapshotRequested = true;
       events.snapshotDue();
     }
   }
 
   /**
-   * Gives the Raft index of the snapshot; before it the log is deleted. A failure leaves the log as
-   * it is.
+   * Returns the Raft index of the new snapshot, up to which the log is purged. A failure leaves the
+   * log unchanged.
    */
   @Override
   public long takeSnapshot() {
-    snapshotAsked = false;
-    if (broken
+    snapshotRequested = false;
+    if (halted
         || (snapshotFailed && System.nanoTime() - snapshotFailedNanos < SNAPSHOT_RETRY_NANOS)) {
       return RaftLog.INVALID_LOG_INDEX;
     }
@@ -286,8 +287,8 @@ public final class StateMachineAdapter extends BaseStateMachine {
   }
 
   /**
-   * Removes what a full disk has left of a snapshot. Ratis 3.3 puts an empty file in the place of
-   * its checksum, counts it all the same, and would remove the last good one before it.
+   * Deletes a partial snapshot. On a full disk Ratis 3.3 leaves an empty checksum file, yet counts
+   * the snapshot as retained and would delete the last good one first.
    */
   private static void discard(Path snapshot) {
     try {
@@ -300,7 +301,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   @Override
   public void notifyLeaderReady() {
-    if (!broken) {
+    if (!halted) {
       events.leaderReady();
     }
   }
@@ -312,7 +313,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   @Override
   public void notifyNotLeader(Collection<TransactionContext> pending) {
-    events.leaderNoMore();
+    events.steppedDown();
   }
 
   @Override
@@ -321,10 +322,10 @@ public final class StateMachineAdapter extends BaseStateMachine {
     while (root.getCause() != null) {
       root = root.getCause();
     }
-    String what =
+    String reason =
         "the log cannot write to its disk (%s); check space, disk and the limits of the process"
             .formatted(root.getMessage());
-    events.failed(LogStop.of(what, cause), cause);
+    events.failed(LogStop.of(reason, cause), cause);
   }
 
   @Override

@@ -9,7 +9,7 @@ import org.mesohub.cluster.LogHistory;
 import org.mesohub.cluster.ReplicatedLog;
 
 /**
- * The payload of one Raft entry: all entries that waited when it was proposed, under one time
+ * The payload of one Raft entry: all entries that were queued when it was proposed, under one time
  * stamp. A frame without entries is a barrier: applying it changes nothing, but proves that the
  * leader still led and that everything before it is applied.
  *
@@ -31,7 +31,7 @@ public record BatchFrame(long timeMicros, List<byte[]> entries) {
   /** Upper bound of an encoded frame. */
   static final int BYTES_MAX = HEADER_BYTES + ENTRIES_MAX * Integer.BYTES + PAYLOAD_BYTES_MAX;
 
-  /** Room for Ratis' own fields around a batch frame. */
+  /** Allowance for Ratis' own fields around a batch frame. */
   private static final int ENVELOPE_BYTES = 48 << 10;
 
   /**
@@ -71,7 +71,7 @@ public record BatchFrame(long timeMicros, List<byte[]> entries) {
     }
   }
 
-  /** Byte strings one after the other, each with its length before it. */
+  /** A sequence of length-prefixed byte strings. */
   static final class FramedList {
     private FramedList() {}
 
@@ -89,7 +89,7 @@ public record BatchFrame(long timeMicros, List<byte[]> entries) {
       }
     }
 
-    /** Reads exactly {@code count} items and nothing behind them. */
+    /** Reads exactly {@code count} items; fails on trailing bytes. */
     static List<byte[]> get(int count, ByteBuffer in) {
       if (count < 0 || (long) count * Integer.BYTES > in.remaining()) {
         throw new IllegalStateException(

@@ -30,7 +30,7 @@ public final class HardStateRecovery {
   private static final String VOTE = "raft-meta";
   private static final String VOTERS = "raft-meta.conf";
 
-  /** More than there can be without an entry in the log: two a second for seventy years. */
+  /** Upper bound of elections without a log entry: two per second for seventy years. */
   private static final long ELECTIONS_MAX = 1L << 32;
 
   private HardStateRecovery() {}
@@ -95,27 +95,27 @@ public final class HardStateRecovery {
     return Files.exists(file) && Files.size(file) == 0;
   }
 
-  /** Gives a sole voter new files: nobody else can have been voted for. */
-  static void mendAlone(Path group, String nodeId, long clockMicros) throws IOException {
+  /** Repairs the lost hard state of a sole voter, which cannot have voted for another node. */
+  static void repairSoleVoter(Path group, String nodeId, long clockMicros) throws IOException {
     if (!isLost(group)) {
       return;
     }
     if (areVotersLost(group)) {
       Files.delete(votersFile(group));
     }
-    voteLater(group, nodeId, 0, clockMicros);
+    resumeInLaterTerm(group, nodeId, 0, clockMicros);
   }
 
   /**
-   * Lets a node vote again, in a later term than all it can have voted in: what it promised in them
-   * holds: so many elections on from the last term that is known, and different at another time, in
-   * case the same happens again before that term is in the log.
+   * Lets a node vote again, in a term above any in which it can have voted, so that its lost votes
+   * remain valid. The term is {@link #ELECTIONS_MAX} past the last known one, plus the clock, so
+   * that it differs if the vote is lost again before that term reaches the log.
    *
-   * @param known a term that others are in
+   * @param knownTerm the highest term reported by other members
    */
-  public static void voteLater(Path group, String nodeId, long known, long clockMicros)
+  public static void resumeInLaterTerm(Path group, String nodeId, long knownTerm, long clockMicros)
       throws IOException {
-    long last = Math.max(known, LogFiles.lastTerm(group));
+    long last = Math.max(knownTerm, LogFiles.lastTerm(group));
     long term = last + ELECTIONS_MAX + Math.max(0, clockMicros / 1_000);
     LOG.warn(
         "the Raft term and vote in {} were lost on a full disk; the log is intact; resuming in"

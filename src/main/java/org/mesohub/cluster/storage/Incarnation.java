@@ -15,65 +15,65 @@ import org.mesohub.proto.internal.v1.Greeting.Standing;
  * votes and acknowledgements.
  *
  * @param id random
- * @param standing how far it has come
- * @param life counted from 1 over all incarnations of the node; 0 while it does not know
+ * @param standing its state in the join handshake
+ * @param generation counted from 1 over all incarnations of the node; 0 while unknown
  */
-public record Incarnation(UUID id, Standing standing, long life) {
+public record Incarnation(UUID id, Standing standing, long generation) {
   private static final String FILE = "incarnation";
 
   /**
-   * That of a folder, which is given one when it has none. A folder with a log that is older than
-   * incarnations holds a member's. One that was left while it joined is begun anew by another
-   * incarnation: its log may name it among the voters of long ago, and it may have voted already.
-   * So is one whose log is lost and the rest is there.
+   * Loads a folder's incarnation, creating one if it has none. A log that predates incarnations
+   * belongs to a member. The incarnation is replaced if its log is lost, or if the node stopped
+   * while joining: that log may list it in an outdated voter set, and it may have voted already.
    */
   public static Incarnation of(Path raftFolder, Path group) throws IOException {
     boolean hasLog = Files.isDirectory(group);
     Path file = raftFolder.resolve(FILE);
     if (!Files.exists(file)) {
       Files.createDirectories(raftFolder);
-      return made(raftFolder, hasLog ? Standing.MEMBER : Standing.NEW);
+      return create(raftFolder, hasLog ? Standing.MEMBER : Standing.NEW);
     }
     Incarnation found = read(raftFolder, file);
     if (found.standing == Standing.ADDED || hasLog == (found.standing == Standing.MEMBER)) {
       return found;
     }
-    // It was to be opened for the first time when the node ended: nothing was in it.
+    // The node stopped before its log first opened, so nothing was lost.
     boolean neverOpened =
         found.standing == Standing.MEMBER && !Files.exists(raftFolder.resolve(RaftFolder.IDENTITY));
-    return neverOpened ? found : anew(raftFolder, group);
+    return neverOpened ? found : replace(raftFolder, group);
   }
 
   /**
-   * One whose log is there and must not vote any more. It is not new, so no cluster begins with it;
-   * it becomes durable, and the log is removed, when the others have let it go.
+   * Returns an in-memory incarnation for a node whose log must no longer vote. It is not NEW, so it
+   * cannot bootstrap a cluster. It is persisted, and the log deleted, once the node has been
+   * removed from the voters.
    */
   public static Incarnation lost() {
     return new Incarnation(UUID.randomUUID(), Standing.JOINING, 0);
   }
 
-  /** Another incarnation, in place of the one before and its log. */
-  public static Incarnation anew(Path raftFolder, Path group) throws IOException {
-    Incarnation anew = made(raftFolder, Standing.NEW);
-    RaftFolder.empty(raftFolder, group);
-    return anew;
+  /** Creates a new incarnation and deletes the previous one's log. */
+  public static Incarnation replace(Path raftFolder, Path group) throws IOException {
+    Incarnation fresh = create(raftFolder, Standing.NEW);
+    RaftFolder.deleteLog(raftFolder, group);
+    return fresh;
   }
 
-  private static Incarnation made(Path raftFolder, Standing standing) throws IOException {
-    var made = new Incarnation(UUID.randomUUID(), standing, standing == Standing.MEMBER ? 1 : 0);
-    made.write(raftFolder);
-    return made;
+  private static Incarnation create(Path raftFolder, Standing standing) throws IOException {
+    var created = new Incarnation(UUID.randomUUID(), standing, standing == Standing.MEMBER ? 1 : 0);
+    created.write(raftFolder);
+    return created;
   }
 
   private static Incarnation read(Path raftFolder, Path file) throws IOException {
-    String[] words = Files.readString(file).strip().split(" ", -1);
+    String[] fields = Files.readString(file).strip().split(" ", -1);
     try {
-      Standing standing = Standing.valueOf(words[1]);
-      long before = standing == Standing.MEMBER ? 1 : 0; // a release that did not count
+      Standing standing = Standing.valueOf(fields[1]);
+      long defaultGeneration = standing == Standing.MEMBER ? 1 : 0; // older releases store none
       return new Incarnation(
-          UUID.fromString(words[0]),
+          UUID.fromString(fields[0]),
           standing,
-          words.length > 2 ? Long.parseLong(words[2]) : before);
+          fields.length > 2 ? Long.parseLong(fields[2]) : defaultGeneration);
     } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
       throw new IllegalStateException(
           "file %s is damaged: remove the folder %s, and the node rejoins as a new member"
@@ -82,15 +82,16 @@ public record Incarnation(UUID id, Standing standing, long life) {
     }
   }
 
-  /** The same at another standing, durable. */
-  public Incarnation become(Path raftFolder, Standing next, long nextLife) throws IOException {
-    var moved = new Incarnation(id, next, nextLife);
-    moved.write(raftFolder);
-    return moved;
+  /** Persists and returns this incarnation with a new handshake state and generation. */
+  public Incarnation transition(Path raftFolder, Standing next, long nextGeneration)
+      throws IOException {
+    var updated = new Incarnation(id, next, nextGeneration);
+    updated.write(raftFolder);
+    return updated;
   }
 
   private void write(Path raftFolder) throws IOException {
-    String text = id + " " + standing + " " + life + "\n";
+    String text = id + " " + standing + " " + generation + "\n";
     DurableFile.write(
         raftFolder.resolve(FILE), ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }

@@ -75,14 +75,14 @@ public final class LogFiles {
         .toList();
   }
 
-  /** The last entry of a snapshot, by its name. */
+  /** Returns the position of a snapshot's last entry, parsed from its file name. */
   public static TermIndex position(Path snapshot) {
     return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile());
   }
 
   /**
    * Finishes what a power cut or a full disk interrupted, in a log that {@link LogScan} found
-   * sound: cuts off a torn last entry, and writes the latest snapshot's missing checksum file.
+   * sound: truncates a torn last entry, and writes the latest snapshot's missing checksum file.
    */
   static void repairInterruptedWrites(Path group) throws IOException {
     for (SegmentFile file : segments(group)) {
@@ -91,7 +91,7 @@ public final class LogFiles {
         if (segment.tail() == LogSegmentScanner.Tail.TORN) {
           LOG.warn(
               "truncated the incomplete last entry of {}; no commit is recorded for it", file.path);
-          cut(file.path, segment.end());
+          truncate(file.path, segment.end());
         }
       }
     }
@@ -123,7 +123,10 @@ public final class LogFiles {
     return new File(snapshot + MD5FileUtil.MD5_SUFFIX);
   }
 
-  /** A full disk leaves an empty checksum file; the snapshot was complete before. */
+  /**
+   * Whether a snapshot has a non-empty checksum file. A full disk can leave an empty one beside a
+   * complete snapshot.
+   */
   private static boolean hasChecksum(Path snapshot) {
     return checksumFile(snapshot).length() > 0;
   }
@@ -153,7 +156,7 @@ public final class LogFiles {
     }
   }
 
-  private static void cut(Path file, long length) throws IOException {
+  private static void truncate(Path file, long length) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.truncate(length).force(true);
     }

@@ -17,7 +17,7 @@ import org.mesohub.cluster.RaftConfig;
 /**
  * Reads a closed log as Ratis would, without changing it, and finds what Ratis would refuse or
  * silently accept: damaged files, missing entries, a log that is shorter than the node has
- * recorded, or another one.
+ * recorded, or a log with a different history.
  */
 public final class LogScan {
   private final Path group;
@@ -37,13 +37,14 @@ public final class LogScan {
 
   /**
    * @param soleVoter whether the node has no other members now
-   * @param alone whether it could not reach other voters that the log may name
+   * @param standalone whether it could not reach other voters that the log may name
    */
-  public static LogScan of(RaftConfig config, boolean soleVoter, boolean alone) throws IOException {
+  public static LogScan of(RaftConfig config, boolean soleVoter, boolean standalone)
+      throws IOException {
     var scan = new LogScan(config.groupFolder());
     scan.readSnapshots();
     scan.readSegments(soleVoter);
-    scan.readHardState(config.nodeId(), alone);
+    scan.readHardState(config.nodeId(), standalone);
     return scan;
   }
 
@@ -106,14 +107,15 @@ public final class LogScan {
       damage.add("snapshot %s is damaged".formatted(file));
       return;
     }
-    TermIndex named = LogFiles.position(file);
+    TermIndex position = LogFiles.position(file);
     LogHistory recorded = LogHistory.parse(latest.state());
-    if (recorded.lastIndex() >= 0 && recorded.lastIndex() != named.getIndex()) {
+    if (recorded.lastIndex() >= 0 && recorded.lastIndex() != position.getIndex()) {
       damage.add("snapshot %s holds the state of index %d".formatted(file, recorded.lastIndex()));
       return;
     }
-    snapshotIndex = named.getIndex();
-    history = recorded.lastIndex() < 0 ? LogHistory.at(named.getTerm(), snapshotIndex) : recorded;
+    snapshotIndex = position.getIndex();
+    history =
+        recorded.lastIndex() < 0 ? LogHistory.at(position.getTerm(), snapshotIndex) : recorded;
   }
 
   /**
@@ -146,7 +148,7 @@ public final class LogScan {
     }
   }
 
-  private void readHardState(String nodeId, boolean alone) throws IOException {
+  private void readHardState(String nodeId, boolean standalone) throws IOException {
     if (history.lastIndex() < 0 || HardStateRecovery.isLost(group)) {
       return;
     }
@@ -162,13 +164,13 @@ public final class LogScan {
       LogEntryProto stored = parse(Files.readAllBytes(file));
       if (stored == null
           || stored.getConfigurationEntry().getPeersCount() == 0
-          || (alone && damage.isEmpty() && !isAmongEntries(stored))) {
+          || (standalone && damage.isEmpty() && !isAmongEntries(stored))) {
         damage.add("the list of voters in %s is damaged or ahead of the log".formatted(file));
         return;
       }
       voters = voters == null || stored.getIndex() >= voters.getIndex() ? stored : voters;
     }
-    if (alone && voters != null && !HardStateRecovery.voters(voters).equals(Set.of(nodeId))) {
+    if (standalone && voters != null && !HardStateRecovery.voters(voters).equals(Set.of(nodeId))) {
       damage.add(
           "the log in %s has the voters %s, but node %s is configured to run standalone"
               .formatted(group, HardStateRecovery.voters(voters), nodeId));

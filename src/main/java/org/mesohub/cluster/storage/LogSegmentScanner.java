@@ -12,23 +12,23 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  * both), zeros. Distinguishes a torn write after a power failure from corruption, which Ratis does
  * not. Pure.
  *
- * @param entries how many are whole, before the first that is not
- * @param end where they end, bytes
- * @param tail what comes then
+ * @param entries number of intact entries before the first invalid one
+ * @param end byte offset after those entries
+ * @param tail the state of the bytes after that offset
  */
 public record LogSegmentScanner(int entries, int end, Tail tail) {
-  /** What follows the last whole entry. */
+  /** The state of the bytes after the last intact entry. */
   enum Tail {
     NOTHING,
-    /** A write whose sync had not returned, so that nobody has been told of it. */
+    /** A write whose sync had not returned, so it was never acknowledged. */
     TORN,
-    /** Something that was whole once, and may have been acknowledged. */
+    /** Corruption of data that was once intact and may have been acknowledged. */
     DAMAGED
   }
 
   private static final byte[] HEADER = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1'};
 
-  /** What a disk writes whole or not at all. */
+  /** The unit that a disk writes atomically, in bytes. */
   private static final int SECTOR = 512;
 
   /** The first byte of every entry: the protobuf tag of its term. */
@@ -37,7 +37,7 @@ public record LogSegmentScanner(int entries, int end, Tail tail) {
   private static final int CRC_BYTES = 4;
   private static final int LENGTH_BYTES_MAX = 5;
 
-  /** An entry, as far as its length can be read; 0 when it cannot. */
+  /** The byte offsets of an entry; {@code end} is 0 if its length is unreadable. */
   private record Entry(int start, int dataStart, long end) {
     static Entry at(byte[] file, int start) {
       long length = 0;
@@ -45,8 +45,8 @@ public record LogSegmentScanner(int entries, int end, Tail tail) {
         length |= (file[start + i] & 0x7FL) << (7 * i);
         if (file[start + i] >= 0) {
           int dataStart = start + i + 1;
-          boolean sound = length > 0 && length <= BatchFrame.RAFT_ENTRY_BYTES_MAX;
-          return new Entry(start, dataStart, sound ? dataStart + length + CRC_BYTES : 0);
+          boolean valid = length > 0 && length <= BatchFrame.RAFT_ENTRY_BYTES_MAX;
+          return new Entry(start, dataStart, valid ? dataStart + length + CRC_BYTES : 0);
         }
       }
       return new Entry(start, start, 0);
@@ -57,7 +57,7 @@ public record LogSegmentScanner(int entries, int end, Tail tail) {
           ByteBuffer.wrap(file, dataStart, (int) end - CRC_BYTES - dataStart));
     }
 
-    boolean isWhole(byte[] file) {
+    boolean isIntact(byte[] file) {
       if (end == 0 || end > file.length) {
         return false;
       }
@@ -81,7 +81,7 @@ public record LogSegmentScanner(int entries, int end, Tail tail) {
     }
     int entries = 0;
     Entry next = Entry.at(file, HEADER.length);
-    while (next.isWhole(file)) {
+    while (next.isIntact(file)) {
       entries++;
       next = Entry.at(file, (int) next.end);
     }
@@ -91,7 +91,7 @@ public record LogSegmentScanner(int entries, int end, Tail tail) {
         next.start >= used ? Tail.NOTHING : isTorn(file, next, used) ? Tail.TORN : Tail.DAMAGED);
   }
 
-  /** The entries before a position, which is the {@link #end} of the file's whole entries. */
+  /** The entries before a position, which is the {@link #end} of the file's intact entries. */
   static List<LogEntryProto> entries(byte[] file, int end) throws InvalidProtocolBufferException {
     List<LogEntryProto> entries = new ArrayList<>();
     for (int at = HEADER.length; at < end; ) {
@@ -102,7 +102,7 @@ public record LogSegmentScanner(int entries, int end, Tail tail) {
     return entries;
   }
 
-  /** Every entry that matches its checksum, those behind a damaged part included. */
+  /** Every entry that matches its checksum, those after a damaged part included. */
   public static List<LogEntryProto> intactEntries(byte[] file) {
     List<LogEntryProto> entries = new ArrayList<>();
     int at = HEADER.length;
@@ -111,7 +111,7 @@ public record LogSegmentScanner(int entries, int end, Tail tail) {
       at++;
       if (entry.dataStart < file.length
           && file[entry.dataStart] == TERM_TAG
-          && entry.isWhole(file)) {
+          && entry.isIntact(file)) {
         try {
           entries.add(entry.parse(file));
           at = (int) entry.end;
@@ -124,8 +124,9 @@ public record LogSegmentScanner(int entries, int end, Tail tail) {
   }
 
   /**
-   * Whether the entry ends the file and lacks a sector at least: zeros were there before. One that
-   * others follow was synced before them, or with them, which is not told apart.
+   * Whether an entry is a torn write: it ends the file and is truncated or has a sector of
+   * preallocated zeros. An entry followed by others never counts as torn, since it may have been
+   * synced before them.
    */
   private static boolean isTorn(byte[] file, Entry last, int used) {
     long end = last.end == 0 ? used : last.end;
@@ -145,17 +146,20 @@ public record LogSegmentScanner(int entries, int end, Tail tail) {
     return false;
   }
 
-  /** Whether the entry is whole but for a bit of its length, which would make it seem cut short. */
+  /**
+   * Whether an entry is intact except for one flipped bit of its length, which could make it look
+   * truncated.
+   */
   private static boolean isLengthDamaged(byte[] file, int start) {
-    byte[] mended = file.clone();
+    byte[] repaired = file.clone();
     for (int bit = 0; bit < LENGTH_BYTES_MAX * Byte.SIZE; bit++) {
       int at = start + bit / Byte.SIZE;
       if (at < file.length) {
-        mended[at] ^= (byte) (1 << bit % Byte.SIZE);
-        if (Entry.at(mended, start).isWhole(mended)) {
+        repaired[at] ^= (byte) (1 << bit % Byte.SIZE);
+        if (Entry.at(repaired, start).isIntact(repaired)) {
           return true;
         }
-        mended[at] = file[at];
+        repaired[at] = file[at];
       }
     }
     return false;

@@ -20,28 +20,29 @@ public final class PeerIncarnations {
   static final String FILE = "roll";
 
   /**
-   * What is known of a node.
+   * The record of one node.
    *
-   * @param id incarnation that was met last
-   * @param life latest life that is known of; that of the incarnation, or of one before it while it
-   *     does not know its own; 0: none
+   * @param id the incarnation last seen
+   * @param generation the highest generation seen, which is a predecessor's while the incarnation
+   *     does not know its own; 0 if unknown
    */
-  public record Met(UUID id, long life) {
-    private static Met parse(String line) {
-      String[] words = line.split(" ", -1);
-      return new Met(UUID.fromString(words[1]), words.length > 2 ? Long.parseLong(words[2]) : 1);
+  public record Seen(UUID id, long generation) {
+    private static Seen parse(String line) {
+      String[] fields = line.split(" ", -1);
+      return new Seen(
+          UUID.fromString(fields[1]), fields.length > 2 ? Long.parseLong(fields[2]) : 1);
     }
   }
 
   private final Path file;
-  private final Map<String, Met> met = new TreeMap<>();
+  private final Map<String, Seen> byNode = new TreeMap<>();
 
   public PeerIncarnations(Path raftFolder) throws IOException {
     file = raftFolder.resolve(FILE);
     if (Files.exists(file)) {
       for (String line : Files.readAllLines(file)) {
         try {
-          met.put(line.substring(0, line.indexOf(' ')), Met.parse(line));
+          byNode.put(line.substring(0, line.indexOf(' ')), Seen.parse(line));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
           throw new IllegalStateException(
               "file %s is damaged: remove the folder %s, and the node rejoins as a new member"
@@ -52,48 +53,48 @@ public final class PeerIncarnations {
     }
   }
 
-  /** What is known of a node; empty when none of that id was met. */
-  public synchronized Optional<Met> met(String node) {
-    return Optional.ofNullable(met.get(node));
+  /** Returns a node's record; empty if the node was never seen. */
+  public synchronized Optional<Seen> lastSeen(String node) {
+    return Optional.ofNullable(byNode.get(node));
   }
 
-  /** Forgets all; durable when this returns. */
+  /** Durably removes all records. */
   public synchronized void clear() throws IOException {
     write(Map.of());
-    met.clear();
+    byNode.clear();
   }
 
   /**
-   * Remembers the incarnation of a node of which none, or one of an earlier life was met; durable
-   * when this returns.
+   * Durably records an incarnation if the node is unknown or the generation is higher than the
+   * recorded one.
    */
-  public synchronized void meetLater(String node, UUID incarnation, long life) throws IOException {
-    Met before = met.get(node);
-    if (before == null || life > before.life) {
-      meet(node, incarnation, life);
+  public synchronized void putIfNewer(String node, UUID incarnation, long generation)
+      throws IOException {
+    Seen before = byNode.get(node);
+    if (before == null || generation > before.generation) {
+      put(node, incarnation, generation);
     }
   }
 
-  /**
-   * Remembers an incarnation instead of any before, but no earlier life than was known of; durable
-   * when this returns.
-   */
-  public synchronized void meet(String node, UUID incarnation, long life) throws IOException {
-    Met before = met.get(node);
-    Met now = new Met(incarnation, before == null ? life : Math.max(life, before.life));
-    if (now.equals(before)) {
+  /** Durably replaces a node's incarnation; the recorded generation never decreases. */
+  public synchronized void put(String node, UUID incarnation, long generation) throws IOException {
+    Seen before = byNode.get(node);
+    Seen updated =
+        new Seen(
+            incarnation, before == null ? generation : Math.max(generation, before.generation));
+    if (updated.equals(before)) {
       return;
     }
-    var all = new TreeMap<>(met);
-    all.put(node, now);
+    var all = new TreeMap<>(byNode);
+    all.put(node, updated);
     write(all);
-    met.put(node, now);
+    byNode.put(node, updated);
   }
 
-  private void write(Map<String, Met> all) throws IOException {
+  private void write(Map<String, Seen> all) throws IOException {
     String text =
         all.entrySet().stream()
-            .map(e -> e.getKey() + " " + e.getValue().id + " " + e.getValue().life + "\n")
+            .map(e -> e.getKey() + " " + e.getValue().id + " " + e.getValue().generation + "\n")
             .collect(Collectors.joining());
     DurableFile.write(file, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }

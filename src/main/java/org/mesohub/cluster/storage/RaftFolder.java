@@ -26,7 +26,7 @@ import org.mesohub.disk.DurableFile;
  * <pre>
  * raft/identity      format, cluster, node; written once the first log exists
  * raft/lock          held while the log is open
- * raft/retired       why this log must not vote again; absent as a rule
+ * raft/retired       why this log must not vote again; normally absent
  * raft/[group id]/   Ratis: log segments, votes, snapshots
  * </pre>
  *
@@ -53,7 +53,10 @@ public final class RaftFolder implements AutoCloseable {
     this.lockChannel = lockChannel;
   }
 
-  /** Locks and checks the folder; fails with IllegalStateException when it is not ours to use. */
+  /**
+   * Locks and checks the folder; fails with IllegalStateException if it is in use, belongs to
+   * another node or holds a sole voter's damaged log.
+   */
   public static RaftFolder open(RaftConfig config, LogWitness witness, long clockMicros)
       throws IOException {
     Path folder = config.raftFolder();
@@ -62,10 +65,10 @@ public final class RaftFolder implements AutoCloseable {
     try {
       LogScan scan = LogScan.of(config);
       if (config.voters().size() == 1) {
-        refuse(problems(config, scan, witness.evidence(), witness.hasData()));
-        HardStateRecovery.mendAlone(config.groupFolder(), config.nodeId(), clockMicros);
+        requireNoProblems(problems(config, scan, witness.evidence(), witness.hasData()));
+        HardStateRecovery.repairSoleVoter(config.groupFolder(), config.nodeId(), clockMicros);
       } else {
-        refuse(ownerProblem(config).stream().toList());
+        requireNoProblems(ownerProblem(config).stream().toList());
       }
       LogFiles.repairInterruptedWrites(config.groupFolder());
       opened.committedIndex = scan.committedIndex(witness.evidence());
@@ -81,7 +84,7 @@ public final class RaftFolder implements AutoCloseable {
     return committedIndex;
   }
 
-  /** Everything that keeps a log from being trusted with the store. */
+  /** Returns every problem of ownership or damage that prevents using a log with the store. */
   public static List<String> problems(
       RaftConfig config, LogScan scan, List<LogWitness.Evidence> evidence, boolean hasData)
       throws IOException {
@@ -91,7 +94,7 @@ public final class RaftFolder implements AutoCloseable {
     return problems;
   }
 
-  /** Those of the {@link #problems} that a log from a quorum would solve. */
+  /** Returns the {@link #problems} that replacing the log from a quorum would solve. */
   public static List<String> damage(
       RaftConfig config, LogScan scan, List<LogWitness.Evidence> evidence, boolean hasData)
       throws IOException {
@@ -106,8 +109,8 @@ public final class RaftFolder implements AutoCloseable {
     return problems;
   }
 
-  /** Fails for a node that has nobody to get its log from. */
-  public static void refuse(List<String> problems) {
+  /** Throws IllegalStateException with the first problem, if any, and advice on recovery. */
+  public static void requireNoProblems(List<String> problems) {
     if (!problems.isEmpty()) {
       throw new IllegalStateException(
           problems.get(0)
@@ -129,7 +132,7 @@ public final class RaftFolder implements AutoCloseable {
     return read(config.raftFolder().resolve(RETIRED));
   }
 
-  /** Damaged bytes become replacement characters. */
+  /** Reads a UTF-8 file, replacing malformed bytes; empty if it does not exist. */
   private static Optional<String> read(Path file) throws IOException {
     return Files.exists(file)
         ? Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
@@ -154,7 +157,7 @@ public final class RaftFolder implements AutoCloseable {
     return channel;
   }
 
-  /** Why the folder is not this node's, or has lost its log; empty when it is in order. */
+  /** Why the folder is not this node's, or has lost its log; empty when neither applies. */
   private static Optional<String> ownerProblem(RaftConfig config) throws IOException {
     Path folder = config.raftFolder();
     Path group = config.groupFolder();
@@ -168,7 +171,7 @@ public final class RaftFolder implements AutoCloseable {
     Path file = folder.resolve(IDENTITY);
     Optional<String> text = read(file);
     if (text.isEmpty()) {
-      // A new folder, or a first start that was cut off before anything was acknowledged.
+      // A new folder, or a first start that was interrupted before anything was acknowledged.
       return Optional.empty();
     }
     Identity found = Identity.parse(file, text.get());
@@ -185,7 +188,7 @@ public final class RaftFolder implements AutoCloseable {
         : Optional.of("log folder %s has lost its log %s".formatted(folder, group.getFileName()));
   }
 
-  /** The owner that a folder names; empty when it names none. */
+  /** Returns the owner in a folder's identity file; empty if the file is missing or damaged. */
   public static Optional<LogBootstrap.Owner> owner(Path folder) throws IOException {
     Path file = folder.resolve(IDENTITY);
     return read(file)
@@ -193,8 +196,11 @@ public final class RaftFolder implements AutoCloseable {
         .map(found -> new LogBootstrap.Owner(found.cluster, found.node));
   }
 
-  /** Takes the log and what belongs to it away, but not the incarnation. */
-  public static void empty(Path folder, Path group) throws IOException {
+  /**
+   * Deletes the log, its identity, the peer incarnations and the retirement marker, but not this
+   * node's incarnation.
+   */
+  public static void deleteLog(Path folder, Path group) throws IOException {
     Files.deleteIfExists(folder.resolve(IDENTITY));
     Files.deleteIfExists(folder.resolve(PeerIncarnations.FILE));
     if (Files.exists(group)) {
@@ -226,7 +232,7 @@ public final class RaftFolder implements AutoCloseable {
     }
   }
 
-  /** Records whose log this is, unless that stands there already. */
+  /** Writes the identity file unless it exists. */
   public void claim(RaftConfig config) throws IOException {
     if (!Files.exists(folder.resolve(IDENTITY))) {
       writeIdentity(config);
@@ -275,8 +281,11 @@ public final class RaftFolder implements AutoCloseable {
     }
   }
 
-  /** Why a log does not start: our own refusal, when Ratis has wrapped one. */
-  public static RuntimeException notStarted(Throwable failure) {
+  /**
+   * Returns the exception for a failed start, unwrapping an IllegalStateException that Ratis has
+   * wrapped.
+   */
+  public static RuntimeException startFailure(Throwable failure) {
     for (Throwable t = failure; t != null; t = t.getCause()) {
       if (t instanceof IllegalStateException refusal && t.getCause() == null) {
         return refusal;

@@ -9,16 +9,16 @@ import org.mesohub.cluster.storage.BatchFrame.FramedList;
  * The state machine's replies to one {@code BatchFrame}, one per entry, in order. Sent between
  * nodes, never stored.
  *
- * <p>Layout, big endian: format version (1 byte), number of answers (4), then per answer its length
+ * <p>Layout, big endian: format version (1 byte), number of results (4), then per result its length
  * (4) and bytes.
  */
-public record ReplyFrame(List<byte[]> answers) {
+public record ReplyFrame(List<byte[]> results) {
   static final int FORMAT = 1;
 
   public ByteBuffer encode() {
-    ByteBuffer out = ByteBuffer.allocate(1 + Integer.BYTES + FramedList.encodedBytes(answers));
-    out.put((byte) FORMAT).putInt(answers.size());
-    FramedList.put(answers, out);
+    ByteBuffer out = ByteBuffer.allocate(1 + Integer.BYTES + FramedList.encodedBytes(results));
+    out.put((byte) FORMAT).putInt(results.size());
+    FramedList.put(results, out);
     return out.flip();
   }
 

@@ -29,7 +29,7 @@ public record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
   private static final int HEADER_BYTES = 4 + 4 + 8 + 8 + 4;
   private static final int TRAILER_BYTES = 4;
 
-  /** Writes the file so that it is either whole and durable or absent. */
+  /** Writes a snapshot atomically and durably. */
   public static void write(Path file, long opIndex, long timeMicros, List<ByteBuffer> state)
       throws IOException {
     int length = Math.toIntExact(state.stream().mapToLong(ByteBuffer::remaining).sum());
@@ -43,8 +43,8 @@ public record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
 
   /** Fails with IllegalStateException for an unknown format version or a damaged file. */
   public static SnapshotFile read(Path file) throws IOException {
-    try (var rest = new DataInputStream(Files.newInputStream(file))) {
-      byte[] header = rest.readNBytes(HEADER_BYTES);
+    try (var stream = new DataInputStream(Files.newInputStream(file))) {
+      byte[] header = stream.readNBytes(HEADER_BYTES);
       ByteBuffer in = ByteBuffer.wrap(header);
       if (in.getInt() != MAGIC) {
         throw damaged(file, "is not a Mesohub snapshot", null);
@@ -69,9 +69,9 @@ public record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
       }
       byte[] state = new byte[length];
       for (int at = 0; at < length; at += DurableFile.PIECE_BYTES) {
-        rest.readFully(state, at, Math.min(DurableFile.PIECE_BYTES, length - at));
+        stream.readFully(state, at, Math.min(DurableFile.PIECE_BYTES, length - at));
       }
-      if (rest.readInt() != crc(List.of(ByteBuffer.wrap(header), ByteBuffer.wrap(state)))) {
+      if (stream.readInt() != crc(List.of(ByteBuffer.wrap(header), ByteBuffer.wrap(state)))) {
         throw damaged(file, "does not match its checksum", null);
       }
       return new SnapshotFile(opIndex, timeMicros, state);
@@ -96,11 +96,11 @@ public record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
     return all.getInt(end) == crc(List.of(all.slice(0, end)));
   }
 
-  /** A file that is not what was written. */
+  /** Thrown for a corrupt snapshot file. */
   static final class Damaged extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
-    /** What is wrong, without the next step. */
+    /** The message without the advice on recovery. */
     final String problem;
 
     Damaged(String problem, @Nullable Throwable cause) {
@@ -109,8 +109,9 @@ public record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
     }
   }
 
-  private static IllegalStateException damaged(Path file, String how, @Nullable Throwable cause) {
-    return new Damaged("snapshot %s %s".formatted(file, how), cause);
+  private static IllegalStateException damaged(
+      Path file, String problem, @Nullable Throwable cause) {
+    return new Damaged("snapshot %s %s".formatted(file, problem), cause);
   }
 
   private static int crc(List<ByteBuffer> parts) {

@@ -13,12 +13,12 @@ import org.mesohub.grpc.Principal;
 /** Authenticates and authorizes the callers of a port. Thread-safe. */
 public interface Authenticator {
   /**
-   * The sender of these request headers. Fails as UNAUTHENTICATED or FORBIDDEN unless they have the
-   * right; null asks for none.
+   * Identifies the sender of a request. Fails as UNAUTHENTICATED or FORBIDDEN unless it has the
+   * right; a null right admits every caller.
    */
   Principal admit(MultiMap headers, @Nullable Right right);
 
-  /** The client's address, given that of its connection to the cluster. */
+  /** Resolves the client's address from the connection's remote address and the proxy headers. */
   String address(String connection, MultiMap headers);
 
   /**

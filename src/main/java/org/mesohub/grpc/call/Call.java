@@ -34,13 +34,13 @@ import org.slf4j.LoggerFactory;
 /**
  * One server-side gRPC call, confined to its context. It ends exactly once, by whichever comes
  * first: success (OK), a failure (its status), the deadline (DEADLINE_EXCEEDED) or the client's
- * disconnect (no status). It then runs its clean-up, ignores later events and drains the rest of
- * the request.
+ * disconnect (no status). It then runs its clean-up, ignores later events and drains the remainder
+ * of the request.
  */
 public final class Call {
   private static final Logger LOG = LoggerFactory.getLogger(Call.class);
 
-  /** Trailer of gRPC's own that tells clients after how many milliseconds to try again. */
+  /** The standard gRPC trailer with the delay before a retry, in milliseconds. */
   public static final String RETRY_AFTER = "grpc-retry-pushback-ms";
 
   /** Trailer of a request that is too large, for which gRPC has no status of its own. */
@@ -51,16 +51,16 @@ public final class Call {
 
   private static final long RETRY_MS_MIN = 500;
 
-  /** The flag and the length before each message. */
+  /** Size of the compression flag and length that precede each message. */
   private static final int PREFIX_BYTES = 5;
 
-  /** Deadlines further away than this are no deadlines, in milliseconds. */
+  /** Timeouts of this length or more are treated as no deadline. */
   private static final long DEADLINE_MS_MAX = 24L * 60 * 60 * 1000;
 
   /**
-   * The HTTP request whose call is being opened on this thread: gRPC requests do not tell theirs.
+   * The HTTP request whose call is being opened on this thread: a gRPC request does not expose it.
    */
-  private static final ThreadLocal<@Nullable FramedRequest> ARRIVING = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable FramedRequest> CURRENT_REQUEST = new ThreadLocal<>();
 
   private final Vertx vertx;
   private final GrpcServerRequest<Buffer, Buffer> request;
@@ -82,14 +82,14 @@ public final class Call {
   /** Whether more than a few bytes were written, which a rejection would waste. */
   private boolean begun;
 
-  /** The HTTP request below the call. */
-  private final FramedRequest bytes =
-      Objects.requireNonNull(ARRIVING.get(), "calls arrive through GrpcHandler");
+  /** The underlying HTTP request. */
+  private final FramedRequest transport =
+      Objects.requireNonNull(CURRENT_REQUEST.get(), "calls arrive through GrpcHandler");
 
-  private boolean bytesPaused;
+  private boolean transportPaused;
 
-  /** Whether a message is waited for, so that the bytes must stay paused. */
-  private boolean bytesWait;
+  /** Whether a message is still being processed, so that the transport must stay paused. */
+  private boolean pauseRequested;
 
   private boolean longErrors;
 
@@ -113,38 +113,41 @@ public final class Call {
     this.principal = principal;
     this.caller = caller;
     this.audit = audit;
-    this.account = bytes.openAccount(caller.name());
-    // Below the gRPC response, which would copy every message.
-    this.outflow = new Outflow(bytes.response(), account);
+    this.account = transport.openAccount(caller.name());
+    // Bypasses the gRPC response, which would copy every message.
+    this.outflow = new Outflow(transport.response(), account);
     this.stalls =
         new StallWatch(
             vertx,
-            bytes::stalledMillis,
-            () -> outflow.sentBytes() + bytes.response().bytesWritten(),
-            this::cut);
+            transport::stalledMillis,
+            () -> outflow.sentBytes() + transport.response().bytesWritten(),
+            this::resetStalled);
   }
 
-  /** Watches over the call from now on; it may have to end at once. */
+  /**
+   * Installs the failure handlers, acquires a call slot and starts the deadline timer. May fail the
+   * call immediately.
+   */
   void open() {
     metrics.started();
-    request.errorHandler(error -> gone());
-    request.exceptionHandler(error -> gone());
-    response.exceptionHandler(error -> gone());
+    request.errorHandler(error -> onDisconnect());
+    request.exceptionHandler(error -> onDisconnect());
+    response.exceptionHandler(error -> onDisconnect());
     request.invalidMessageHandler(
         error ->
             fail(
                 error instanceof MessageSizeOverflowException
                     ? new StatusException(GrpcStatus.RESOURCE_EXHAUSTED, Messages.TOO_LARGE)
                     : new StatusException(GrpcStatus.INVALID_ARGUMENT, Messages.UNREADABLE)));
-    bytes.onFault(this::fail);
-    Inbound.guarded(this, () -> bytes.enter(caller.name()));
+    transport.onFault(this::fail);
+    Inbound.guarded(this, () -> transport.acquireSlot(caller.name()));
     long timeoutMs = request.timeout();
     if (!done && timeoutMs > 0 && timeoutMs < DEADLINE_MS_MAX) {
       deadlineTimer = vertx.setTimer(timeoutMs, id -> fail(deadlineExceeded()));
     }
   }
 
-  /** When a timeout that has just arrived is over; Long.MAX_VALUE: there is none. */
+  /** Converts a timeout to a {@link System#nanoTime} deadline; Long.MAX_VALUE for none. */
   public static long deadlineNanos(long timeoutMillis) {
     return timeoutMillis > 0 && timeoutMillis < DEADLINE_MS_MAX
         ? System.nanoTime() + 1_000_000 * timeoutMillis
@@ -158,43 +161,47 @@ public final class Call {
             + " with the same token");
   }
 
-  /** Opens the call of a request: what the server does with it finds its bytes. */
-  public static void arriving(FramedRequest request, Handler<HttpServerRequest> server) {
-    ARRIVING.set(request);
+  /**
+   * Dispatches a request to the gRPC server, making it available to the call that the server opens.
+   */
+  public static void dispatch(FramedRequest request, Handler<HttpServerRequest> server) {
+    CURRENT_REQUEST.set(request);
     try {
       server.handle(new PauseSafeRequest(request));
     } finally {
-      ARRIVING.remove();
+      CURRENT_REQUEST.remove();
     }
   }
 
   /** Stops reading bytes of the request. */
-  void pauseBytes() {
-    if (!bytes.isEnded()) {
-      bytesPaused = true;
-      bytesWait = true;
-      bytes.pause();
+  void pauseTransport() {
+    if (!transport.isEnded()) {
+      transportPaused = true;
+      pauseRequested = true;
+      transport.pause();
     }
   }
 
-  /** Goes on reading bytes of the request, unless the messages read already stop it again. */
-  void resumeBytes() {
-    if (!bytesPaused) {
+  /** Resumes reading the request in a later task, unless a queued message pauses it again first. */
+  void resumeTransport() {
+    if (!transportPaused) {
       return;
     }
-    bytesWait = false;
+    pauseRequested = false;
     vertx
         .getOrCreateContext()
         .runOnContext(
-            turn -> {
-              if (!bytesWait && bytesPaused && !bytes.isEnded()) {
-                bytesPaused = false;
-                bytes.resume();
+            ignored -> {
+              if (!pauseRequested && transportPaused && !transport.isEnded()) {
+                transportPaused = false;
+                transport.resume();
               }
             });
   }
 
-  /** Who takes turns with others: a principal, or, where nobody has to prove who it is, a host. */
+  /**
+   * Returns the identity for fair queueing: the principal or, for an anonymous caller, the host.
+   */
   public Caller caller() {
     return caller;
   }
@@ -243,9 +250,7 @@ public final class Call {
     return response.trailers();
   }
 
-  /**
-   * Whether the client reads more slowly than is written; {@link #onDrain} tells when it caught up.
-   */
+  /** Whether the send buffer is full; {@link #onDrain} signals when it has drained. */
   public boolean isFull() {
     return outflow.isFull();
   }
@@ -260,19 +265,19 @@ public final class Call {
   }
 
   /**
-   * Takes the call back from a client that does not read: a status would only wait behind what it
-   * has not read.
+   * Resets the stream of a client that does not read; a status would only queue behind the unread
+   * data.
    */
-  private void cut(long stalledMillis) {
+  private void resetStalled(long stalledMillis) {
     LOG.info("{} cancelled: the client has not read for {} ms", method, stalledMillis);
-    gone();
-    bytes.response().reset(bytes.stalledResetCode());
-    StallWatch.letGo(bytes.connection());
+    onDisconnect();
+    transport.response().reset(transport.stalledResetCode());
+    StallWatch.letGo(transport.connection());
   }
 
-  /** Ends the call without a status: whoever called may be gone. */
+  /** Resets the stream without a status, since the client may be unreachable. */
   public void reset() {
-    if (done(GrpcStatus.CANCELLED)) {
+    if (tryFinish(GrpcStatus.CANCELLED)) {
       outflow.close();
       response.cancel();
     }
@@ -281,7 +286,7 @@ public final class Call {
   /**
    * Charges memory that the call holds until its response is sent.
    *
-   * @return false when there is no room; the call has failed then
+   * @return false if the call has ended, as it does when the send budget is exhausted
    */
   public boolean hold(SendBudget.Charge charge) {
     if (!account.tryAdd(List.of(charge), false)) {
@@ -291,8 +296,8 @@ public final class Call {
   }
 
   /**
-   * Sends messages, or fails the call when the send buffers have no room for them; without effect
-   * once the call is done. The messages are not copied, and must not change.
+   * Sends messages, or fails the call when the send budget is exhausted; without effect once the
+   * call is done. The messages are not copied, and must not change.
    */
   void write(List<Buffer> messages) {
     if (done || messages.isEmpty()) {
@@ -341,13 +346,13 @@ public final class Call {
     write(Buffer.buffer(message.toByteArray()));
   }
 
-  /** Sends the one message of a unary answer. */
+  /** Sends the one message of a unary response. */
   void end(Buffer message) {
-    // What reports a change is never rejected: the change has happened.
-    if (message.length() > SendBudget.EXEMPT_BYTES && !LeaderMethod.changes(bytes.path())) {
+    // The response to a write is never rejected, since the change is already committed.
+    if (message.length() > SendBudget.EXEMPT_BYTES && !LeaderMethod.changes(transport.path())) {
       write(message);
       end();
-    } else if (done(GrpcStatus.OK)) {
+    } else if (tryFinish(GrpcStatus.OK)) {
       outflow.end(() -> response.end(message), false, stalls);
     }
   }
@@ -358,12 +363,12 @@ public final class Call {
   }
 
   public void end() {
-    if (done(GrpcStatus.OK)) {
+    if (tryFinish(GrpcStatus.OK)) {
       if (profile != null) {
         long nanos = System.nanoTime() - startedNanos;
         trailers().set(ReadProfile.HEADER, profile.serverTiming(nanos, caller.scope().isAll()));
       }
-      outflow.end(response::end, JsonResponseHandler.isJson(bytes.response()), stalls);
+      outflow.end(response::end, JsonResponseHandler.isJson(transport.response()), stalls);
     }
   }
 
@@ -377,7 +382,7 @@ public final class Call {
       audit.refused(e);
     }
     StatusException status = status(failure);
-    if (done(status.status())) {
+    if (tryFinish(status.status())) {
       if (failure instanceof ApiException e && e.reason() == ApiException.Reason.OVERLOADED) {
         response.trailers().set(RETRY_AFTER, Long.toString(retryAfterMillis()));
       }
@@ -391,17 +396,22 @@ public final class Call {
     }
   }
 
-  /** Sends INVALID messages as long as the client takes, for calls whose errors quote a file. */
+  /**
+   * Allows INVALID messages up to the client's header limit, for calls whose errors quote a file.
+   */
   public void allowLongErrors() {
     longErrors = true;
   }
 
-  /** Vert.x triples every blank and cuts nothing, so a long message goes in as a trailer. */
+  /**
+   * Sets a long message directly as a trailer, because Vert.x percent-encodes every space and never
+   * truncates.
+   */
   private StatusException fitted(GrpcStatus status, String text) {
     if (text.length() <= SHORT_MESSAGE_CHARS) {
       return new StatusException(status, text);
     }
-    response.trailers().set(RawStatus.MESSAGE, StatusMessage.encode(text, bytes));
+    response.trailers().set(RawStatus.MESSAGE, StatusMessage.encode(text, transport));
     return new StatusException(status);
   }
 
@@ -414,7 +424,7 @@ public final class Call {
     return text == null ? status.status().name() : text;
   }
 
-  /** Different for each, so that those who were turned away do not come back together. */
+  /** Returns a retry delay with jitter, so that rejected clients do not retry together. */
   public static long retryAfterMillis() {
     return ThreadLocalRandom.current().nextLong(RETRY_MS_MIN, 3 * RETRY_MS_MIN);
   }
@@ -423,22 +433,22 @@ public final class Call {
     if (failure instanceof StatusException status) {
       return status;
     }
-    Statuses.Failure told = Statuses.of(failure);
-    return new StatusException(told.status(), told.description());
+    Statuses.Failure mapped = Statuses.of(failure);
+    return new StatusException(mapped.status(), mapped.description());
   }
 
-  /** Fails as the request being wrong. */
+  /** Fails the call as INVALID. */
   public void refuse(String message) {
     fail(new ApiException(ApiException.Reason.INVALID, message));
   }
 
-  private void gone() {
-    done(GrpcStatus.CANCELLED);
+  private void onDisconnect() {
+    tryFinish(GrpcStatus.CANCELLED);
     outflow.close();
   }
 
-  /** Whether this call of the method is the one that ends the call. */
-  private boolean done(GrpcStatus status) {
+  /** Marks the call as ended and releases its resources; returns false if it had already ended. */
+  private boolean tryFinish(GrpcStatus status) {
     if (done) {
       return false;
     }
@@ -451,9 +461,9 @@ public final class Call {
     metrics.ended(method, status, System.nanoTime() - startedNanos);
     request.messageHandler(null);
     request.endHandler(null);
-    bytes.leave();
+    transport.release();
     request.resume();
-    resumeBytes();
+    resumeTransport();
     cleanups.run();
     return true;
   }

@@ -21,7 +21,7 @@ import org.mesohub.proto.v1.ScrubRequest;
 
 /**
  * The audit records of one call: its refusal, or the outcome of a call that deletes, curates or
- * administers. A change may complete after its client has gone, which adds a second record.
+ * administers. A change may complete after its client has disconnected, which adds a second record.
  */
 public final class CallAudit {
   private static final int ITEMS_MAX = 100;
@@ -52,7 +52,7 @@ public final class CallAudit {
 
   void requested(Object message) {
     request = message;
-    // Without start it only polls the progress.
+    // A scrub request without start only polls the progress.
     audited &= !(message instanceof ScrubRequest scrub) || scrub.getStart();
   }
 

@@ -37,39 +37,38 @@ public final class ConnectionTracker {
   private static final String IDLE_HANDLER = "idle";
 
   private final PortLimits limits;
-  private final Map<HttpConnection, Watch> open = new ConcurrentHashMap<>();
-  private final Shares places;
+  private final Map<HttpConnection, ConnectionState> open = new ConcurrentHashMap<>();
+  private final Shares slots;
   private final AtomicInteger refused = new AtomicInteger();
 
-  /** What is known of one connection. */
-  private static final class Watch {
-    /** Null when it is not known, as in tests. */
+  private static final class ConnectionState {
+    /** The Netty context; null if unavailable, as in tests. */
     private final @Nullable ChannelHandlerContext context;
 
-    /** Null with HTTP/1. */
+    /** The HTTP/2 streams; null for HTTP/1. */
     private final @Nullable OpenStreams streams;
 
-    /** What is due at the end of the answer with HTTP/1, by which there is one at a time. */
-    private final Queue<Runnable> due = new ConcurrentLinkedQueue<>();
+    /** The actions to run when the current HTTP/1 response ends. */
+    private final Queue<Runnable> onResponseEnd = new ConcurrentLinkedQueue<>();
 
-    private volatile long quietSinceNanos = System.nanoTime();
+    private volatile long idleSinceNanos = System.nanoTime();
     private volatile boolean waiting = true;
     private volatile boolean first = true;
 
-    Watch(HttpConnection connection) {
+    ConnectionState(HttpConnection connection) {
       this.context =
           connection instanceof HttpServerConnection known ? known.channelHandlerContext() : null;
       this.streams = context == null ? null : OpenStreams.of(context);
     }
 
-    void answered() {
-      for (Runnable next = due.poll(); next != null; next = due.poll()) {
+    void responseEnded() {
+      for (Runnable next = onResponseEnd.poll(); next != null; next = onResponseEnd.poll()) {
         next.run();
       }
     }
 
-    /** Whether the client has not taken yet what was written. */
-    boolean isUnread() {
+    /** Whether written bytes are still queued for the client. */
+    boolean hasUnsentBytes() {
       Channel channel = context == null ? null : context.channel();
       return channel != null
           && channel.bytesBeforeUnwritable() < channel.config().getWriteBufferHighWaterMark();
@@ -78,40 +77,40 @@ public final class ConnectionTracker {
 
   public ConnectionTracker(PortLimits limits) {
     this.limits = limits;
-    this.places = new Shares(limits.connectionsMax());
+    this.slots = new Shares(limits.connectionsMax());
   }
 
   public long size() {
-    return places.taken();
+    return slots.taken();
   }
 
-  /** A connection that has told its protocol. */
+  /** Registers a connection whose protocol is known, or closes it if its host is over quota. */
   public void opened(HttpConnection connection) {
     SocketAddress from = connection.remoteAddress();
     String host = from == null ? "" : String.valueOf(from.hostAddress());
-    if (!places.tryTake(host, 1)) {
+    if (!slots.tryTake(host, 1)) {
       refused.incrementAndGet();
       connection.close();
       return;
     }
-    var watch = new Watch(connection);
-    open.put(connection, watch);
+    var state = new ConnectionState(connection);
+    open.put(connection, state);
     connection.closeHandler(
         closed -> {
           if (open.remove(connection) != null) {
-            places.give(host, 1);
-            watch.answered();
+            slots.give(host, 1);
+            state.responseEnded();
           }
         });
-    if (watch.context != null) {
-      ChannelPipeline pipeline = watch.context.pipeline();
+    if (state.context != null) {
+      ChannelPipeline pipeline = state.context.pipeline();
       allowIdle(pipeline);
-      // Calls that waited for the same moment are answered by one write to the socket.
+      // Responses that complete together share one write to the socket.
       pipeline.addFirst(new FlushBatcher());
     }
   }
 
-  /** Replaces the short time-out of connections that are nobody yet. */
+  /** Replaces the short first-request timeout with the regular idle timeout. */
   private void allowIdle(ChannelPipeline pipeline) {
     if (pipeline.get(IDLE_HANDLER) != null) {
       pipeline.replace(
@@ -121,40 +120,40 @@ public final class ConnectionTracker {
     }
   }
 
-  /** A request whose headers are whole, and whose body is wanted at once. */
+  /** Registers a request whose headers are complete, and sends {@code 100 Continue} if expected. */
   public void requested(HttpServerRequest request) {
-    answerExpectation(request);
+    sendContinue(request);
     arrived(request);
   }
 
-  /** A request whose headers are whole; its handler calls {@link #answerExpectation}. */
+  /** Registers a request whose headers are complete; its handler calls {@link #sendContinue}. */
   public void arrived(HttpServerRequest request) {
-    Watch watch = open.get(request.connection());
-    if (request.version() == HttpVersion.HTTP_1_0 && watch != null && watch.context != null) {
-      TruncationGuard.install(watch.context);
+    ConnectionState state = open.get(request.connection());
+    if (request.version() == HttpVersion.HTTP_1_0 && state != null && state.context != null) {
+      TruncationGuard.install(state.context);
     }
-    if (watch == null || (!watch.waiting && request.version() == HttpVersion.HTTP_2)) {
+    if (state == null || (!state.waiting && request.version() == HttpVersion.HTTP_2)) {
       return;
     }
-    watch.first = false;
-    watch.waiting = false;
+    state.first = false;
+    state.waiting = false;
     if (request.version() != HttpVersion.HTTP_2) {
       request
           .response()
           .endHandler(
               ended -> {
-                watch.quietSinceNanos = System.nanoTime();
-                watch.waiting = true;
-                watch.answered();
+                state.idleSinceNanos = System.nanoTime();
+                state.waiting = true;
+                state.responseEnded();
               });
     }
   }
 
   /**
    * Sends {@code 100 Continue} if the client awaits it. The header is removed, so that a leader to
-   * which the request is relayed does not answer it again.
+   * which the request is proxied does not send it again.
    */
-  public static void answerExpectation(HttpServerRequest request) {
+  public static void sendContinue(HttpServerRequest request) {
     if (request.version() != HttpVersion.HTTP_1_0
         && "100-continue".equalsIgnoreCase(request.getHeader("expect"))) {
       request.headers().remove("expect");
@@ -163,46 +162,47 @@ public final class ConnectionTracker {
   }
 
   /**
-   * Does something when a request is over: with HTTP/2 the client has taken the answer then, or
-   * given it up. On the request's event loop.
+   * Runs an action when a request ends; with HTTP/2, once the response is delivered or cancelled.
+   * Call it on the request's event loop.
    */
   public void whenOver(HttpServerRequest request, Runnable action) {
-    Watch watch = open.get(request.connection());
-    if (watch != null && watch.streams != null) {
-      watch.streams.whenClosed(request, action);
-    } else if (watch == null || request.response().ended()) {
+    ConnectionState state = open.get(request.connection());
+    if (state != null && state.streams != null) {
+      state.streams.whenClosed(request, action);
+    } else if (state == null || request.response().ended()) {
       action.run();
     } else {
-      watch.due.add(action);
+      state.onResponseEnd.add(action);
     }
   }
 
-  /** Closes what took too long, and tells of connections that were refused. */
+  /** Closes timed-out connections and streams, and logs the number of refused connections. */
   public void sweep() {
-    int turnedAway = refused.getAndSet(0);
-    if (turnedAway > 0) {
+    int rejected = refused.getAndSet(0);
+    if (rejected > 0) {
       LOG.warn(
           "{} connections refused: {} are open; the limit is {}, lower for a single host",
-          turnedAway,
+          rejected,
           size(),
           limits.connectionsMax());
     }
     long now = System.nanoTime();
-    open.forEach((connection, watch) -> look(connection, watch, now));
+    open.forEach((connection, state) -> checkTimeouts(connection, state, now));
   }
 
-  private void look(HttpConnection connection, Watch watch, long nowNanos) {
-    long quietMillis = (nowNanos - watch.quietSinceNanos) / 1_000_000;
-    long allowed = watch.first ? limits.firstRequestMillis() : limits.nextRequestMillis();
-    if (watch.waiting
-        && quietMillis > (watch.isUnread() ? Math.max(allowed, limits.stalledMillis()) : allowed)) {
-      LOG.debug("connection closed: no request in {} ms", quietMillis);
+  private void checkTimeouts(HttpConnection connection, ConnectionState state, long nowNanos) {
+    long idleMillis = (nowNanos - state.idleSinceNanos) / 1_000_000;
+    long allowed = state.first ? limits.firstRequestMillis() : limits.nextRequestMillis();
+    if (state.waiting
+        && idleMillis
+            > (state.hasUnsentBytes() ? Math.max(allowed, limits.stalledMillis()) : allowed)) {
+      LOG.debug("connection closed: no request in {} ms", idleMillis);
       connection.close();
       StallWatch.letGo(connection);
     }
-    OpenStreams streams = watch.streams;
-    if (streams != null && watch.context != null && !streams.isEmpty()) {
-      watch.context.executor().execute(() -> streams.cut(limits.stalledMillis()));
+    OpenStreams streams = state.streams;
+    if (streams != null && state.context != null && !streams.isEmpty()) {
+      state.context.executor().execute(() -> streams.resetStalled(limits.stalledMillis()));
     }
   }
 }

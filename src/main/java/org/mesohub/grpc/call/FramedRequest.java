@@ -22,21 +22,21 @@ import org.mesohub.heap.HeapPool;
  * which the layers above do not.
  */
 public final class FramedRequest extends HttpServerRequestWrapper {
-  static final String ENDED_INSIDE =
+  static final String TRUNCATED =
       "the request ended in the middle of a message; nothing was stored, send the complete"
           + " request";
 
-  static final String TOO_MUCH =
+  static final String BUFFER_LIMIT =
       "the buffer limit for partial messages is reached, for this client or for the node; nothing"
           + " was stored, send smaller messages or fewer at once, and try again";
 
-  private final GrpcDeframer cutter = new GrpcDeframer(Messages.MESSAGE_BYTES_MAX);
+  private final GrpcDeframer deframer = new GrpcDeframer(Messages.MESSAGE_BYTES_MAX);
   private final PortGuard guard;
   private Consumer<RuntimeException> onFault = fault -> {};
   private @Nullable RuntimeException fault;
-  private long counted;
+  private long chargedBytes;
 
-  /** Whose request it is, while it has a place among the calls in progress. */
+  /** The caller's name while the request holds a call slot; otherwise null. */
   private @Nullable String caller;
 
   public FramedRequest(HttpServerRequest request, PortGuard guard) {
@@ -44,7 +44,7 @@ public final class FramedRequest extends HttpServerRequestWrapper {
     this.guard = guard;
   }
 
-  /** How long the client may leave the answer unread as things are now. */
+  /** Returns how long the client may leave the response unread at the current load. */
   long stalledMillis() {
     return guard.stalledMillis();
   }
@@ -59,13 +59,16 @@ public final class FramedRequest extends HttpServerRequestWrapper {
     return guard.sendBudget().open(name, String.valueOf(path()), connection());
   }
 
-  /** Takes a place among the calls in progress. Fails as OVERLOADED without any. */
-  void enter(String name) {
+  /** Acquires a call slot. Fails as OVERLOADED if none is available. */
+  void acquireSlot(String name) {
     guard.enter(name);
     caller = name;
   }
 
-  /** Who hears that the bytes are no whole messages, or too many. */
+  /**
+   * Sets the handler for a truncated message or an exceeded buffer limit, including one that has
+   * already occurred.
+   */
   void onFault(Consumer<RuntimeException> handler) {
     onFault = handler;
     if (fault != null) {
@@ -74,10 +77,10 @@ public final class FramedRequest extends HttpServerRequestWrapper {
   }
 
   /**
-   * Gives the place back as soon as the client has taken the answer, and lets go of what has begun;
-   * what still comes is read away.
+   * Discards the partial message and all further input, and releases the call slot once the
+   * response is delivered.
    */
-  void leave() {
+  void release() {
     drop();
     if (caller != null) {
       guard.leave(caller, this);
@@ -86,19 +89,19 @@ public final class FramedRequest extends HttpServerRequestWrapper {
   }
 
   private void drop() {
-    cutter.close();
-    count();
+    deframer.close();
+    updateCharge();
   }
 
   @Override
   public HttpServerRequest handler(@Nullable Handler<Buffer> handler) {
-    return super.handler(handler == null ? null : bytes -> take(bytes, handler));
+    return super.handler(handler == null ? null : bytes -> onBytes(bytes, handler));
   }
 
-  private void take(Buffer bytes, Handler<Buffer> handler) {
-    cutter.feed(bytes, handler::handle);
-    if (!count()) {
-      fail(new ApiException(ApiException.Reason.OVERLOADED, TOO_MUCH));
+  private void onBytes(Buffer bytes, Handler<Buffer> handler) {
+    deframer.feed(bytes, handler::handle);
+    if (!updateCharge()) {
+      fail(new ApiException(ApiException.Reason.OVERLOADED, BUFFER_LIMIT));
     }
   }
 
@@ -108,8 +111,8 @@ public final class FramedRequest extends HttpServerRequestWrapper {
         handler == null
             ? null
             : end -> {
-              if (cutter.held() > 0) {
-                fail(new StatusException(GrpcStatus.INVALID_ARGUMENT, ENDED_INSIDE));
+              if (deframer.bufferedBytes() > 0) {
+                fail(new StatusException(GrpcStatus.INVALID_ARGUMENT, TRUNCATED));
               }
               handler.handle(null);
             });
@@ -132,19 +135,22 @@ public final class FramedRequest extends HttpServerRequestWrapper {
     onFault.accept(failure);
   }
 
-  /** Counts what is held now; false when that is more than there is room for. */
-  private boolean count() {
-    long more = cutter.room() - counted;
-    if (more == 0 || caller == null) {
+  /**
+   * Charges the deframer's current buffer to the caller; returns false if the quota or the heap is
+   * exhausted.
+   */
+  private boolean updateCharge() {
+    long delta = deframer.capacity() - chargedBytes;
+    if (delta == 0 || caller == null) {
       return true;
     }
-    if (more < 0) {
-      guard.unfinished().give(caller, -more);
-    } else if ((cutter.room() > 2 * HeapPool.SMALL_BYTES && !HeapPool.PROCESS.makeRoom(more))
-        || !guard.unfinished().tryTake(caller, more)) {
+    if (delta < 0) {
+      guard.unfinished().give(caller, -delta);
+    } else if ((deframer.capacity() > 2 * HeapPool.SMALL_BYTES && !HeapPool.PROCESS.makeRoom(delta))
+        || !guard.unfinished().tryTake(caller, delta)) {
       return false;
     }
-    counted += more;
+    chargedBytes += delta;
     return true;
   }
 }

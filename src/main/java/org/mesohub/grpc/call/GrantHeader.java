@@ -19,7 +19,7 @@ import org.mesohub.grpc.Principal;
  *
  * <p>Release 0.1 ignores items that it does not know. So during a rolling upgrade an old leader
  * refuses a scoped caller instead of giving it all networks. A second header would not do, because
- * an old follower would pass on a client's forgery of it.
+ * an old follower would forward a client's forgery of it.
  */
 final class GrantHeader {
   private GrantHeader() {}

@@ -19,7 +19,7 @@ import org.mesohub.grpc.wire.Messages;
 /** Reads the messages of requests. */
 public final class Inbound {
 
-  /** Names how messages are compressed that are marked as such. */
+  /** The header that names the compression of messages. */
   public static final String ENCODING_HEADER = "grpc-encoding";
 
   /** Stands for the encoding of a request that names none; then no message may be compressed. */
@@ -28,18 +28,18 @@ public final class Inbound {
   private Inbound() {}
 
   /**
-   * Feeds messages to a sink in order, one at a time: while a future of the sink is open the stream
-   * is paused, and futures that are complete already cost nothing. At the end of the stream {@code
-   * finish} takes over.
+   * Feeds messages to a sink in order, one at a time: while a future of the sink is pending the
+   * stream is paused, and futures that are complete already cost nothing. At the end of the stream
+   * {@code finish} runs.
    */
   public static void feed(Call call, Function<MessageBytes, Future<Void>> sink, Runnable finish) {
     call.request()
         .messageHandler(
             message -> {
               try {
-                Future<Void> taken = sink.apply(bytes(message));
-                if (!taken.succeeded()) {
-                  await(call, taken);
+                Future<Void> consumed = sink.apply(bytes(message));
+                if (!consumed.succeeded()) {
+                  await(call, consumed);
                 }
               } catch (RuntimeException e) {
                 call.fail(e);
@@ -49,24 +49,23 @@ public final class Inbound {
   }
 
   /**
-   * Stops reading until the sink is ready. The messages' queue alone would go on reading sixteen
-   * messages ahead, tens of megabytes of a put; so the bytes below it are stopped, too, and go on
-   * only when no message waits any more.
+   * Pauses the request until the sink is ready. The message queue alone would read sixteen messages
+   * ahead, tens of megabytes for a put, so the transport is paused too until the queue is empty.
    */
-  private static void await(Call call, Future<Void> taken) {
+  private static void await(Call call, Future<Void> consumed) {
     call.request().pause();
-    call.pauseBytes();
-    taken.onComplete(
+    call.pauseTransport();
+    consumed.onComplete(
         done -> {
-          call.resumeBytes();
+          call.resumeTransport();
           call.request().resume();
         },
         call::fail);
   }
 
   /**
-   * Takes the one message of a unary request; fewer or more fail the call. It is taken when the
-   * request has ended: only then is it known to be the only one, and whole.
+   * Reads the single message of a unary request; any other number fails the call. It is delivered
+   * at the end of the request, when it is known to be complete and the only one.
    */
   static void one(Call call, java.util.function.Consumer<byte[]> consumer) {
     var only = new AtomicReference<@Nullable GrpcMessage>();
@@ -89,7 +88,7 @@ public final class Inbound {
             });
   }
 
-  /** Runs an action; what it throws fails the call. */
+  /** Runs an action; an exception fails the call. */
   public static void guarded(Call call, Runnable action) {
     try {
       action.run();
@@ -98,7 +97,7 @@ public final class Inbound {
     }
   }
 
-  /** Completes with what the supplier throws, too. */
+  /** Calls a supplier, and converts an exception into a failed future. */
   public static <T> Future<T> attempt(Supplier<Future<T>> action) {
     try {
       return action.get();
@@ -122,7 +121,7 @@ public final class Inbound {
     };
   }
 
-  /** The limit holds for what comes out, or a few bytes could claim all memory. */
+  /** Decompresses a message. The size limit applies to the output, against decompression bombs. */
   private static byte[] gunzip(byte[] compressed) {
     try (var in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
       byte[] bytes = in.readNBytes(Messages.MESSAGE_BYTES_MAX + 1);

@@ -22,29 +22,29 @@ import org.slf4j.LoggerFactory;
 public final class KeepAlive {
   private static final Logger LOG = LoggerFactory.getLogger(KeepAlive.class);
 
-  /** Pause between two pings of a connection, in milliseconds. */
+  /** Interval between the pings of a connection. */
   private static final long PING_MS = 250;
 
-  /** A connection that receives nothing for so long after a ping is closed, in milliseconds. */
-  public static final long SILENCE_MS = 3_000;
+  /** Default time without input after a ping before a connection is closed. */
+  public static final long TIMEOUT_MS = 3_000;
 
   private final Vertx vertx;
   private final ToLongFunction<HttpConnection> timeoutMillis;
   private final Set<HttpConnection> watched = ConcurrentHashMap.newKeySet();
 
   public KeepAlive(Vertx vertx) {
-    this(vertx, connection -> SILENCE_MS);
+    this(vertx, connection -> TIMEOUT_MS);
   }
 
   /**
-   * @param timeoutMillis how long a connection may be silent; evaluated again while it is
+   * @param timeoutMillis how long a connection may be silent; re-evaluated at every check
    */
   public KeepAlive(Vertx vertx, ToLongFunction<HttpConnection> timeoutMillis) {
     this.vertx = vertx;
     this.timeoutMillis = timeoutMillis;
   }
 
-  /** Watches a connection until it closes; one that is watched already stays so. */
+  /** Monitors a connection until it closes; idempotent. */
   public void watch(HttpConnection connection) {
     if (!watched.add(connection)) {
       return;
@@ -58,14 +58,14 @@ public final class KeepAlive {
             PING_MS,
             id -> {
               if (watch.isSilent()) {
-                // One that had ended before it was watched tells nobody.
+                // The close handler never fires for a connection that was already closed.
                 vertx.cancelTimer(id);
                 watched.remove(connection);
                 connection.close();
               }
             });
     connection.exceptionHandler(
-        broken -> LOG.debug("connection to {} failed", connection.remoteAddress(), broken));
+        failure -> LOG.debug("connection to {} failed", connection.remoteAddress(), failure));
     connection.closeHandler(
         closed -> {
           vertx.cancelTimer(timer);
@@ -73,12 +73,12 @@ public final class KeepAlive {
         });
   }
 
-  /** A moment in which this node itself stood still counts for no silence of the other. */
+  /** Measures a connection's silence. Pauses of this process are not counted in full. */
   private final class Watch extends ChannelInboundHandlerAdapter {
     private final HttpConnection connection;
     private final AtomicBoolean received = new AtomicBoolean();
-    private volatile boolean asked;
-    private long lookedNanos = System.nanoTime();
+    private volatile boolean pingPending;
+    private long lastCheckNanos = System.nanoTime();
     private long silentNanos;
 
     Watch(HttpConnection connection) {
@@ -91,28 +91,31 @@ public final class KeepAlive {
       context.fireChannelRead(bytes);
     }
 
-    /** To be called every {@link #PING_MS}. */
+    /**
+     * Sends a ping if none is pending, and returns whether the connection has timed out. Call it
+     * every {@link #PING_MS}.
+     */
     boolean isSilent() {
       long now = System.nanoTime();
-      silentNanos += Math.min(now - lookedNanos, 2 * PING_MS * 1_000_000);
-      lookedNanos = now;
+      silentNanos += Math.min(now - lastCheckNanos, 2 * PING_MS * 1_000_000);
+      lastCheckNanos = now;
       if (received.getAndSet(false)) {
         silentNanos = 0;
       }
-      if (!asked) {
-        asked = true;
+      if (!pingPending) {
+        pingPending = true;
         silentNanos = 0;
-        connection.ping(Buffer.buffer(new byte[Long.BYTES])).onSuccess(pong -> asked = false);
+        connection.ping(Buffer.buffer(new byte[Long.BYTES])).onSuccess(pong -> pingPending = false);
         return false;
       }
-      long patienceMillis = timeoutMillis.applyAsLong(connection);
-      if (silentNanos <= patienceMillis * 1_000_000) {
+      long allowedMillis = timeoutMillis.applyAsLong(connection);
+      if (silentNanos <= allowedMillis * 1_000_000) {
         return false;
       }
       LOG.info(
           "connection to {} closed: no keepalive response for {} ms",
           connection.remoteAddress(),
-          patienceMillis);
+          allowedMillis);
       return true;
     }
   }

@@ -6,67 +6,67 @@ import java.util.function.LongSupplier;
 /**
  * Sheds load by event-loop lag and expected queueing delay. One instance per event loop.
  *
- * <p>When calls arrive faster than the loop handles them, its iterations (turns) grow long, each
- * call waits for several, and work finishes after its deadline. A call that is accepted late in a
- * long iteration and cannot finish in time is better rejected at once. One pause or burst causes
- * two long iterations, its own and the one that handles the backlog, so only a third in a row
- * counts as overload.
+ * <p>When calls arrive faster than the loop handles them, its iterations grow long, each call waits
+ * for several, and work finishes after its deadline. A call that is accepted late in a long
+ * iteration and cannot finish in time is better rejected at once. One pause or burst causes two
+ * long iterations, its own and the one that handles the backlog, so only a third in a row counts as
+ * overload.
  */
 public final class LoadShedder {
   /**
-   * Turns for which a call must have time: it waits for one, is taken in the next and answered
-   * after others, and these may be longer.
+   * Iterations that must fit in a call's timeout: it waits for one, is read in the next and
+   * completes after several more, which may be longer.
    */
-  private static final int TURNS = 10;
+  private static final int ITERATIONS_PER_CALL = 10;
 
   /**
-   * Calls that were let in and have not come to where they wait for a place are not counted there:
-   * with many of them a wait is longer than it seems by as much, in nanoseconds.
+   * Allowance for calls that are accepted but not yet queued for a slot, which the estimated wait
+   * omits.
    */
-  private static final long ON_THE_WAY_NANOS = 200_000_000;
+  private static final long UNQUEUED_MARGIN_NANOS = 200_000_000;
 
-  /** Share of its time that a call may always wait for a place. */
-  private static final int WAITING_PART = 8;
+  /** A call may always wait for a slot for its timeout divided by this number. */
+  private static final int WAIT_DIVISOR = 8;
 
   private final LongSupplier nanoTime;
-  private final Executor afterTurn;
-  private boolean inTurn;
+  private final Executor eventLoop;
+  private boolean inIteration;
   private long beganNanos;
   private long endedNanos;
   private long lastNanos;
   private long earlierNanos;
 
   /**
-   * @param afterTurn runs something on the event loop, after all that it has to run already
+   * @param eventLoop runs a task on the event loop, after the tasks already queued
    */
-  public LoadShedder(LongSupplier nanoTime, Executor afterTurn) {
+  public LoadShedder(LongSupplier nanoTime, Executor eventLoop) {
     this.nanoTime = nanoTime;
-    this.afterTurn = afterTurn;
+    this.eventLoop = eventLoop;
   }
 
   /**
-   * Whether a call that is being taken now, with so much time left, would be answered too late.
+   * Whether a call that arrives now would miss its deadline.
    *
-   * @param waitNanos how long it would wait for a place to be worked on
+   * @param waitNanos its estimated wait for a slot
    */
   public boolean isTooLong(long nanosLeft, long waitNanos) {
     long now = nanoTime.getAsLong();
-    if (!inTurn) {
-      inTurn = true;
+    if (!inIteration) {
+      inIteration = true;
       beganNanos = now;
-      if (now - endedNanos > lastNanos) { // it had caught up
+      if (now - endedNanos > lastNanos) { // the loop has caught up
         lastNanos = 0;
         earlierNanos = 0;
       }
-      afterTurn.execute(() -> afterTurn.execute(this::end));
+      eventLoop.execute(() -> eventLoop.execute(this::endIteration));
     }
-    long turn = Math.min(Math.min(lastNanos, earlierNanos), now - beganNanos);
-    return turn > nanosLeft / TURNS
-        || waitNanos > Math.max(nanosLeft / WAITING_PART, nanosLeft / 2 - ON_THE_WAY_NANOS);
+    long iterationNanos = Math.min(Math.min(lastNanos, earlierNanos), now - beganNanos);
+    return iterationNanos > nanosLeft / ITERATIONS_PER_CALL
+        || waitNanos > Math.max(nanosLeft / WAIT_DIVISOR, nanosLeft / 2 - UNQUEUED_MARGIN_NANOS);
   }
 
-  private void end() {
-    inTurn = false;
+  private void endIteration() {
+    inIteration = false;
     earlierNanos = lastNanos;
     endedNanos = nanoTime.getAsLong();
     lastNanos = endedNanos - beganNanos;

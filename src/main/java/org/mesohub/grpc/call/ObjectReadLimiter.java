@@ -11,29 +11,29 @@ import org.mesohub.api.Caller;
  * Limits concurrent downloads of local and remote objects, with fair queueing by caller. Each
  * download holds a few blocks in memory, however slowly it is read.
  *
- * @param places one for each object
+ * @param slots one slot per download, in a queue for each hop count
  */
-public record ObjectReadLimiter(RelayTurns places) {
+public record ObjectReadLimiter(RelayTurns slots) {
   /**
-   * Opens an object when it is the caller's turn, and closes it when the call ends.
+   * Opens an object once the caller has a slot, and closes it when the call ends.
    *
-   * @param clusters how many others the call came through
-   * @param failed told why there is nothing to read; ends the call
+   * @param hops number of clusters that forwarded the call
+   * @param failed receives any failure, and must end the call
    */
   public <T> void open(
       Call call,
-      int clusters,
+      int hops,
       Supplier<Future<T>> open,
       Consumer<T> close,
       Consumer<T> opened,
       Consumer<Throwable> failed) {
-    Turns turns = places.of(clusters);
+    Turns queue = slots.of(hops);
     Caller caller = call.caller();
-    turns
+    queue
         .enter(caller, () -> !call.isDone())
         .onSuccess(
             entered -> {
-              call.cleanup(() -> turns.leave(caller));
+              call.cleanup(() -> queue.leave(caller));
               if (!call.isDone()) {
                 Inbound.attempt(open)
                     .onComplete(

@@ -25,27 +25,27 @@ final class OpenStreams extends Http2ConnectionAdapter {
   private final Http2Connection.PropertyKey key;
   private final AtomicInteger count = new AtomicInteger();
 
-  /** What is due when a stream closes. */
-  private static final class Due {
+  /** A stream's close actions, and the time when its response was first seen to have ended. */
+  private static final class StreamState {
     private final HttpServerRequest request;
     private final List<Runnable> actions = new ArrayList<>();
-    private boolean ready;
-    private long readyNanos;
+    private boolean responseEnded;
+    private long endedNanos;
 
-    Due(HttpServerRequest request) {
+    StreamState(HttpServerRequest request) {
       this.request = request;
     }
 
-    boolean isLate(long nowNanos, long allowedMillis) {
-      if (!ready && request.response().ended()) {
-        ready = true;
-        readyNanos = nowNanos;
+    boolean isStalled(long nowNanos, long allowedMillis) {
+      if (!responseEnded && request.response().ended()) {
+        responseEnded = true;
+        endedNanos = nowNanos;
       }
-      return ready && nowNanos - readyNanos > allowedMillis * 1_000_000;
+      return responseEnded && nowNanos - endedNanos > allowedMillis * 1_000_000;
     }
   }
 
-  /** Those of a connection; null with HTTP/1. */
+  /** Starts tracking a connection's streams; returns null for HTTP/1. */
   static @Nullable OpenStreams of(ChannelHandlerContext context) {
     Http2ConnectionHandler http2 = context.pipeline().get(Http2ConnectionHandler.class);
     return http2 == null ? null : new OpenStreams(http2, context);
@@ -62,51 +62,53 @@ final class OpenStreams extends Http2ConnectionAdapter {
     return count.get() == 0;
   }
 
-  /** Does something when the stream of a request closes, at once if it has. */
+  /** Runs an action when a request's stream closes, or immediately if it is closed. */
   void whenClosed(HttpServerRequest request, Runnable action) {
     Http2Stream stream = handler.connection().stream(request.streamId());
     if (stream == null || stream.state() == Http2Stream.State.CLOSED) {
       action.run();
       return;
     }
-    Due due = stream.getProperty(key);
-    if (due == null) {
-      due = new Due(request);
-      stream.setProperty(key, due);
+    StreamState state = stream.getProperty(key);
+    if (state == null) {
+      state = new StreamState(request);
+      stream.setProperty(key, state);
       count.incrementAndGet();
     }
-    due.actions.add(action);
+    state.actions.add(action);
   }
 
   @Override
   public void onStreamClosed(Http2Stream stream) {
-    Due due = stream.removeProperty(key);
-    if (due != null) {
+    StreamState state = stream.removeProperty(key);
+    if (state != null) {
       count.decrementAndGet();
-      due.actions.forEach(Runnable::run);
+      state.actions.forEach(Runnable::run);
     }
   }
 
-  /** Cuts streams whose answers have been ready for longer than is allowed. */
+  /**
+   * Resets the streams that are still open longer than the allowed time after their response ended.
+   */
   @SuppressWarnings("FutureReturnValueIgnored")
-  void cut(long allowedMillis) {
+  void resetStalled(long allowedMillis) {
     long now = System.nanoTime();
-    List<Http2Stream> late = new ArrayList<>();
+    List<Http2Stream> stalled = new ArrayList<>();
     try {
       handler
           .connection()
           .forEachActiveStream(
               stream -> {
-                Due due = stream.getProperty(key);
-                if (due != null && due.isLate(now, allowedMillis)) {
-                  late.add(stream);
+                StreamState state = stream.getProperty(key);
+                if (state != null && state.isStalled(now, allowedMillis)) {
+                  stalled.add(stream);
                 }
                 return true;
               });
     } catch (Http2Exception e) {
-      throw new IllegalStateException("looking at streams changes none", e);
+      throw new IllegalStateException("cannot iterate over the HTTP/2 streams", e);
     }
-    for (Http2Stream stream : late) {
+    for (Http2Stream stream : stalled) {
       handler.resetStream(context, stream.id(), Http2Error.CANCEL.code(), context.newPromise());
     }
     context.flush();

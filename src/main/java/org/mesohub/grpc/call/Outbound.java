@@ -20,12 +20,9 @@ public final class Outbound {
   private final Supplier<@Nullable MessageLite> end;
   private final Consumer<Throwable> failed;
   private boolean running;
-  private boolean again;
+  private boolean rerun;
 
-  /**
-   * Whether a batch is being made: the drain handler may fire meanwhile, and must not ask for
-   * another.
-   */
+  /** Whether a page is being produced, so that the drain handler must not request another. */
   private boolean pending;
 
   private Outbound(
@@ -40,10 +37,9 @@ public final class Outbound {
   }
 
   /**
-   * Writes an answer that is messages already, and ends the call. It is closed when the call is
-   * done, however it ends.
+   * Writes encoded pages and ends the call. The pages are closed however the call ends.
    *
-   * @param failed told when the answer fails; ends the call
+   * @param failed receives a failure of the pages, and must end the call
    */
   public static void pump(Call call, Pages pages, Consumer<Throwable> failed) {
     call.cleanup(pages::close);
@@ -51,9 +47,9 @@ public final class Outbound {
   }
 
   /**
-   * Writes messages made on demand; null ends.
+   * Writes messages on demand until the supplier returns null.
    *
-   * @param end the last message, made then; null for none
+   * @param end supplies the final message, or null for none
    */
   public static void pump(
       Call call, Supplier<@Nullable Buffer> messages, Supplier<@Nullable MessageLite> end) {
@@ -66,15 +62,15 @@ public final class Outbound {
     new Outbound(call, pages, end, call::fail).run();
   }
 
-  /** Writes messages that may take a while; null ends. */
+  /** Writes asynchronously produced messages until the supplier yields null. */
   public static void pumpLater(Call call, Supplier<Future<@Nullable Buffer>> messages) {
     pumpLater(call, messages, () -> null);
   }
 
   /**
-   * The same with a last message.
+   * Writes asynchronously produced messages until null, and then a final message.
    *
-   * @param end made when all others have been written; null for none
+   * @param end called after all other messages are written; may return null
    */
   public static void pumpLater(
       Call call, Supplier<Future<@Nullable Buffer>> messages, Supplier<@Nullable MessageLite> end) {
@@ -89,15 +85,18 @@ public final class Outbound {
         .run();
   }
 
-  /** One turn after another without recursion, whether futures complete at once or later. */
+  /**
+   * Runs the write loop as a trampoline, so that futures that are already complete cause no
+   * recursion.
+   */
   private void run() {
-    again = true;
+    rerun = true;
     if (running || pending) {
       return;
     }
     running = true;
-    while (again && !call.isDone()) {
-      again = false;
+    while (rerun && !call.isDone()) {
+      rerun = false;
       if (call.isFull()) {
         call.onDrain(this::run);
       } else {

@@ -17,15 +17,15 @@ import org.mesohub.http.StallWatch;
  * consumer sets its handlers, resumes the request and receives the body from its first byte.
  */
 public final class PeekedRequest extends HttpServerRequestWrapper {
-  /** Most bytes that are looked at; a read that says more is one of thousands of stations. */
+  /** Most bytes that are inspected; only a read of thousands of stations is longer. */
   public static final int BYTES_MAX = 64 * 1024;
 
   private final PortGuard guard;
-  private final List<Buffer> held = new ArrayList<>();
+  private final List<Buffer> buffered = new ArrayList<>();
   private @Nullable Handler<Buffer> handler;
   private @Nullable Handler<Void> endHandler;
-  private boolean given;
-  private boolean waiting;
+  private boolean replayed;
+  private boolean peeking;
   private long timer;
 
   public PeekedRequest(HttpServerRequest request, PortGuard guard) {
@@ -34,19 +34,19 @@ public final class PeekedRequest extends HttpServerRequestWrapper {
   }
 
   /**
-   * Gives the bytes of the whole request to a decision, none when they are more than is looked at.
-   * A request that breaks before is decided by nobody, and one that takes too long is cut. Until
-   * then it has a place among the calls in progress; fails as OVERLOADED without any.
+   * Passes the complete request body to a callback, or an empty buffer if it exceeds {@link
+   * #BYTES_MAX}. The callback does not run if the request fails, or times out and is reset. Holds a
+   * call slot meanwhile; fails as OVERLOADED if none is available.
    */
   public void peek(Consumer<Buffer> decision) {
     guard.enter(ProxyHeaders.host(this));
-    waiting = true;
-    timer = context().owner().setTimer(guard.limits().nextRequestMillis(), late -> cut());
-    super.exceptionHandler(gone -> waited());
+    peeking = true;
+    timer = context().owner().setTimer(guard.limits().nextRequestMillis(), id -> resetOnTimeout());
+    super.exceptionHandler(ignored -> endPeek());
     Buffer first = Buffer.buffer();
     super.handler(
         bytes -> {
-          held.add(bytes);
+          buffered.add(bytes);
           first.appendBuffer(bytes);
           if (first.length() > BYTES_MAX) {
             super.pause();
@@ -56,28 +56,28 @@ public final class PeekedRequest extends HttpServerRequestWrapper {
     super.endHandler(end -> decide(decision, first));
   }
 
-  /** Gives on other bytes in place of those that were looked at. */
+  /** Replaces the buffered bytes that will be replayed. */
   public void replace(Buffer bytes) {
-    held.clear();
-    held.add(bytes);
+    buffered.clear();
+    buffered.add(bytes);
   }
 
-  private void cut() {
-    waited();
+  private void resetOnTimeout() {
+    endPeek();
     response().reset();
     StallWatch.letGo(connection());
   }
 
-  private void waited() {
-    if (waiting) {
-      waiting = false;
+  private void endPeek() {
+    if (peeking) {
+      peeking = false;
       context().owner().cancelTimer(timer);
       guard.calls().give(ProxyHeaders.host(this), 1);
     }
   }
 
   private void decide(Consumer<Buffer> decision, Buffer first) {
-    waited();
+    endPeek();
     if (!super.isEnded()) {
       super.handler(null);
       super.endHandler(null);
@@ -103,10 +103,10 @@ public final class PeekedRequest extends HttpServerRequestWrapper {
     return this;
   }
 
-  /** Whether everything has been given on. */
+  /** Whether the request has ended and its buffered bytes have been replayed. */
   @Override
   public boolean isEnded() {
-    return given && super.isEnded();
+    return replayed && super.isEnded();
   }
 
   @Override
@@ -116,24 +116,24 @@ public final class PeekedRequest extends HttpServerRequestWrapper {
 
   @Override
   public HttpServerRequest resume() {
-    give();
+    replay();
     return super.isEnded() ? this : super.resume();
   }
 
   @Override
   public HttpServerRequest fetch(long amount) {
-    give();
+    replay();
     return super.isEnded() ? this : super.fetch(amount);
   }
 
-  private void give() {
+  private void replay() {
     Handler<Buffer> to = handler;
-    if (given || to == null) {
+    if (replayed || to == null) {
       return;
     }
-    given = true;
-    held.forEach(to::handle);
-    held.clear();
+    replayed = true;
+    buffered.forEach(to::handle);
+    buffered.clear();
     Handler<Void> end = endHandler;
     if (super.isEnded() && end != null) {
       end.handle(null);

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Only flushes are delayed, so the held bytes count towards the channel's back-pressure.
  */
 final class PrefaceGate extends ChannelDuplexHandler {
-  /** For a client that waits for the server first, and for a refused upgrade. */
+  /** Longest hold, for a client that waits for the server first, and for a refused upgrade. */
   private static final long WAIT_MAX_MS = 2_000;
 
   private boolean holding;

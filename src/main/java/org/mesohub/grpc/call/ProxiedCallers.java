@@ -27,7 +27,7 @@ public record ProxiedCallers(Authenticator local) implements Authenticator {
     String rights = headers.get(ProxyHeaders.RIGHTS);
     if (rights == null
         || !headers.contains(ProxyHeaders.PRINCIPAL)
-        || !headers.contains(ProxyHeaders.RELAYED)) {
+        || !headers.contains(ProxyHeaders.PROXIED_BY)) {
       throw new ApiException(
           ApiException.Reason.UNAUTHENTICATED,
           "this port is internal to the cluster: use the public port");

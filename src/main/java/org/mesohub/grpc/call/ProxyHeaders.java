@@ -21,39 +21,40 @@ public final class ProxyHeaders {
   /** Name of the caller, percent-encoded. */
   public static final String PRINCIPAL = "mesohub-principal";
 
-  /** What the caller may do; see {@link GrantHeader}. */
+  /** The caller's rights and scope; see {@link GrantHeader}. */
   public static final String RIGHTS = "mesohub-rights";
 
-  /** Id of the node that relayed the call; such a call is never relayed again. */
-  public static final String RELAYED = "mesohub-relayed";
+  /** Id of the node that proxied the call; a call is proxied at most once. */
+  public static final String PROXIED_BY = "mesohub-relayed";
 
   /** Host of the caller. */
   public static final String HOST = Web.CALLER_HOST;
 
-  /** Name of the cluster whose certificate a connection to the public port has shown. */
+  /** Name of the cluster whose certificate a connection to the public port has presented. */
   public static final String CERTIFIED = "mesohub-certified";
 
-  /** {@code true}: the client wants to be told the leader's address rather than be relayed. */
+  /** With the value {@code true}, requests the leader's address instead of proxying. */
   public static final String REDIRECT = "mesohub-redirect";
 
-  /** Its other value: the client wants to ask other clusters itself. */
+  /** The value of {@link #REDIRECT} with which a client chooses to query other clusters itself. */
   public static final String PEERS = "peers";
 
   /** Trailer with the leader's public address. */
   public static final String LEADER = "mesohub-leader";
 
-  /** Trailer of a node that leads no more and has done nothing about the call. */
+  /** Trailer of a node that is not the leader and has not processed the call. */
   public static final String MOVED = "mesohub-moved";
 
-  /** What belongs to one connection, or is not for the leader to see. */
-  private static final Set<String> OWN =
+  /** Headers that are specific to one hop, or must not reach the leader. */
+  private static final Set<String> NOT_FORWARDED =
       Set.of("authorization", "host", "connection", "content-length", GrpcTimeout.HEADER);
 
-  private static final List<String> INTERNAL = List.of(PRINCIPAL, RIGHTS, RELAYED, HOST, CERTIFIED);
+  private static final List<String> INTERNAL =
+      List.of(PRINCIPAL, RIGHTS, PROXIED_BY, HOST, CERTIFIED);
 
   private ProxyHeaders() {}
 
-  /** The header that only nodes may send among these; null when there is none. */
+  /** Returns the name of a cluster-internal header among the given ones; null if there is none. */
   public static @Nullable String forged(MultiMap headers) {
     for (String name : INTERNAL) {
       if (headers.contains(name)) {
@@ -63,35 +64,31 @@ public final class ProxyHeaders {
     return null;
   }
 
-  /**
-   * Says who calls.
-   *
-   * @param request as it came to this node
-   */
+  /** Sets the headers that identify the caller of a request that this node received. */
   public static void set(
       MultiMap headers, Principal principal, String nodeId, HttpServerRequest request) {
     set(headers, principal, nodeId, host(request));
   }
 
-  /** Names a caller at a host. */
+  /** Sets the headers that identify a caller at a host. */
   public static void set(MultiMap headers, Principal principal, String nodeId, String host) {
     headers.set(PRINCIPAL, URLEncoder.encode(principal.name(), StandardCharsets.UTF_8));
     headers.set(RIGHTS, GrantHeader.write(principal));
-    headers.set(RELAYED, nodeId);
+    headers.set(PROXIED_BY, nodeId);
     headers.set(HOST, host);
   }
 
-  /** Hands on what a request says, but for what is its own connection's, or not for others. */
-  public static void pass(MultiMap from, MultiMap to) {
+  /** Copies a request's headers, except pseudo-headers and those in {@link #NOT_FORWARDED}. */
+  public static void copyForwardable(MultiMap from, MultiMap to) {
     from.forEach(
         (name, value) -> {
-          if (!OWN.contains(name.toLowerCase(Locale.ROOT)) && !name.startsWith(":")) {
+          if (!NOT_FORWARDED.contains(name.toLowerCase(Locale.ROOT)) && !name.startsWith(":")) {
             to.add(name, value);
           }
         });
   }
 
-  /** Who calls, as far as callers take turns. */
+  /** Returns the identity for fair queueing: the principal's name or, if anonymous, the host. */
   public static String caller(HttpServerRequest request, Principal principal) {
     return principal.isAnonymous() ? host(request) : principal.name();
   }

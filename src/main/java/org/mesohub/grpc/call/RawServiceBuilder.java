@@ -37,15 +37,15 @@ public final class RawServiceBuilder {
   private static final Set<String> ENCODINGS = Set.of("identity", "gzip", Inbound.ENCODING_UNNAMED);
 
   private final Vertx vertx;
-  private final Authenticator admission;
+  private final Authenticator authenticator;
   private final GrpcMetrics metrics;
   private final ServiceName name;
   private final ServiceBuilder builder;
 
   public RawServiceBuilder(
-      Vertx vertx, Authenticator admission, GrpcMetrics metrics, ServiceDescriptor descriptor) {
+      Vertx vertx, Authenticator authenticator, GrpcMetrics metrics, ServiceDescriptor descriptor) {
     this.vertx = vertx;
-    this.admission = admission;
+    this.authenticator = authenticator;
     this.metrics = metrics;
     this.name = ServiceName.create(descriptor.getFullName());
     this.builder = Service.service(name, descriptor);
@@ -55,7 +55,7 @@ public final class RawServiceBuilder {
     return builder.build();
   }
 
-  /** One message in, one out. A null right lets everybody in. */
+  /** Adds a unary method. A null right admits every caller. */
   public <T> RawServiceBuilder unary(
       String method,
       @Nullable Right right,
@@ -65,10 +65,11 @@ public final class RawServiceBuilder {
         method,
         right,
         parser,
-        (call, ask) -> handler.apply(call.principal(), ask).onComplete(call::end, call::fail));
+        (call, request) ->
+            handler.apply(call.principal(), request).onComplete(call::end, call::fail));
   }
 
-  /** One message in; the handler writes and ends the call. */
+  /** Adds a method with one request message; the handler writes the response and ends the call. */
   public <T> RawServiceBuilder serverStream(
       String method, @Nullable Right right, Parser<T> parser, BiConsumer<Call, T> handler) {
     return stream(
@@ -84,7 +85,7 @@ public final class RawServiceBuilder {
                 }));
   }
 
-  /** The handler reads the request's messages and ends the call. */
+  /** Adds a streaming method; the handler reads the request messages and ends the call. */
   public RawServiceBuilder stream(String method, @Nullable Right right, Consumer<Call> handler) {
     ServiceMethod<Buffer, Buffer> bound =
         ServiceMethod.server(
@@ -101,13 +102,13 @@ public final class RawServiceBuilder {
     Principal principal = Principal.STRANGER;
     SocketAddress from = request.connection().remoteAddress();
     String address =
-        admission.address(
+        authenticator.address(
             from == null ? "" : String.valueOf(from.hostAddress()), request.headers());
     Caller caller = new Caller(address, Call.deadlineNanos(request.timeout()));
     RuntimeException refusal = null;
     try {
-      principal = admission.admit(request.headers(), right);
-      caller = admission.enter(principal, address, caller.deadlineNanos());
+      principal = authenticator.admit(request.headers(), right);
+      caller = authenticator.enter(principal, address, caller.deadlineNanos());
     } catch (RuntimeException e) {
       refusal = e;
     }
@@ -120,10 +121,10 @@ public final class RawServiceBuilder {
     String fullName = name.fullyQualifiedName() + "/" + method;
     var audit =
         new CallAudit(
-            admission.refusals(),
+            authenticator.refusals(),
             fullName,
             right,
-            refusal == null ? principal.name() : admission.claimedName(request.headers()),
+            refusal == null ? principal.name() : authenticator.claimedName(request.headers()),
             address);
     if (refusal instanceof ApiException refused) {
       audit.refused(refused);

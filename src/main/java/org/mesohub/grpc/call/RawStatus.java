@@ -18,21 +18,21 @@ public final class RawStatus {
 
   private RawStatus() {}
 
-  /** Ends a call with the status of a failure and reads the rest of the request away. */
+  /** Ends a call with the status of a failure, and drains the request. */
   public static void end(HttpServerRequest request, Throwable failure) {
-    Statuses.Failure told = Statuses.of(failure);
-    boolean again =
+    Statuses.Failure mapped = Statuses.of(failure);
+    boolean retryable =
         failure instanceof ApiException e && e.reason() == ApiException.Reason.OVERLOADED;
     end(
         request,
-        told.status(),
-        told.description(),
-        again ? Map.of(Call.RETRY_AFTER, Long.toString(Call.retryAfterMillis())) : Map.of());
+        mapped.status(),
+        mapped.description(),
+        retryable ? Map.of(Call.RETRY_AFTER, Long.toString(Call.retryAfterMillis())) : Map.of());
   }
 
   /**
-   * Ends a call with a status, in the trailers when the answer has begun, and reads the rest of the
-   * request away. Without effect on a call that has ended.
+   * Ends a call with a status, in the trailers when the response has begun, and drains the request.
+   * Without effect on a call that has ended.
    */
   public static void end(
       HttpServerRequest request, GrpcStatus status, String message, Map<String, String> trailers) {
@@ -58,8 +58,8 @@ public final class RawStatus {
   }
 
   /**
-   * Asks an HTTP/1 client to close its connection if it is refused while it awaits {@code 100
-   * Continue}: its next request would be taken for the body.
+   * Instructs an HTTP/1 client to close its connection if it is refused while it awaits {@code 100
+   * Continue}: its next request would be mistaken for the body.
    */
   public static void closeIfBodyWithheld(HttpServerRequest request) {
     if (request.version() != HttpVersion.HTTP_2 && request.headers().contains("expect")) {
@@ -67,17 +67,17 @@ public final class RawStatus {
     }
   }
 
-  /** Reads away what still comes. */
+  /** Reads and discards the remaining request body. */
   public static void drain(HttpServerRequest request) {
     if (!request.isEnded()) {
       request.handler(bytes -> {});
       request.endHandler(end -> {});
-      request.exceptionHandler(gone -> {});
+      request.exceptionHandler(ignored -> {});
       request.resume();
     }
   }
 
-  /** Percent-encoding as gRPC wants it: printable ASCII but % stays. */
+  /** Percent-encodes a status message; see {@link StatusMessage}. */
   public static String encoded(String text) {
     return StatusMessage.encode(text, StatusMessage.BYTES_MAX);
   }

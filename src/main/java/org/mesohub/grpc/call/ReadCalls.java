@@ -13,14 +13,14 @@ import org.mesohub.proto.v1.Scope;
 
 /** Applies a call's read options: its scope, its deadline and {@code cache-control: no-cache}. */
 public final class ReadCalls {
-  /** Metadata by which a client wants its answer made anew, as in HTTP. */
+  /** The request header with which a client bypasses the result cache, as in HTTP. */
   static final String CACHE_CONTROL = "cache-control";
 
   static final String NO_CACHE = "no-cache";
 
   private ReadCalls() {}
 
-  /** Whom a call may ask beyond this cluster. */
+  /** Returns a call's read context: its federation scope, deadline and cancellation. */
   public static Reach reach(Call call, Scope scope) {
     return new Reach(
         switch (scope) {
@@ -34,9 +34,9 @@ public final class ReadCalls {
         call::cleanup);
   }
 
-  /** The answer of a read: from the cache, unless the client asks for another one. */
-  public static Pages of(Call call, ResultCache results, PreparedRead read, Form.Kind form) {
-    return bypassesCache(call) ? results.alone(read, form) : results.open(read, form);
+  /** Opens the response of a read through the result cache, unless the client bypasses it. */
+  public static Pages of(Call call, ResultCache results, PreparedRead read, Form.Kind encoding) {
+    return bypassesCache(call) ? results.alone(read, encoding) : results.open(read, encoding);
   }
 
   public static boolean bypassesCache(Call call) {

@@ -4,7 +4,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.vertx.core.Vertx;
 import org.mesohub.grpc.GrpcMetrics;
 
-/** What the services of one port share. */
+/** The dependencies that the services of one port share. */
 public record ServiceContext(Vertx vertx, Authenticator authenticator, GrpcMetrics metrics) {
   public RawServiceBuilder service(ServiceDescriptor descriptor) {
     return new RawServiceBuilder(vertx, authenticator, metrics, descriptor);

@@ -14,10 +14,10 @@ public final class StatusMessage {
   /** Longest encoded message, in bytes: 8 KiB of UTF-8, however many of them need escaping. */
   public static final int BYTES_MAX = 24 << 10;
 
-  /** The limit of common gRPC clients, assumed of one that announces none. */
+  /** The limit of common gRPC clients, assumed for a client that announces none. */
   private static final long DEFAULT_HEADER_BYTES = 8 << 10;
 
-  /** Left for the other fields, each of which counts 32 bytes more than its name and value. */
+  /** Reserved for the other fields, each of which counts 32 bytes more than its name and value. */
   private static final int OTHER_FIELD_BYTES = 512;
 
   private static final String ELLIPSIS = "%E2%80%A6";
@@ -25,12 +25,12 @@ public final class StatusMessage {
 
   private StatusMessage() {}
 
-  /** The header value of a text, for the client of a request. */
+  /** Encodes a text to fit the header limit of a request's client. */
   static String encode(String text, HttpServerRequest request) {
     return encode(text, limit(request));
   }
 
-  /** A header value received from the leader, for the client of a request. */
+  /** Truncates an encoded message from the leader to fit the header limit of a request's client. */
   public static String refit(String encoded, HttpServerRequest request) {
     int limit = limit(request);
     return encoded.length() <= limit ? encoded : encode(StatusText.decoded(encoded), limit);
@@ -39,7 +39,7 @@ public final class StatusMessage {
   /** Percent-encodes a text. One that is too long ends with an ellipsis after a whole character. */
   static String encode(String text, int bytesMax) {
     var out = new StringBuilder();
-    int cut = 0;
+    int truncateAt = 0;
     for (int at = 0; at < text.length(); ) {
       int character = text.codePointAt(at);
       boolean first = at == 0;
@@ -50,10 +50,10 @@ public final class StatusMessage {
         ESCAPES.formatHex(out, Character.toString(character).getBytes(StandardCharsets.UTF_8));
       }
       if (out.length() > bytesMax) {
-        return out.substring(0, cut) + ELLIPSIS;
+        return out.substring(0, truncateAt) + ELLIPSIS;
       }
       if (out.length() + ELLIPSIS.length() <= bytesMax) {
-        cut = out.length();
+        truncateAt = out.length();
       }
     }
     return out.toString();

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Declines {@code Upgrade: h2c} for uploads, which are then served over HTTP/1.1 (RFC 9110, section
  * 7.8). {@code curl --http2} and Java's client offer it by default. Vert.x would switch before the
- * body has arrived, so that curl never sends the rest, and would read the body without
+ * body has arrived, so that curl never sends the remainder, and would read the body without
  * back-pressure. Other upgrades get a {@link PrefaceGate}.
  *
  * <p>Vert.x has no hook before the upgrade, so this relies on its private fields and on the name of
@@ -101,7 +101,7 @@ public final class UpgradeFilter extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Vert.x upgrades only the first request of a connection. */
+  /** Filters a connection's first request, the only one that Vert.x upgrades. */
   private static final class FirstRequest extends ChannelInboundHandlerAdapter {
     private final Predicate<String> declined;
 

@@ -24,13 +24,13 @@ import org.mesohub.query.Selection;
  * routing header to prevent loops, and its clusters prove no more than their bearer token does.
  */
 public final class LegacyAccessPolicy {
-  /** Longest wait for the same question of another user, milliseconds. */
-  private static final long SAME_MS = 3_000;
+  /** Longest wait for an identical query that is in flight to a legacy peer. */
+  private static final long DUPLICATE_WAIT_MS = 3_000;
 
-  /** After a wait in vain, as questions do come back, nobody waits for so long. */
-  private static final long VAIN_NANOS = TimeUnit.MINUTES.toNanos(1);
+  /** Time without further waits after one has timed out, which shows that queries do loop back. */
+  private static final long COOLDOWN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  private volatile long vainNanos = System.nanoTime() - VAIN_NANOS;
+  private volatile long lastTimeoutNanos = System.nanoTime() - COOLDOWN_NANOS;
 
   private final @Nullable FederationApi federation;
 
@@ -42,65 +42,69 @@ public final class LegacyAccessPolicy {
   }
 
   /**
-   * Networks that are kept from who calls.
+   * Returns the networks that sharing policies hide from a caller.
    *
-   * @param said name that is believed where nobody has to prove one
-   * @param client whether it says that it is an end user
+   * @param claimedName the sender's claimed name, trusted only if no tokens are configured
+   * @param client whether the sender claims to be an end user
    */
-  public SortedSet<String> closed(Principal caller, String said, boolean client) {
-    FederationApi others = federation;
-    String proved = caller.authenticatedName();
-    return others == null
+  public SortedSet<String> hiddenNetworks(Principal caller, String claimedName, boolean client) {
+    FederationApi api = federation;
+    String authenticated = caller.authenticatedName();
+    return api == null
         ? Collections.emptySortedSet()
-        : others.closedTo(proved == null ? said : proved, client);
+        : api.closedTo(authenticated == null ? claimedName : authenticated, client);
   }
 
-  /** What is left of a selection without some networks; null: nothing. */
+  /** Removes hidden networks from a selection; yields null if no network remains. */
   static Future<@Nullable Selection> without(
-      SortedSet<String> closed, NodeApi node, Selection selection) {
-    if (closed.isEmpty()) {
+      SortedSet<String> hidden, NodeApi node, Selection selection) {
+    if (hidden.isEmpty()) {
       return Future.succeededFuture(selection);
     }
-    Selection named = node.canonical(selection);
-    return node.days(named.range().intersect(TimeRange.ALL))
+    Selection canonical = node.canonical(selection);
+    return node.days(canonical.range().intersect(TimeRange.ALL))
         .map(
             days -> {
-              Set<String> open = new HashSet<>();
+              Set<String> visible = new HashSet<>();
               for (Map.Entry<Day, DayEntry> day : days) {
-                open.addAll(day.getValue().networks());
+                visible.addAll(day.getValue().networks());
               }
-              open.removeAll(closed);
-              if (!named.networks().isEmpty()) {
-                open.retainAll(named.networks());
+              visible.removeAll(hidden);
+              if (!canonical.networks().isEmpty()) {
+                visible.retainAll(canonical.networks());
               }
-              return open.isEmpty()
+              return visible.isEmpty()
                   ? null
                   : new Selection(
-                      named.range(), named.stations(), open, named.bbox(), named.where());
+                      canonical.range(),
+                      canonical.stations(),
+                      visible,
+                      canonical.bbox(),
+                      canonical.where());
             });
   }
 
   /**
-   * Whether others may be asked for an end user, on the present context. What one of them is being
-   * asked may have come back from there: it would go round until somebody's time is over. Then it
-   * is not answered before this is; what another user asks for is.
+   * Decides whether an end user's query may be forwarded; completes on the current context. A query
+   * identical to one in flight to a legacy peer may be its echo, and would loop until a deadline.
+   * It therefore waits for the one in flight, which can finish first only if this query is not its
+   * echo.
    */
   Future<Boolean> mayForward(Vertx vertx, Selection selection) {
-    FederationApi others = federation;
-    Future<Void> answered =
-        others == null ? Future.succeededFuture() : others.foreignAnswered(selection);
-    if (answered.succeeded()) {
+    FederationApi api = federation;
+    Future<Void> inFlight = api == null ? Future.succeededFuture() : api.foreignAnswered(selection);
+    if (inFlight.succeeded()) {
       return Future.succeededFuture(true);
     }
-    if (System.nanoTime() - vainNanos < VAIN_NANOS) {
+    if (System.nanoTime() - lastTimeoutNanos < COOLDOWN_NANOS) {
       return Future.succeededFuture(false);
     }
-    return Future.fromCompletionStage(answered.toCompletionStage(), vertx.getOrCreateContext())
-        .timeout(SAME_MS, TimeUnit.MILLISECONDS)
-        .map(over -> true)
+    return Future.fromCompletionStage(inFlight.toCompletionStage(), vertx.getOrCreateContext())
+        .timeout(DUPLICATE_WAIT_MS, TimeUnit.MILLISECONDS)
+        .map(ignored -> true)
         .otherwise(
-            vain -> {
-              vainNanos = System.nanoTime();
+            timeout -> {
+              lastTimeoutNanos = System.nanoTime();
               return false;
             });
   }
@@ -121,7 +125,7 @@ public final class LegacyAccessPolicy {
   }
 
   /** See {@link FederationApi#foreignDays}. */
-  public Future<List<Listed<Day>>> foreignDays() {
+  public Future<List<Listed<Day>>> legacyDays() {
     return federation == null ? Future.succeededFuture(List.of()) : federation.foreignDays();
   }
 }

@@ -47,12 +47,12 @@ final class LegacyGet {
   static final int ROWS_MAX = 2_000;
 
   /**
-   * Largest text of one Response, in bytes: clients of 2018 refuse messages of 4 MiB, and the
-   * fields around take room.
+   * Largest text of one Response, in bytes: clients of 2018 refuse messages of 4 MiB, and the other
+   * fields need space.
    */
   static final int TEXT_BYTES_MAX = 4 * 1024 * 1024 - 64 * 1024;
 
-  /** First guess at the length of a row, in bytes. */
+  /** Initial estimate of the length of a row. */
   private static final int ROW_BYTES_GUESS = 200;
 
   /** Sender name that marks an end user. */
@@ -60,23 +60,24 @@ final class LegacyGet {
 
   private final NodeApi node;
   private final ResultCache results;
-  private final LegacyAccessPolicy trust;
-  private final ObjectReadLimiter turns;
+  private final LegacyAccessPolicy policy;
+  private final ObjectReadLimiter limiter;
 
-  LegacyGet(NodeApi node, ResultCache results, LegacyAccessPolicy trust, ObjectReadLimiter turns) {
-    this.trust = trust;
+  LegacyGet(
+      NodeApi node, ResultCache results, LegacyAccessPolicy policy, ObjectReadLimiter limiter) {
+    this.policy = policy;
     this.node = node;
     this.results = results;
-    this.turns = turns;
+    this.limiter = limiter;
   }
 
   void handle(Call call, Request request) {
-    GetRequest asked = request.getGetRequest();
-    QueryParams range = asked.getQueryParams();
-    if (!asked.getMetaData().getUuid().isEmpty()
+    GetRequest requested = request.getGetRequest();
+    QueryParams range = requested.getQueryParams();
+    if (!requested.getMetaData().getUuid().isEmpty()
         && range.getFromUtc().isEmpty()
         && range.getToUtc().isEmpty()) {
-      object(call, request, asked.getMetaData().getUuid());
+      object(call, request, requested.getMetaData().getUuid());
       return;
     }
     Selection selection;
@@ -95,15 +96,15 @@ final class LegacyGet {
     }
     boolean endUser = request.getFromSender().equals(END_USER);
     LegacyAccessPolicy.without(
-            trust.closed(call.principal(), request.getFromSender(), endUser),
+            policy.hiddenNetworks(call.principal(), request.getFromSender(), endUser),
             node.calledBy(call.caller()),
             selection)
         .onComplete(
-            open -> {
-              if (open == null) {
+            visible -> {
+              if (visible == null) {
                 call.end();
               } else {
-                route(call, open, endUser, request.getOriginalSender());
+                route(call, visible, endUser, request.getOriginalSender());
               }
             },
             e -> failed(call, e));
@@ -119,16 +120,16 @@ final class LegacyGet {
 
   private void route(Call call, Selection selection, boolean endUser, String originalSender) {
     Future<Route> route =
-        !endUser || trust.isEcho(originalSender, selection)
+        !endUser || policy.isEcho(originalSender, selection)
             ? Future.succeededFuture(Route.LOCAL)
-            : trust
+            : policy
                 .mayForward(call.vertx(), selection)
-                .map(may -> may ? Route.FEDERATED : Route.SUSPECTED_LOOP);
+                .map(allowed -> allowed ? Route.FEDERATED : Route.SUSPECTED_LOOP);
     route.onSuccess(
-        chosen -> Inbound.guarded(call, () -> answer(call, selection, endUser, chosen)));
+        chosen -> Inbound.guarded(call, () -> respond(call, selection, endUser, chosen)));
   }
 
-  private void answer(Call call, Selection selection, boolean endUser, Route route) {
+  private void respond(Call call, Selection selection, boolean endUser, Route route) {
     var query = Query.builder(selection).variables(LegacySelection.VARIABLES).build();
     Caller caller = call.caller();
     NodeApi reader = node.calledBy(caller);
@@ -136,7 +137,7 @@ final class LegacyGet {
         route == Route.FEDERATED
             ? reader.reaching(new Reach(org.mesohub.routing.Scope.AUTO, caller.deadlineNanos()))
             : reader;
-    var form =
+    var encoding =
         new Form.Kind(
             endUser ? "contract json" : "contract csv",
             () -> new Responses(endUser ? new ContractJsonWriter() : new ContractCsvWriter()));
@@ -148,23 +149,24 @@ final class LegacyGet {
                     call,
                     new LegacyResponseStream(
                         call,
-                        ReadCalls.of(call, results, read, form),
+                        ReadCalls.of(call, results, read, encoding),
                         route == Route.SUSPECTED_LOOP),
                     e -> failed(call, e)),
             e -> failed(call, e));
   }
 
   /**
-   * The fragments of an object in order; no Response when there is none. Other clusters are asked
-   * for end users, as for rows; clusters are told what policies allow.
+   * Streams an object's fragments in order, or no Response if it does not exist. As with rows, only
+   * end users' requests are forwarded, and sharing policies apply to clusters.
    */
   private void object(Call call, Request request, String uuid) {
     boolean endUser = request.getFromSender().equals(END_USER);
-    if (Sharing.hides(trust.closed(call.principal(), request.getFromSender(), endUser), uuid)) {
+    if (Sharing.hides(
+        policy.hiddenNetworks(call.principal(), request.getFromSender(), endUser), uuid)) {
       call.end();
       return;
     }
-    turns.open(
+    limiter.open(
         call,
         0,
         () ->
@@ -194,7 +196,7 @@ final class LegacyGet {
   }
 
   /**
-   * What the request did wrong is told in a Response, as clients of 2018 expect; all else is a
+   * Reports an invalid request in a Response, as clients of 2018 expect, and any other failure as a
    * status.
    */
   private static void failed(Call call, Throwable failure) {
@@ -206,7 +208,7 @@ final class LegacyGet {
     }
   }
 
-  /** Responses with rows as text. */
+  /** Encodes a result as Responses that carry the rows as text. */
   private final class Responses implements Form {
     private final BatchWriter writer;
     private final ByteBuilder text = new ByteBuilder(ROWS_MAX * ROW_BYTES_GUESS);
@@ -218,9 +220,11 @@ final class LegacyGet {
 
     /** The number of rows travels in every Response, so they are counted first. */
     @Override
-    public Future<List<Buffer>> head(AnswerStream answer) {
+    public Future<List<Buffer>> head(AnswerStream result) {
       Future<Long> counted =
-          answer.peers().isEmpty() ? answer.count() : Future.succeededFuture(0L); // not known
+          result.peers().isEmpty()
+              ? result.count()
+              : Future.succeededFuture(0L); // unknown for a federated result
       return counted.map(
           rows -> {
             total = (int) Math.min(Integer.MAX_VALUE, rows);
@@ -228,17 +232,17 @@ final class LegacyGet {
           });
     }
 
-    /** For {@link LegacyResponseStream}. */
+    /** Encodes the peers' outcomes, which {@link LegacyResponseStream} removes from the stream. */
     @Override
-    public @Nullable Buffer end(AnswerStream answer) {
-      return answer.peers().isEmpty()
+    public @Nullable Buffer end(AnswerStream result) {
+      return result.peers().isEmpty()
           ? null
-          : Buffer.buffer(ResponseCodec.end(answer.peers()).toByteArray());
+          : Buffer.buffer(ResponseCodec.end(result.peers()).toByteArray());
     }
 
     @Override
-    public List<Buffer> rows(AnswerBatch answered) {
-      ObservationBatch batch = Channels.asMesowest(answered.rows());
+    public List<Buffer> rows(AnswerBatch resultBatch) {
+      ObservationBatch batch = Channels.asMesowest(resultBatch.rows());
       var responses = new ArrayList<Buffer>();
       for (int from = 0; from < batch.rows(); from += ROWS_MAX) {
         split(batch, from, Math.min(batch.rows(), from + ROWS_MAX), responses);
@@ -251,7 +255,7 @@ final class LegacyGet {
       return ROWS_MAX;
     }
 
-    /** One Response, or several when rows are long. */
+    /** Encodes rows as one Response, or as several if they exceed the size limit. */
     private void split(ObservationBatch batch, int from, int to, List<Buffer> responses) {
       text.clear();
       writer.rows(batch, from, to, text);

@@ -23,10 +23,10 @@ import org.mesohub.segment.TreeHash;
  * media type.
  */
 final class LegacyObject {
-  /** Media type number of text; 0 says nothing. */
+  /** The media type number of text; 0 means unspecified. */
   private static final int TEXT = 1;
 
-  /** Keeps the number that a client gave for what has no name here. */
+  /** The MIME type prefix that preserves a client's unrecognized media type number. */
   private static final String NUMBERED = "application/octet-stream;contract=";
 
   private static final Pattern NUMBER = Pattern.compile(".*;contract=([0-9]{1,9})");
@@ -51,17 +51,23 @@ final class LegacyObject {
         : type.contains("/") && !type.startsWith("text");
   }
 
-  /** What a client says of the medium: empty for nothing. One team declares the field as text. */
-  private static String mediaType(MetaData said) {
+  /**
+   * Returns the declared media type; empty if unspecified. One implementation declares the field as
+   * a string.
+   */
+  private static String mediaType(MetaData metaData) {
     List<ByteString> texts =
-        said.getUnknownFields().getField(MetaData.MEDIATYPE_FIELD_NUMBER).getLengthDelimitedList();
+        metaData
+            .getUnknownFields()
+            .getField(MetaData.MEDIATYPE_FIELD_NUMBER)
+            .getLengthDelimitedList();
     if (!texts.isEmpty()) {
       return texts.get(0).toStringUtf8();
     }
-    return switch (said.getMediaType()) {
+    return switch (metaData.getMediaType()) {
       case 0 -> "";
       case TEXT -> "text/plain";
-      default -> NUMBERED + said.getMediaType();
+      default -> NUMBERED + metaData.getMediaType();
     };
   }
 
@@ -72,16 +78,16 @@ final class LegacyObject {
         : mediaType.startsWith("text") ? TEXT : 0;
   }
 
-  static ObjectApi.Wanted wanted(PutRequest first, Caller caller) {
-    MetaData said = first.getMetaData();
-    if (said.getUuid().isEmpty()) {
+  static ObjectApi.Wanted uploadRequest(PutRequest first, Caller caller) {
+    MetaData metaData = first.getMetaData();
+    if (metaData.getUuid().isEmpty()) {
       throw invalid("metaData.uuid: required for binary data, which is stored under its uuid");
     }
     String time = first.getDatFragment().getTimestampUtc();
     return new ObjectApi.Wanted(
-        said.getUuid(),
+        metaData.getUuid(),
         time.isEmpty() ? ObjectApi.UNKNOWN : LegacyTime.parse("datFragment.timestamp_utc", time),
-        mediaType(said),
+        mediaType(metaData),
         "",
         ObjectApi.UNKNOWN,
         null,
@@ -106,7 +112,7 @@ final class LegacyObject {
     return (int) Math.max(1, (size + TreeHash.BLOCK_BYTES - 1) / TreeHash.BLOCK_BYTES);
   }
 
-  /** One fragment. */
+  /** Encodes one fragment of an object as a Response. */
   static Buffer fragment(ObjectApi.Item object, byte[] data) {
     return Buffer.buffer(
         Response.newBuilder()

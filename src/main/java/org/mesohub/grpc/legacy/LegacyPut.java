@@ -57,7 +57,7 @@ final class LegacyPut {
 
   static void handle(NodeApi node, Call call) {
     var put = new LegacyPut(node, call);
-    Inbound.feed(call, bytes -> put.message(bytes).recover(put::told), put::finish);
+    Inbound.feed(call, bytes -> put.message(bytes).recover(put::reportFailure), put::finish);
   }
 
   private Future<Void> message(MessageBytes bytes) {
@@ -148,7 +148,7 @@ final class LegacyPut {
   private Future<ObjectApi.Upload> begin(PutRequest first) {
     uuid = first.getMetaData().getUuid();
     return node.objects()
-        .put(LegacyObject.wanted(first, call.caller()))
+        .put(LegacyObject.uploadRequest(first, call.caller()))
         .map(
             begun -> {
               object = begun;
@@ -172,10 +172,10 @@ final class LegacyPut {
   }
 
   /**
-   * What the request did wrong is told in a Response, as clients of 2018 expect; all else is a
-   * status.
+   * Reports an invalid or conflicting request in a Response, as clients of 2018 expect, and any
+   * other failure as a status.
    */
-  private Future<Void> told(Throwable failure) {
+  private Future<Void> reportFailure(Throwable failure) {
     if (failure instanceof ApiException e
         && (e.reason() == ApiException.Reason.INVALID
             || e.reason() == ApiException.Reason.TOKEN_CONFLICT)) {
@@ -190,16 +190,16 @@ final class LegacyPut {
     if (kind == Kind.OBJECT || (kind == Kind.UNDECIDED && sawUnreadable)) {
       objectWritten
           .compose(written -> Objects.requireNonNull(object).commit(null))
-          .onComplete(stored -> call.end(LegacyObject.stored(stored)), this::told);
+          .onComplete(stored -> call.end(LegacyObject.stored(stored)), this::reportFailure);
     } else {
-      rowsWritten.compose(written -> rows().finish()).onComplete(this::stored, this::told);
+      rowsWritten.compose(written -> rows().finish()).onComplete(this::stored, this::reportFailure);
     }
   }
 
   private void stored(PutOutcome outcome) {
     call.metrics().put(outcome, false);
-    long taken = outcome.stored() + outcome.unchanged() + outcome.corrected();
-    boolean nothingTaken = outcome.rejected() > 0 && taken == 0;
+    long accepted = outcome.stored() + outcome.unchanged() + outcome.corrected();
+    boolean allRejected = outcome.rejected() > 0 && accepted == 0;
     var msg = new StringBuilder();
     msg.append(outcome.stored()).append(" stored, ");
     msg.append(outcome.unchanged()).append(" unchanged, ");
@@ -212,7 +212,7 @@ final class LegacyPut {
     }
     call.end(
         Response.newBuilder()
-            .setCode(nothingTaken ? StatusCode.Failed : StatusCode.Ok)
+            .setCode(allRejected ? StatusCode.Failed : StatusCode.Ok)
             .setMsg(msg.toString())
             .build());
   }

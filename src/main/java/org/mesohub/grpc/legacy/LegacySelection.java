@@ -25,10 +25,10 @@ final class LegacySelection {
   static final List<String> VARIABLES =
       VariableDictionary.mesowest().stream().map(VariableDictionary::label).toList();
 
-  /** A network number as the contract's rows write it, with a point. */
-  private static final Pattern POINTED = Pattern.compile("(-?[0-9]+)\\.0*");
+  /** A network number as the contract's rows write it, with a decimal point. */
+  private static final Pattern DECIMAL_ID = Pattern.compile("(-?[0-9]+)\\.0*");
 
-  /** Checked before parsing, which takes quadratic time; conditions take no longer numbers. */
+  /** Longest number in a condition; checked before parsing, which takes quadratic time. */
   private static final int NUMBER_CHARS_MAX = 64;
 
   private TimeRange range;
@@ -52,8 +52,8 @@ final class LegacySelection {
 
   private void add(Param param) {
     switch (param.column()) {
-      case "STN" -> stations = both(stations, names(param));
-      case "MNET" -> networks = both(networks, networks(param));
+      case "STN" -> stations = intersect(stations, names(param));
+      case "MNET" -> networks = intersect(networks, networks(param));
       case "TIMESTAMP" -> range = range.intersect(times(param));
       default -> where.add(condition(param));
     }
@@ -72,7 +72,7 @@ final class LegacySelection {
         List.copyOf(where));
   }
 
-  private static Set<String> both(@Nullable Set<String> before, Set<String> names) {
+  private static Set<String> intersect(@Nullable Set<String> before, Set<String> names) {
     if (before != null) {
       names.retainAll(before);
     }
@@ -86,12 +86,12 @@ final class LegacySelection {
     return new LinkedHashSet<>(param.values());
   }
 
-  /** Rows say {@code 8.0} where the network's id is {@code 8}. */
+  /** Returns a condition's network ids; legacy rows write the id {@code 8} as {@code 8.0}. */
   private static Set<String> networks(Param param) {
     var ids = new LinkedHashSet<String>();
     for (String name : names(param)) {
-      Matcher pointed = POINTED.matcher(name);
-      ids.add(pointed.matches() ? pointed.group(1) : name);
+      Matcher decimal = DECIMAL_ID.matcher(name);
+      ids.add(decimal.matches() ? decimal.group(1) : name);
     }
     return ids;
   }

@@ -30,10 +30,10 @@ public final class LegacyService {
       ServiceContext context,
       NodeApi node,
       ResultCache results,
-      LegacyAccessPolicy trust,
-      ObjectReadLimiter turns) {
+      LegacyAccessPolicy policy,
+      ObjectReadLimiter limiter) {
     var service = new LegacyService(node);
-    var days = new ContractDays(node, trust);
+    var days = new ContractDays(node, policy);
     return context
         .service(ContractProto.getDescriptor().findServiceByName("CommunicationService"))
         .stream(
@@ -42,21 +42,28 @@ public final class LegacyService {
             "getHandler",
             Right.READ,
             Request.parser(),
-            new LegacyGet(node, results, trust, turns)::handle)
-        .unary("ping", null, Request.parser(), (who, ask) -> ping())
-        .unary("updateBloomFilter", Right.READ, EmptyRequest.parser(), (who, ask) -> current())
+            new LegacyGet(node, results, policy, limiter)::handle)
+        .unary("ping", null, Request.parser(), (principal, request) -> ping())
+        .unary(
+            "updateBloomFilter",
+            Right.READ,
+            EmptyRequest.parser(),
+            (principal, request) -> updateBloomFilter())
         .unary(
             "getLeaderNode",
             Right.READ,
             ReplicationRequest.parser(),
-            (who, ask) -> service.leader(who))
+            (principal, request) -> service.leader(principal))
         .serverStream(
-            "getUniqueDateIds", Right.READ, EmptyRequest.parser(), (call, ask) -> days.handle(call))
+            "getUniqueDateIds",
+            Right.READ,
+            EmptyRequest.parser(),
+            (call, request) -> days.handle(call))
         .unary(
             "getClientStatus",
             Right.READ,
             ReplicationRequest.parser(),
-            (who, ask) -> service.self(who))
+            (principal, request) -> service.self(principal))
         .build();
   }
 
@@ -65,19 +72,19 @@ public final class LegacyService {
         Response.newBuilder().setCode(StatusCode.Ok).setMsg("pong").build());
   }
 
-  /** The filter follows every commit by itself; there is nothing to rebuild. */
-  private static Future<BoolResponse> current() {
+  /** Does nothing, since every commit already updates the filter. */
+  private static Future<BoolResponse> updateBloomFilter() {
     return Future.succeededFuture(BoolResponse.newBuilder().setResult(true).build());
   }
 
-  private Future<ReplicationRequest> leader(Principal who) {
-    return node.calledBy(who.caller())
+  private Future<ReplicationRequest> leader(Principal principal) {
+    return node.calledBy(principal.caller())
         .status()
         .map(status -> ReplicationRequest.newBuilder().setId(status.leaderNumber()).build());
   }
 
-  private Future<ClientResponse> self(Principal who) {
-    return node.calledBy(who.caller())
+  private Future<ClientResponse> self(Principal principal) {
+    return node.calledBy(principal.caller())
         .status()
         .map(
             status ->

@@ -28,7 +28,7 @@ final class LegacyTime {
     }
   }
 
-  /** {@code [from, to)}, cut to what the store can hold. */
+  /** Parses {@code [from, to)} and clamps it to the supported times. */
   static TimeRange range(String from, String to) {
     return new TimeRange(parse("from_utc", from), parse("to_utc", to)).intersect(TimeRange.ALL);
   }

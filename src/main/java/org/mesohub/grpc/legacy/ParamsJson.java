@@ -20,8 +20,8 @@ import org.mesohub.query.Condition.Op;
 
 /**
  * Reads the conditions of the 2018 contract: {@code [{"lhs":"TMPF","op":"gt","rhs":"0"}, ...]}.
- * Strict: what is not understood fails as INVALID, for ignoring a condition would give rows nobody
- * asked for.
+ * Strict: what is not understood fails as INVALID, since ignoring a condition would return rows
+ * that were not requested.
  */
 final class ParamsJson {
   /** Most conditions of one request. */
@@ -123,7 +123,7 @@ final class ParamsJson {
     return texts;
   }
 
-  /** A string; numbers are taken as they are written. */
+  /** Returns a JSON string, or a number as it is written. */
   private static String text(@org.jspecify.annotations.Nullable JsonElement element, String field) {
     if (element == null || !element.isJsonPrimitive() || element.getAsJsonPrimitive().isBoolean()) {
       throw invalid(field + ": a string is required");

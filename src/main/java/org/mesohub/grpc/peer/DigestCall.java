@@ -26,27 +26,30 @@ import org.mesohub.routing.Digest;
  * to the call's context.
  */
 final class DigestCall {
-  /** Pieces between two signs of life, while there are any. */
+  /** Most digest fragments that are sent while a heartbeat is due. */
   private static final int PIECES_MAX = 4;
 
-  /** So often all that was told is told or compared again. */
-  private static final long AGAIN_NANOS = 60_000_000_000L;
+  /** Interval at which all digests are resent (protocol 1) or verified by checksum. */
+  private static final long RESYNC_NANOS = 60_000_000_000L;
 
-  /** By protocol 1, which knows no late digests, they are told as ones not confirmed for long. */
-  private static final long LATE_MS = 60_000;
+  /** The minimum age reported for a stale digest in protocol 1, which has no flag for staleness. */
+  private static final long STALE_AGE_MS = 60_000;
 
   private final Call call;
   private final PeerScope scope;
   private final FederationApi federation;
   private final int protocol;
   private final DigestBacklog backlog;
-  private final Map<String, About> abouts = new HashMap<>();
+  private final Map<String, About> sentIdentities = new HashMap<>();
   private @Nullable Told latest;
   private long latestNanos;
-  private long againNanos = System.nanoTime();
+  private long lastResyncNanos = System.nanoTime();
 
-  /** Whether there is something newer than the last sign of life, or that one named it late. */
-  private boolean signDue;
+  /**
+   * Whether the state has changed since the last heartbeat, or that heartbeat reported an unsent
+   * digest.
+   */
+  private boolean heartbeatDue;
 
   private int pieces;
   private boolean full;
@@ -61,45 +64,45 @@ final class DigestCall {
   }
 
   /**
-   * @param protocol that is spoken with the caller
+   * @param protocol the version negotiated with the caller
    */
   static void serve(Call call, FederationApi federation, DigestsRequest request, int protocol) {
     var known = new HashMap<Subject, Integer>();
     for (KnownDigest digest : request.getKnownList()) {
       known.put(new Subject(digest.getCluster(), digest.getBeyond()), digest.getSum());
     }
-    var told = new DigestCall(call, federation, protocol, known);
+    var handler = new DigestCall(call, federation, protocol, known);
     FederationApi.Subscription subscription =
-        federation.digests(request.getCluster(), told::tell, call::fail);
+        federation.digests(request.getCluster(), handler::onUpdate, call::fail);
     call.cleanup(subscription::cancel);
   }
 
-  private void tell(Told told) {
+  private void onUpdate(Told state) {
     if (call.caller().revoked().getAsBoolean()) {
       call.fail(Caller.revocation());
       return;
     }
-    latest = told;
+    latest = state;
     latestNanos = System.nanoTime();
-    signDue = true;
-    backlog.now(digests(told));
-    if (latestNanos - againNanos >= AGAIN_NANOS) {
-      againNanos = latestNanos;
-      abouts.clear();
+    heartbeatDue = true;
+    backlog.update(digests(state));
+    if (latestNanos - lastResyncNanos >= RESYNC_NANOS) {
+      lastResyncNanos = latestNanos;
+      sentIdentities.clear();
       if (protocol == 1) {
-        backlog.forget();
+        backlog.markAllUnsent();
       } else {
-        backlog.compare();
+        backlog.scheduleVerification();
       }
     }
     write();
   }
 
-  private Map<Subject, Digest> digests(Told told) {
+  private Map<Subject, Digest> digests(Told state) {
     var digests = new LinkedHashMap<Subject, Digest>();
-    put(digests, new Subject(federation.cluster(), false), told.digest());
-    put(digests, new Subject(federation.cluster(), true), told.beyond());
-    for (Reachable other : told.reachable()) {
+    put(digests, new Subject(federation.cluster(), false), state.digest());
+    put(digests, new Subject(federation.cluster(), true), state.beyond());
+    for (Reachable other : state.reachable()) {
       put(digests, new Subject(other.cluster(), false), other.digest());
     }
     return digests;
@@ -122,15 +125,15 @@ final class DigestCall {
             });
         return;
       }
-      boolean sign = protocol == 1 || (signDue && pieces >= PIECES_MAX);
-      DigestPiece piece = sign ? null : backlog.next();
-      Told told = latest;
+      boolean heartbeatFirst = protocol == 1 || (heartbeatDue && pieces >= PIECES_MAX);
+      DigestPiece piece = heartbeatFirst ? null : backlog.next();
+      Told state = latest;
       if (piece != null) {
         pieces++;
         call.write(update().setPiece(piece).build());
-      } else if (signDue && told != null) {
+      } else if (heartbeatDue && state != null) {
         pieces = 0;
-        call.write(sign(told));
+        call.write(buildHeartbeat(state));
       } else {
         return;
       }
@@ -144,49 +147,50 @@ final class DigestCall {
         .setUptimeUs(System.nanoTime() / 1_000);
   }
 
-  private DigestUpdate sign(Told told) {
+  private DigestUpdate buildHeartbeat(Told state) {
     long since = (System.nanoTime() - latestNanos) / 1_000_000;
-    DigestUpdate.Builder sign =
+    DigestUpdate.Builder heartbeat =
         update()
-            .setVersion(told.version())
-            .setAgeMs(told.ageMillis() + since)
+            .setVersion(state.version())
+            .setAgeMs(state.ageMillis() + since)
             .setTimeUs(federation.timeMicros());
-    Copied copied = told.copied();
+    Copied copied = state.copied();
     if (copied != null) {
-      sign.setCopied(FederationCodec.write(copied));
+      heartbeat.setCopied(FederationCodec.write(copied));
     }
-    About about = news(federation.about());
+    About about = ifChanged(federation.about());
     if (about != null) {
-      sign.setAbout(FederationCodec.write(about));
+      heartbeat.setAbout(FederationCodec.write(about));
     }
     var own = new Subject(federation.cluster(), false);
     var beyond = new Subject(federation.cluster(), true);
     if (protocol == 1) {
-      Digest digest = backlog.whole(own);
+      Digest digest = backlog.pollFull(own);
       if (digest != null) {
-        sign.setDigest(FederationCodec.write(digest));
-        Digest less = told.beyond();
-        if (less != null) {
-          sign.setBeyond(FederationCodec.write(scope.digest(less)));
+        heartbeat.setDigest(FederationCodec.write(digest));
+        Digest restricted = state.beyond();
+        if (restricted != null) {
+          heartbeat.setBeyond(FederationCodec.write(scope.digest(restricted)));
         }
       }
     } else {
-      sign.setLate(told.digest() == null || backlog.isLate(own))
-          .setLessBeyond(told.beyond() != null)
-          .setBeyondLate(backlog.isLate(beyond));
+      heartbeat
+          .setLate(state.digest() == null || backlog.isStale(own))
+          .setLessBeyond(state.beyond() != null)
+          .setBeyondLate(backlog.isStale(beyond));
     }
-    signDue = backlog.isLate(own) || backlog.isLate(beyond);
-    for (Reachable other : told.reachable()) {
-      sign.addReachable(reachable(other, since));
-      signDue |= backlog.isLate(new Subject(other.cluster(), false));
+    heartbeatDue = backlog.isStale(own) || backlog.isStale(beyond);
+    for (Reachable other : state.reachable()) {
+      heartbeat.addReachable(reachable(other, since));
+      heartbeatDue |= backlog.isStale(new Subject(other.cluster(), false));
     }
-    return sign.build();
+    return heartbeat.build();
   }
 
   private org.mesohub.proto.v1.Reachable reachable(Reachable other, long sinceMillis) {
     var subject = new Subject(other.cluster(), false);
     Digest digest = other.digest();
-    boolean late = digest == null || digest.version() < other.version();
+    boolean stale = digest == null || digest.version() < other.version();
     long age = other.ageMillis() < 0 ? -1 : other.ageMillis() + sinceMillis;
     var reachable =
         org.mesohub.proto.v1.Reachable.newBuilder()
@@ -194,24 +198,24 @@ final class DigestCall {
             .setHops(other.hops())
             .setVersion(other.version());
     if (protocol == 1) {
-      Digest news = backlog.whole(subject);
-      if (news != null) {
-        reachable.setDigest(FederationCodec.write(news));
+      Digest changed = backlog.pollFull(subject);
+      if (changed != null) {
+        reachable.setDigest(FederationCodec.write(changed));
       }
-      reachable.setAgeMs(late && age >= 0 ? Math.max(age, LATE_MS) : age);
+      reachable.setAgeMs(stale && age >= 0 ? Math.max(age, STALE_AGE_MS) : age);
     } else {
-      reachable.setLate(late || backlog.isLate(subject)).setAgeMs(age);
+      reachable.setLate(stale || backlog.isStale(subject)).setAgeMs(age);
     }
     About about = other.about();
-    About said = about == null ? null : news(about);
-    if (said != null) {
-      reachable.setAbout(FederationCodec.write(said));
+    About changedAbout = about == null ? null : ifChanged(about);
+    if (changedAbout != null) {
+      reachable.setAbout(FederationCodec.write(changedAbout));
     }
     return reachable.build();
   }
 
-  /** What a cluster says of itself, when that is news. */
-  private @Nullable About news(About about) {
-    return about.equals(abouts.put(about.cluster(), about)) ? null : about;
+  /** Records a cluster's identity as sent and returns it; null if it was already sent. */
+  private @Nullable About ifChanged(About about) {
+    return about.equals(sentIdentities.put(about.cluster(), about)) ? null : about;
   }
 }

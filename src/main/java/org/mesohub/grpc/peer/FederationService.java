@@ -59,7 +59,7 @@ import org.mesohub.routing.Digest;
 import org.mesohub.routing.Scope;
 import org.mesohub.segment.Tombstone;
 
-/** {@code mesohub.v1.FederationService}. */
+/** Serves {@code mesohub.v1.FederationService}. */
 public final class FederationService {
   private final FederationApi federation;
 
@@ -79,10 +79,10 @@ public final class FederationService {
       FederationApi federation,
       SharedPeers list,
       String nodeId,
-      ObjectReadLimiter turns,
+      ObjectReadLimiter limiter,
       WebGuard guard) {
     var service = new FederationService(federation, node, guard);
-    var objects = new PeerObjectCalls(federation, turns);
+    var objects = new PeerObjectCalls(federation, limiter);
     return context
         .service(FederationServiceGrpcService.SERVICE_DESCRIPTOR)
         .serverStream("Digests", Right.PEER, DigestsRequest.parser(), service::digests)
@@ -100,32 +100,34 @@ public final class FederationService {
             "Give",
             Right.PEER,
             GiveRequest.parser(),
-            (call, ask) -> PullCall.serve(call, federation, ask))
-        .serverStream("Take", Right.PEER, PassedRows.parser(), service::take)
-        .serverStream("TakeDeletions", Right.PEER, PassedDeletions.parser(), service::takeDeletions)
+            (call, request) -> PullCall.serve(call, federation, request))
+        .serverStream("Take", Right.PEER, PassedRows.parser(), service::receiveRows)
+        .serverStream(
+            "TakeDeletions", Right.PEER, PassedDeletions.parser(), service::receiveDeletions)
         .unary("Confirm", Right.PEER, RelayedList.parser(), service::confirm)
         .serverStream("Policies", Right.PEER, PassedPolicies.parser(), service::policies)
         .unary(
             "Peers",
             Right.READ,
             PeersRequest.parser(),
-            (who, ask) -> Future.succeededFuture(service.peers(who, nodeId)))
+            (principal, request) -> Future.succeededFuture(service.peers(principal, nodeId)))
         .unary(
             "AddPeer",
             Right.ADMIN,
             AddPeerRequest.parser(),
-            (who, ask) ->
-                list.add(FederationCodec.read(ask.getPeer())).map(FederationService::change))
+            (principal, request) ->
+                list.add(FederationCodec.read(request.getPeer())).map(FederationService::change))
         .unary(
             "RemovePeer",
             Right.ADMIN,
             RemovePeerRequest.parser(),
-            (who, ask) -> list.remove(ask.getCluster()).map(FederationService::change))
+            (principal, request) ->
+                list.remove(request.getCluster()).map(FederationService::change))
         .build();
   }
 
-  /** The highest protocol that this cluster and another one speak; throws when there is none. */
-  static int agree(int from, int to) {
+  /** Returns the highest protocol version that both clusters support; throws if there is none. */
+  static int negotiateProtocol(int from, int to) {
     int highest = Math.min(to, FederationApi.PROTOCOL);
     if (highest < Math.max(from, FederationApi.PROTOCOL_MIN)) {
       throw new StatusException(
@@ -141,7 +143,7 @@ public final class FederationService {
   }
 
   private void digests(Call call, DigestsRequest request) {
-    int protocol = agree(request.getProtocolMin(), request.getProtocolMax());
+    int protocol = negotiateProtocol(request.getProtocolMin(), request.getProtocolMax());
     if (request.getCluster().equals(federation.cluster())) {
       ByteString identity = FederationCodec.write(federation.about()).getIdentity();
       if (!identity.isEmpty() && identity.equals(request.getIdentity())) {
@@ -154,11 +156,11 @@ public final class FederationService {
               + "; rename one of them, or remove the cluster from its own list of peers");
       return;
     }
-    demandName(call.principal(), request.getCluster());
+    requireName(call.principal(), request.getCluster());
     DigestCall.serve(call, federation, request, protocol);
   }
 
-  private static void demandName(Principal principal, String claimed) {
+  private static void requireName(Principal principal, String claimed) {
     String caller = principal.authenticatedName();
     if (caller != null && !caller.equals(claimed)) {
       throw new ApiException(
@@ -168,25 +170,25 @@ public final class FederationService {
     }
   }
 
-  private Future<ConfirmedVersions> confirm(Principal who, RelayedList message) {
+  private Future<ConfirmedVersions> confirm(Principal principal, RelayedList message) {
     var request = FederationCodec.read(message);
-    demandName(who, request.ticket().caller());
+    requireName(principal, request.ticket().caller());
     return federation
         .confirm(request)
         .map(versions -> ConfirmedVersions.newBuilder().putAllVersions(versions).build());
   }
 
-  private void takeDeletions(Call call, PassedDeletions passed) {
+  private void receiveDeletions(Call call, PassedDeletions message) {
     Principals.demand(call.principal(), Right.PUT);
-    String from = passed.getCluster();
-    demandName(call.principal(), from);
+    String from = message.getCluster();
+    requireName(call.principal(), from);
     List<Tombstone> deletions =
-        passed.getDeletionsList().stream()
+        message.getDeletionsList().stream()
             .map(deletion -> VersionCodec.read(deletion, from))
             .toList();
     deletions.forEach(new PeerScope(call)::require);
     if (!deletions.isEmpty()) {
-      call.audit().include(passed);
+      call.audit().include(message);
     }
     call.vertx()
         .executeBlocking(() -> federation.deletions().take(from, deletions), false)
@@ -194,7 +196,10 @@ public final class FederationService {
         .onComplete(call::end, call::fail);
   }
 
-  /** Until the call ends; the ticket says who is asked. */
+  /**
+   * Returns a read context that ends with the call; the routing header determines which peers are
+   * queried.
+   */
   private static Reach reach(Call call) {
     return new Reach(Scope.ALL, Call.deadlineNanos(call.request().timeout()), call::cleanup);
   }
@@ -208,7 +213,7 @@ public final class FederationService {
     federation
         .answer(query, call.principal().authenticatedName(), reach(call))
         .onComplete(
-            answer -> ForwardedQueryResponse.write(call, answer, !query.alone()), call::fail);
+            result -> ForwardedQueryResponse.write(call, result, !query.alone()), call::fail);
   }
 
   private void statistics(Call call, RelayedQuery query, StatisticsTask task) {
@@ -225,63 +230,63 @@ public final class FederationService {
         .onComplete(statistics -> ForwardedStatistics.write(call, statistics), call::fail);
   }
 
-  private void stations(Call call, RelayedList ask) {
+  private void stations(Call call, RelayedList request) {
     federation
-        .stations(FederationCodec.read(ask), call.principal().authenticatedName(), reach(call))
+        .stations(FederationCodec.read(request), call.principal().authenticatedName(), reach(call))
         .map(new PeerScope(call)::stations)
         .onComplete(list -> ObservationReads.writeStations(call, list), call::fail);
   }
 
-  private void days(Call call, RelayedList ask) {
+  private void days(Call call, RelayedList request) {
     federation
-        .days(FederationCodec.read(ask), call.principal().authenticatedName(), reach(call))
+        .days(FederationCodec.read(request), call.principal().authenticatedName(), reach(call))
         .map(new PeerScope(call)::days)
         .onComplete(list -> ObservationReads.writeDays(call, list), call::fail);
   }
 
-  private void takeEdits(Call call, PassedRows passed) {
-    String from = passed.getCluster();
-    demandName(call.principal(), from);
+  private void receiveEdits(Call call, PassedRows message) {
+    String from = message.getCluster();
+    requireName(call.principal(), from);
     call.vertx()
         .executeBlocking(
             () ->
                 federation.takeEdits(
                     from,
                     new PeerScope(call)
-                        .edits(PeerEditCodec.read(passed.getEdits().getEditsList(), from)),
-                    PassedCodec.sharing(passed)),
+                        .edits(PeerEditCodec.read(message.getEdits().getEditsList(), from)),
+                    PassedCodec.sharing(message)),
             false)
         .map(accepted -> TakenRows.newBuilder().setEditsAccepted(accepted).build())
         .onComplete(call::end, call::fail);
   }
 
-  private void take(Call call, PassedRows passed) {
+  private void receiveRows(Call call, PassedRows message) {
     Principals.demand(call.principal(), Right.PUT);
-    if (passed.hasEdits()) {
-      takeEdits(call, passed);
+    if (message.hasEdits()) {
+      receiveEdits(call, message);
       return;
     }
     call.vertx()
-        .executeBlocking(() -> new PeerScope(call).require(PassedCodec.read(passed)), false)
+        .executeBlocking(() -> new PeerScope(call).require(PassedCodec.read(message)), false)
         .compose(
             rows ->
                 federation.take(
-                    passed.getCluster(),
+                    message.getCluster(),
                     rows,
-                    PassedCodec.sharing(passed),
+                    PassedCodec.sharing(message),
                     call.principal().authenticatedName()))
         .map(
-            taken ->
+            outcome ->
                 TakenRows.newBuilder()
-                    .setStored(taken.stored())
-                    .setUnchanged(taken.unchanged())
-                    .setCorrected(taken.corrected())
-                    .setCommit(taken.commit())
+                    .setStored(outcome.stored())
+                    .setUnchanged(outcome.unchanged())
+                    .setCorrected(outcome.corrected())
+                    .setCommit(outcome.commit())
                     .build())
         .onComplete(call::end, call::fail);
   }
 
-  private void policies(Call call, PassedPolicies told) {
+  private void policies(Call call, PassedPolicies message) {
     Principals.demand(call.principal(), Right.PUT);
     call.vertx()
         .executeBlocking(
@@ -289,29 +294,31 @@ public final class FederationService {
                 federation
                     .policies()
                     .keep(
-                        told.getCluster(),
-                        told.getNetworksList(),
-                        PassedCodec.sharing(told),
+                        message.getCluster(),
+                        message.getNetworksList(),
+                        PassedCodec.sharing(message),
                         call.principal().authenticatedName()),
             false)
-        .map(given -> GivenNetworks.newBuilder().addAllNetworks(given).build())
+        .map(networks -> GivenNetworks.newBuilder().addAllNetworks(networks).build())
         .onComplete(call::end, call::fail);
   }
 
-  private PeersResponse peers(Principal who, String nodeId) {
+  private PeersResponse peers(Principal principal, String nodeId) {
     var response = PeersResponse.newBuilder().setCluster(federation.cluster()).setNode(nodeId);
     federation.peers().forEach(peer -> response.addPeers(peer(peer)));
     // Notices may name networks.
-    return response.addAllNotices(who.scope().isAll() ? federation.notices() : List.of()).build();
+    return response
+        .addAllNotices(principal.scope().isAll() ? federation.notices() : List.of())
+        .build();
   }
 
-  private static PassStatus passed(Passed passed) {
+  private static PassStatus replicationStatus(Passed progress) {
     return PassStatus.newBuilder()
-        .setCommit(passed.commit())
-        .setBehind(passed.behind())
-        .setRows(passed.rows())
-        .setNews(passed.news())
-        .setTrouble(passed.trouble())
+        .setCommit(progress.commit())
+        .setBehind(progress.behind())
+        .setRows(progress.rows())
+        .setNews(progress.news())
+        .setTrouble(progress.trouble())
         .build();
   }
 
@@ -353,10 +360,10 @@ public final class FederationService {
             .setRepeated(peer.counts().repeated())
             .setHedged(peer.counts().hedged());
     if (peer.push() != null) {
-      status.setPush(passed(peer.push()));
+      status.setPush(replicationStatus(peer.push()));
     }
     if (peer.pull() != null) {
-      status.setPull(passed(peer.pull()));
+      status.setPull(replicationStatus(peer.pull()));
     }
     Overflowing overflow = peer.overflow();
     if (overflow != null) {

@@ -23,12 +23,12 @@ import org.mesohub.query.AnswerBatch;
  * precede the rows that they affect, since a caller with a limit never reads the end.
  */
 final class ForwardedQueryResponse {
-  private final AnswerStream answer;
+  private final AnswerStream result;
   private final Function<AnswerBatch, Page> encode;
   private long failuresSent;
 
-  private ForwardedQueryResponse(AnswerStream answer, boolean stamped) {
-    this.answer = answer;
+  private ForwardedQueryResponse(AnswerStream result, boolean stamped) {
+    this.result = result;
     this.encode =
         batch ->
             new Page(
@@ -36,21 +36,21 @@ final class ForwardedQueryResponse {
                 batch.rows().rows());
   }
 
-  static void write(Call call, AnswerStream answer, boolean stamped) {
-    call.cleanup(answer::close);
+  static void write(Call call, AnswerStream result, boolean stamped) {
+    call.cleanup(result::close);
     if (call.isDone()) {
       return;
     }
-    var relayed = new ForwardedQueryResponse(answer, stamped);
-    call.trailers().set(ObservationReads.COMMIT_TRAILER, Long.toString(answer.header().commit()));
-    QueryResponse.Builder header = ResponseCodec.header(answer.header()).toBuilder();
-    header.getHeaderBuilder().addAllPeers(relayed.outcomes().getPeersList());
+    var response = new ForwardedQueryResponse(result, stamped);
+    call.trailers().set(ObservationReads.COMMIT_TRAILER, Long.toString(result.header().commit()));
+    QueryResponse.Builder header = ResponseCodec.header(result.header()).toBuilder();
+    header.getHeaderBuilder().addAllPeers(response.outcomes().getPeersList());
     call.write(header.build());
-    Outbound.pumpPages(call, relayed::next, () -> ResponseCodec.end(answer));
+    Outbound.pumpPages(call, response::next, () -> ResponseCodec.end(result));
   }
 
   private Future<@Nullable Page> next() {
-    return answer
+    return result
         .next(encode)
         .map(
             page -> {
@@ -67,13 +67,13 @@ final class ForwardedQueryResponse {
   }
 
   private long failures() {
-    return answer.peers().stream().filter(PeerOutcome::isIncomplete).count();
+    return result.peers().stream().filter(PeerOutcome::isIncomplete).count();
   }
 
   private PeerOutcomes outcomes() {
     failuresSent = failures();
     return PeerOutcomes.newBuilder()
-        .addAllPeers(answer.peers().stream().map(FederationCodec::write).toList())
+        .addAllPeers(result.peers().stream().map(FederationCodec::write).toList())
         .build();
   }
 }

@@ -15,30 +15,30 @@ import org.mesohub.proto.v1.RelayedObject;
 import org.mesohub.proto.v1.RelayedObjects;
 
 /** Serves other clusters' requests for objects and object lists. */
-record PeerObjectCalls(FederationApi federation, ObjectReadLimiter turns) {
-  void object(Call call, RelayedObject ask) {
+record PeerObjectCalls(FederationApi federation, ObjectReadLimiter limiter) {
+  void object(Call call, RelayedObject request) {
     new PeerScope(call).requireAll("objects");
-    org.mesohub.api.RelayedObject meant = ObjectCodec.read(ask);
+    org.mesohub.api.RelayedObject decoded = ObjectCodec.read(request);
     Supplier<Future<FoundObject>> find =
         () ->
             federation.object(
-                meant,
+                decoded,
                 call.principal().authenticatedName(),
                 Call.deadlineNanos(call.request().timeout()));
-    if (meant.endBlock() > 0) {
-      turns.open(
+    if (decoded.endBlock() > 0) {
+      limiter.open(
           call,
-          meant.ticket().clusters(),
+          decoded.ticket().clusters(),
           find,
           PeerObjectCalls::close,
-          found -> give(call, found),
+          found -> respond(call, found),
           call::fail);
-    } else { // what it is takes no room
+    } else { // metadata alone needs no download slot
       find.get()
           .onComplete(
               found -> {
                 call.cleanup(() -> close(found));
-                give(call, found);
+                respond(call, found);
               },
               call::fail);
     }
@@ -51,7 +51,7 @@ record PeerObjectCalls(FederationApi federation, ObjectReadLimiter turns) {
     }
   }
 
-  private static void give(Call call, FoundObject found) {
+  private static void respond(Call call, FoundObject found) {
     ObjectApi.Blocks blocks = found.blocks();
     if (blocks == null) {
       call.write(ObjectCodec.none(found.peers()));
@@ -71,11 +71,11 @@ record PeerObjectCalls(FederationApi federation, ObjectReadLimiter turns) {
                             : Buffer.buffer(ObjectCodec.write(part).toByteArray())));
   }
 
-  void objects(Call call, RelayedObjects ask) {
+  void objects(Call call, RelayedObjects request) {
     new PeerScope(call).requireAll("objects");
     federation
         .objects(
-            ObjectCodec.read(ask),
+            ObjectCodec.read(request),
             call.principal().authenticatedName(),
             Call.deadlineNanos(call.request().timeout()))
         .onComplete(listing -> ObjectResponses.write(call, listing), call::fail);

@@ -25,7 +25,7 @@ import org.mesohub.station.Edit;
 
 /**
  * Applies the network list of a peer's token to its calls. Like a sharing policy, it leaves other
- * networks out of reads without an error, because peers ask for whatever their clients want.
+ * networks out of reads without an error, because peers query whatever their clients want.
  */
 final class PeerScope {
   private final NetworkScope scope;
@@ -39,23 +39,23 @@ final class PeerScope {
   /**
    * @param canonical resolves the aliases of networks
    */
-  RelayedQuery query(RelayedQuery asked, UnaryOperator<Selection> canonical) {
+  RelayedQuery query(RelayedQuery requested, UnaryOperator<Selection> canonical) {
     if (scope.isAll()) {
-      return asked;
+      return requested;
     }
-    Query query = asked.query();
+    Query query = requested.query();
     Selection selection = canonical.apply(query.selection());
     Set<String> networks = selection.networks().isEmpty() ? scope.networks() : selection.networks();
     return new RelayedQuery(
-        asked.ticket(),
+        requested.ticket(),
         query.of(view.select(selection, networks), query.limit()),
-        asked.latest(),
-        asked.parts(),
-        asked.patienceMillis(),
-        asked.alone(),
-        asked.sums(),
-        asked.knowsEdits(),
-        asked.knowsMoves());
+        requested.latest(),
+        requested.parts(),
+        requested.patienceMillis(),
+        requested.alone(),
+        requested.sums(),
+        requested.knowsEdits(),
+        requested.knowsMoves());
   }
 
   Listed<StationInfo> stations(Listed<StationInfo> all) {
@@ -74,21 +74,21 @@ final class PeerScope {
   }
 
   /** The version of a day with hidden networks would reveal their changes, and is given as 0. */
-  private Map.Entry<Day, DayEntry> day(Map.Entry<Day, DayEntry> whole) {
-    DayEntry visible = view.day(whole).getValue();
+  private Map.Entry<Day, DayEntry> day(Map.Entry<Day, DayEntry> unfiltered) {
+    DayEntry visible = view.day(unfiltered).getValue();
     return visible.rows() > 0
-        ? whole
-        : Map.entry(whole.getKey(), new DayEntry(0, visible.runs(), 0, visible.networks()));
+        ? unfiltered
+        : Map.entry(unfiltered.getKey(), new DayEntry(0, visible.runs(), 0, visible.networks()));
   }
 
-  Digest digest(Digest whole) {
+  Digest digest(Digest unfiltered) {
     if (scope.isAll()) {
-      return whole;
+      return unfiltered;
     }
-    var hidden = new TreeSet<>(whole.networks());
+    var hidden = new TreeSet<>(unfiltered.networks());
     hidden.removeAll(scope.networks());
     hidden.add(Digest.OBJECTS);
-    return whole.without(hidden);
+    return unfiltered.without(hidden);
   }
 
   /** Fails as FORBIDDEN unless all networks are permitted; an empty list stands for all. */

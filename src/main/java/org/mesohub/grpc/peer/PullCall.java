@@ -40,59 +40,62 @@ final class PullCall {
 
   private PullCall() {}
 
-  static void serve(Call call, FederationApi federation, GiveRequest ask) {
-    long after = ask.getAfterCommit();
-    long round = ask.getUpToCommit() == 0 ? after : ask.getUpToCommit();
-    if (ask.getCluster().isEmpty() || after < 0 || round < after) {
+  static void serve(Call call, FederationApi federation, GiveRequest request) {
+    long after = request.getAfterCommit();
+    long round = request.getUpToCommit() == 0 ? after : request.getUpToCommit();
+    if (request.getCluster().isEmpty() || after < 0 || round < after) {
       throw invalid(
           "cluster, after_commit, up_to_commit: expected a name, and after_commit <= up_to_commit");
     }
-    if (Math.max(ask.getNetworksCount(), ask.getGivenCount()) > RequestCodec.LIST_MAX) {
+    if (Math.max(request.getNetworksCount(), request.getGivenCount()) > RequestCodec.LIST_MAX) {
       throw invalid("networks, given: at most " + RequestCodec.LIST_MAX);
     }
-    new PeerScope(call).requireNamed(ask.getNetworksList());
+    new PeerScope(call).requireNamed(request.getNetworksList());
     var choice =
         new Choice(
-            new TreeSet<>(ask.getNetworksList()),
+            new TreeSet<>(request.getNetworksList()),
             new TreeSet<>(),
-            ask.getFirstDay(),
-            ask.getLastDay());
-    var at = new PassCursor(after, round, ask.getNextDay(), 0, UNNAMED);
+            request.getFirstDay(),
+            request.getLastDay());
+    var cursor = new PassCursor(after, round, request.getNextDay(), 0, UNNAMED);
     String caller = call.principal().authenticatedName();
     Future<Given> pulled =
-        ask.hasEditsAfter()
-            ? federation.give(ask.getCluster(), at, choice, caller, ask.getEditsAfter())
-            : federation.give(ask.getCluster(), at, choice, caller);
+        request.hasEditsAfter()
+            ? federation.give(request.getCluster(), cursor, choice, caller, request.getEditsAfter())
+            : federation.give(request.getCluster(), cursor, choice, caller);
     pulled.onComplete(
-        given -> {
-          call.cleanup(given::close);
+        changes -> {
+          call.cleanup(changes::close);
           call.vertx()
-              .executeBlocking(() -> beforeRows(federation, ask, choice, given), false)
-              .onComplete(first -> write(call, federation, ask, given, first), call::fail);
+              .executeBlocking(() -> beforeRows(federation, request, choice, changes), false)
+              .onComplete(first -> write(call, federation, request, changes, first), call::fail);
         },
         call::fail);
   }
 
   private static List<Buffer> beforeRows(
-      FederationApi federation, GiveRequest ask, Choice choice, Given given) {
-    long after = ask.hasDeletionsAfter() ? ask.getDeletionsAfter() : Long.MAX_VALUE;
+      FederationApi federation, GiveRequest request, Choice choice, Given changes) {
+    long after = request.hasDeletionsAfter() ? request.getDeletionsAfter() : Long.MAX_VALUE;
     var deletions =
         new ArrayList<>(
             federation
                 .deletions()
-                .pull(ask.getCluster(), choice, after, ask.getAcceptsDeletions()));
-    given.gaps().forEach(days -> deletions.add(gap(days)));
-    Sharing sharing = federation.policies().toldTo(ask.getCluster());
+                .pull(request.getCluster(), choice, after, request.getAcceptsDeletions()));
+    changes.gaps().forEach(days -> deletions.add(gap(days)));
+    Sharing sharing = federation.policies().toldTo(request.getCluster());
     return Stream.concat(
             deletions.stream()
                 .map(deletion -> GivenRows.newBuilder().setDeletion(VersionCodec.write(deletion))),
-            PeerEditCodec.messages(federation.cluster(), given.edits(), sharing).stream()
+            PeerEditCodec.messages(federation.cluster(), changes.edits(), sharing).stream()
                 .map(edits -> GivenRows.newBuilder().setRows(edits)))
         .map(PullCall::buffer)
         .toList();
   }
 
-  /** No release applies a deletion without an author: it only stops taking its days as complete. */
+  /**
+   * Encodes a gap as a deletion without an author. No release applies one; the receiver only stops
+   * treating its days as complete.
+   */
   private static Tombstone gap(DaysPart days) {
     var range =
         new TimeRange(new Day(days.firstDay()).startMicros(), new Day(days.lastDay()).endMicros());
@@ -100,22 +103,22 @@ final class PullCall {
   }
 
   private static void write(
-      Call call, FederationApi federation, GiveRequest ask, Given given, List<Buffer> first) {
+      Call call, FederationApi federation, GiveRequest request, Given changes, List<Buffer> first) {
     if (call.isDone()) {
       return;
     }
-    call.write(GivenRows.newBuilder().setRound(given.round()).build());
-    Sharing sharing = federation.policies().toldTo(ask.getCluster());
-    if (ask.getGivenCount() > 0) {
-      var told = PassedCodec.policies(federation.cluster(), ask.getGivenList(), sharing);
-      call.write(GivenRows.newBuilder().setPolicies(told).build());
+    call.write(GivenRows.newBuilder().setRound(changes.round()).build());
+    Sharing sharing = federation.policies().toldTo(request.getCluster());
+    if (request.getGivenCount() > 0) {
+      var policies = PassedCodec.policies(federation.cluster(), request.getGivenList(), sharing);
+      call.write(GivenRows.newBuilder().setPolicies(policies).build());
     }
     var ready = new ArrayDeque<>(first);
     Outbound.pumpLater(
         call,
         () ->
             ready.isEmpty()
-                ? given
+                ? changes
                     .next(part -> messages(federation.cluster(), sharing, part))
                     .map(
                         messages -> {

@@ -27,14 +27,14 @@ import org.mesohub.proto.v1.LinkMessage;
 final class TunnelCall implements LinkEnd {
   private static final long PING_MS = 5_000;
 
-  /** A ping that is not answered by then, and nothing else heard, and the connection is closed. */
+  /** Time without a ping acknowledgement or any message after which the connection is closed. */
   private static final long PONG_MS = 10_000;
 
   private static final int PING_BYTES = 8;
 
   private final Call call;
   private final Context context;
-  private long heardNanos = System.nanoTime();
+  private long lastReceivedNanos = System.nanoTime();
 
   private TunnelCall(Call call, Context context) {
     this.call = call;
@@ -46,7 +46,7 @@ final class TunnelCall implements LinkEnd {
     Context context = vertx.getOrCreateContext();
     var other = new AtomicReference<@Nullable LinkEnd>();
     var own = new TunnelCall(call, context);
-    own.watch(vertx, System.nanoTime());
+    own.schedulePing(vertx, System.nanoTime());
     call.cleanup(
         () -> {
           LinkEnd open = other.get();
@@ -57,7 +57,7 @@ final class TunnelCall implements LinkEnd {
     Inbound.feed(
         call,
         bytes -> {
-          own.heardNanos = System.nanoTime();
+          own.lastReceivedNanos = System.nanoTime();
           LinkMessage message = Messages.parse(LinkMessage.parser(), bytes);
           LinkEnd open = other.get();
           if (open == null) {
@@ -85,7 +85,7 @@ final class TunnelCall implements LinkEnd {
       throw Invalid.invalid(
           "hello: the first message of a tunnel must identify its cluster and node");
     }
-    FederationService.agree(hello.getProtocolMin(), hello.getProtocolMax());
+    FederationService.negotiateProtocol(hello.getProtocolMin(), hello.getProtocolMax());
     return federation.link(
         hello.getCluster(),
         hello.getNode(),
@@ -96,11 +96,12 @@ final class TunnelCall implements LinkEnd {
 
   @Override
   public Future<Void> write(Buffer bytes) {
-    Promise<Void> welcome = Promise.promise();
+    Promise<Void> writable = Promise.promise();
     context.runOnContext(
-        turn -> {
+        ignored -> {
           if (call.isDone()) {
-            welcome.fail(new ApiException(ApiException.Reason.UNAVAILABLE, "the tunnel is closed"));
+            writable.fail(
+                new ApiException(ApiException.Reason.UNAVAILABLE, "the tunnel is closed"));
             return;
           }
           call.write(
@@ -108,31 +109,31 @@ final class TunnelCall implements LinkEnd {
                   .setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes()))
                   .build());
           if (call.isFull()) {
-            call.onDrain(welcome::tryComplete);
+            call.onDrain(writable::tryComplete);
           } else {
-            welcome.complete();
+            writable.complete();
           }
         });
-    return welcome.future();
+    return writable.future();
   }
 
   @Override
   public void end() {
-    context.runOnContext(turn -> call.end());
+    context.runOnContext(ignored -> call.end());
   }
 
   @Override
   public void reset() {
-    context.runOnContext(turn -> call.reset());
+    context.runOnContext(ignored -> call.reset());
   }
 
   @Override
-  public void refuse(ApiException why) {
-    context.runOnContext(turn -> call.fail(why));
+  public void refuse(ApiException failure) {
+    context.runOnContext(ignored -> call.fail(failure));
   }
 
-  /** Pings the connection while the call lasts: the caller may have gone without a word. */
-  private void watch(Vertx vertx, long sinceNanos) {
+  /** Pings the connection while the call lasts: the caller may have vanished without closing it. */
+  private void schedulePing(Vertx vertx, long sinceNanos) {
     vertx.setTimer(
         PING_MS,
         next -> {
@@ -142,22 +143,23 @@ final class TunnelCall implements LinkEnd {
           if (call.isDone()) {
             return;
           }
-          HttpConnection over = call.request().connection();
-          long late =
+          HttpConnection connection = call.request().connection();
+          long timeout =
               vertx.setTimer(
                   PONG_MS,
                   timer -> {
-                    if (heardNanos - sinceNanos > 0) {
-                      watch(vertx, System.nanoTime());
+                    if (lastReceivedNanos - sinceNanos > 0) {
+                      schedulePing(vertx, System.nanoTime());
                     } else {
-                      over.close();
+                      connection.close();
                     }
                   });
-          over.ping(Buffer.buffer(new byte[PING_BYTES]))
+          connection
+              .ping(Buffer.buffer(new byte[PING_BYTES]))
               .onSuccess(
                   pong -> {
-                    if (vertx.cancelTimer(late)) {
-                      watch(vertx, System.nanoTime());
+                    if (vertx.cancelTimer(timeout)) {
+                      schedulePing(vertx, System.nanoTime());
                     }
                   });
         });

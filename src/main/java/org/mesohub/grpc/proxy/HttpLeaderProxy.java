@@ -26,11 +26,11 @@ import org.mesohub.placement.Member;
  * instance of the public port and its event loop.
  */
 public final class HttpLeaderProxy {
-  /** What belongs to one of the two connections. */
-  private static final Set<String> NOT_PASSED_ON =
+  /** Request headers that apply only to the client's connection. */
+  private static final Set<String> DROPPED_HEADERS =
       Set.of("content-type", "content-length", "proxy-connection");
 
-  private static final Set<String> OWN_HEADERS =
+  private static final Set<String> HOP_BY_HOP =
       Set.of("host", "connection", "keep-alive", "transfer-encoding", "upgrade", "te");
 
   private final RelayOptions options;
@@ -54,7 +54,7 @@ public final class HttpLeaderProxy {
   public void handle(HttpServerRequest request) {
     LeaderProxyClient.Window window;
     try {
-      window = client.enter(request, ProxyHeaders.host(request));
+      window = client.reserve(request, ProxyHeaders.host(request));
     } catch (ApiException e) {
       refuse(request, Refusal.of(e));
       return;
@@ -63,7 +63,7 @@ public final class HttpLeaderProxy {
     options
         .leadership()
         .awaitKnown(Duration.ofMillis(LeaderProxy.PATIENCE_MS))
-        .onComplete(known -> context.runOnContext(turn -> open(request, window)));
+        .onComplete(known -> context.runOnContext(ignored -> open(request, window)));
   }
 
   private void open(HttpServerRequest request, LeaderProxyClient.Window window) {
@@ -85,14 +85,14 @@ public final class HttpLeaderProxy {
         .forEach(
             (name, value) -> {
               String lower = name.toLowerCase(java.util.Locale.ROOT);
-              if (!OWN_HEADERS.contains(lower)
-                  && !NOT_PASSED_ON.contains(lower)
+              if (!HOP_BY_HOP.contains(lower)
+                  && !DROPPED_HEADERS.contains(lower)
                   && !lower.startsWith("mesohub-")
                   && !name.startsWith(":")) {
                 out.putHeader(name, value);
               }
             });
-    out.putHeader(ProxyHeaders.RELAYED, options.nodeId());
+    out.putHeader(ProxyHeaders.PROXIED_BY, options.nodeId());
     out.putHeader(ProxyHeaders.HOST, ProxyHeaders.host(request));
     out.putHeader("x-forwarded-proto", PublicUrl.scheme(request));
     out.putHeader("x-forwarded-host", PublicUrl.host(request));
@@ -100,34 +100,34 @@ public final class HttpLeaderProxy {
       out.putHeader("te", "trailers");
     }
     HttpServerResponse response = request.response();
-    response.exceptionHandler(gone -> LeaderProxyClient.cancel(context, out));
-    response.closeHandler(gone -> LeaderProxyClient.cancel(context, out));
-    if (response.closed()) { // before anybody listened
+    response.exceptionHandler(ignored -> LeaderProxyClient.cancel(context, out));
+    response.closeHandler(ignored -> LeaderProxyClient.cancel(context, out));
+    if (response.closed()) { // closed before the handlers were set
       out.reset();
       return;
     }
     request.resume();
     out.send()
         .onFailure(e -> refuse(request, "the leader did not respond; try again in a second"))
-        .onSuccess(answer -> answer(request, window, answer));
+        .onSuccess(upstream -> respond(request, window, upstream));
   }
 
-  private void answer(
-      HttpServerRequest request, LeaderProxyClient.Window window, HttpClientResponse answer) {
-    HttpServerResponse response = request.response().setStatusCode(answer.statusCode());
-    answer
+  private void respond(
+      HttpServerRequest request, LeaderProxyClient.Window window, HttpClientResponse upstream) {
+    HttpServerResponse response = request.response().setStatusCode(upstream.statusCode());
+    upstream
         .headers()
         .forEach(
             (name, value) -> {
-              if (!OWN_HEADERS.contains(name) && !name.startsWith(":")) {
+              if (!HOP_BY_HOP.contains(name) && !name.startsWith(":")) {
                 response.putHeader(name, value);
               }
             });
-    if (request.version() != HttpVersion.HTTP_2 && !answer.headers().contains("content-length")) {
+    if (request.version() != HttpVersion.HTTP_2 && !upstream.headers().contains("content-length")) {
       response.setChunked(true);
     }
     new ProxiedHttpResponse(
-            context.owner(), guard::stalledMillis, request, window.outflow(response), answer)
+            context.owner(), guard::stalledMillis, request, window.outflow(response), upstream)
         .start();
   }
 

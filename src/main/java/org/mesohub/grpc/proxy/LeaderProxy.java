@@ -28,76 +28,76 @@ import org.mesohub.http.StallWatch;
  * instance of the public port and its event loop.
  */
 public final class LeaderProxy {
-  /** Longest wait for a leader that can be reached, in milliseconds. */
+  /** Longest wait for a reachable leader. */
   public static final long PATIENCE_MS = 3_000;
 
-  /** Most calls that wait for one at once. */
+  /** Most calls that may wait while no leader is alive. */
   static final int WAITING_MAX = 1_000;
 
   private final Vertx vertx;
   private final RelayOptions options;
-  private final Authenticator admission;
+  private final Authenticator authenticator;
   private final GrpcMetrics metrics;
   private final PortGuard guard;
   private final Handler<HttpServerRequest> local;
   private final LeaderProxyClient client;
-  private final long patienceMillis;
+  private final long leaderWaitMillis;
   private int waiting;
 
   /**
-   * @param local answers calls here
-   * @param patienceMillis see {@link #PATIENCE_MS}
+   * @param local serves calls on this node
+   * @param leaderWaitMillis see {@link #PATIENCE_MS}
    */
   public LeaderProxy(
       Vertx vertx,
       RelayOptions options,
-      Authenticator admission,
+      Authenticator authenticator,
       GrpcMetrics metrics,
       PortGuard guard,
       Handler<HttpServerRequest> local,
-      long patienceMillis) {
+      long leaderWaitMillis) {
     this.vertx = vertx;
     this.options = options;
-    this.admission = admission;
+    this.authenticator = authenticator;
     this.metrics = metrics;
     this.guard = guard;
     this.local = local;
-    this.patienceMillis = patienceMillis;
+    this.leaderWaitMillis = leaderWaitMillis;
     this.client = new LeaderProxyClient(vertx, options, guard);
   }
 
-  /** Takes a call that has just arrived, whoever is to answer it. */
-  public void handle(HttpServerRequest arrived) {
-    LeaderMethod call = LeaderMethod.at(arrived.path());
+  /** Routes a new call to the local services or to the leader. */
+  public void handle(HttpServerRequest request) {
+    LeaderMethod call = LeaderMethod.at(request.path());
     if (call == null || options.leadership().isSelf()) {
-      local.handle(arrived);
+      local.handle(request);
       return;
     }
     if (call.stalenessField() == 0) {
-      relay(new PauseSafeRequest(arrived), call);
+      proxy(new PauseSafeRequest(request), call);
       return;
     }
-    var peeked = new PeekedRequest(arrived, guard);
+    var peeked = new PeekedRequest(request, guard);
     try {
-      peeked.peek(first -> read(peeked, first, call));
+      peeked.peek(first -> routeRead(peeked, first, call));
     } catch (ApiException e) {
-      RawStatus.end(arrived, e);
+      RawStatus.end(request, e);
     }
   }
 
-  private void read(PeekedRequest peeked, Buffer first, LeaderMethod call) {
+  private void routeRead(PeekedRequest peeked, Buffer first, LeaderMethod call) {
     long millis = StalenessParser.millis(first, call.stalenessField());
     if (millis > 0 && options.stale().within(Duration.ofMillis(millis))) {
       local.handle(peeked);
       peeked.resume();
     } else {
-      relay(peeked, call);
+      proxy(peeked, call);
     }
   }
 
-  private void relay(HttpServerRequest request, LeaderMethod call) {
+  private void proxy(HttpServerRequest request, LeaderMethod call) {
     try {
-      Principal principal = admission.admit(request.headers(), call.right());
+      Principal principal = authenticator.admit(request.headers(), call.right());
       if (waiting >= WAITING_MAX && !client.isLeaderAlive()) {
         throw new ApiException(
             Reason.UNAVAILABLE,
@@ -106,23 +106,23 @@ public final class LeaderProxy {
                 + " calls are already waiting for one; nothing was stored, try again in a second");
       }
       LeaderProxyClient.Window window =
-          client.enter(request, ProxyHeaders.caller(request, principal));
+          client.reserve(request, ProxyHeaders.caller(request, principal));
       new ProxiedCall(this, request, call, principal, window).start();
     } catch (RuntimeException e) {
       if (e instanceof ApiException refused && refused.isDenial()) {
-        admission.refused(request, refused);
+        authenticator.refused(request, refused);
       }
       RawStatus.end(request, e);
     }
   }
 
   /**
-   * Watches over a client that leaves its answer unread.
+   * Creates the stall detector of a response.
    *
-   * @param cut told how long it has not read, milliseconds
+   * @param onStall receives the milliseconds for which the client has not read
    */
-  StallWatch watch(HttpServerResponse response, LongConsumer cut) {
-    return new StallWatch(vertx, guard::stalledMillis, response::bytesWritten, cut);
+  StallWatch stallWatch(HttpServerResponse response, LongConsumer onStall) {
+    return new StallWatch(vertx, guard::stalledMillis, response::bytesWritten, onStall);
   }
 
   Vertx vertx() {
@@ -149,15 +149,15 @@ public final class LeaderProxy {
     return local;
   }
 
-  long patienceMillis() {
-    return patienceMillis;
+  long leaderWaitMillis() {
+    return leaderWaitMillis;
   }
 
-  void waits() {
+  void addWaiter() {
     waiting++;
   }
 
-  void waited() {
+  void removeWaiter() {
     waiting--;
   }
 

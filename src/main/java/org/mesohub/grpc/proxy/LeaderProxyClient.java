@@ -46,14 +46,14 @@ import org.mesohub.tls.PeerTls;
  */
 final class LeaderProxyClient {
   /**
-   * What the leader may send on one stream before the client takes it. Those bytes arrive whether
-   * or not the client reads, so they are reserved in the send budget before the stream opens.
-   * HTTP/2 sets the window of new streams for a whole connection.
+   * The flow-control window of a response stream from the leader. Those bytes arrive whether or not
+   * the client reads, so they are reserved in the send budget before the stream opens. HTTP/2 sets
+   * the window of new streams for a whole connection.
    */
   enum Window {
-    /** For throughput. */
+    /** The default, for throughput. */
     WIDE(InternalPortLimits.STREAM_WINDOW_BYTES, 256 << 10),
-    /** While the budget is tight, and for streams that stay open. */
+    /** Used while the budget is tight, and for streams that stay open. */
     NARROW(16 << 10, 4 << 10);
 
     /** An HTTP/2 frame, by which the unsent bytes may exceed their limit. */
@@ -67,7 +67,7 @@ final class LeaderProxyClient {
       this.unsentBytesMax = unsentBytesMax;
     }
 
-    /** The send buffer of a response that is relayed with this window. */
+    /** The send buffer of a response that is proxied with this window. */
     Outflow outflow(HttpServerResponse response) {
       return new Outflow(response, unsentBytesMax);
     }
@@ -77,8 +77,8 @@ final class LeaderProxyClient {
     }
   }
 
-  /** Requests whose responses do not end: they would hold a wide window for nothing. */
-  private static final Set<String> ENDLESS =
+  /** Requests whose responses never end, and would waste a wide window. */
+  private static final Set<String> LONG_LIVED =
       Set.of(
           "/mesohub.v1.ObservationService/Follow",
           "/mesohub.v1.FederationService/Digests",
@@ -86,15 +86,13 @@ final class LeaderProxyClient {
 
   private record Link(String memberId, Window window) {}
 
-  /**
-   * A client that does not read must not stop others: all streams at once fit in here, in bytes.
-   */
+  /** Covers the windows of all streams, so that a stalled client cannot block the others. */
   private static final int CONNECTION_WINDOW_BYTES = InternalPortLimits.CONNECTION_WINDOW_BYTES;
 
-  /** Largest answer headers, in bytes. */
+  /** Largest response headers. */
   private static final int HEADER_BYTES_MAX = 64 * 1024;
 
-  /** Calls that wait for a stream when the connection has as many as it may. */
+  /** Most calls that wait for a stream when the connection is at its limit. */
   private static final int WAITING_MAX = 1_000;
 
   private static final int CONNECT_MS = 1_000;
@@ -117,20 +115,20 @@ final class LeaderProxyClient {
   /** The latest connections to each member. */
   private final Map<Link, HttpConnection> latest = new ConcurrentHashMap<>();
 
-  /** Streams of the connection, by caller. */
+  /** The per-caller quota of streams. */
   private final Shares streams = new Shares(InternalPortLimits.CONCURRENT_STREAMS_MAX);
 
   /**
-   * @param guard of the port on which calls come that are handed on
+   * @param guard the guard of the port that receives the proxied calls
    */
-  LeaderProxyClient(Vertx vertx, RelayOptions relaying, PortGuard guard) {
+  LeaderProxyClient(Vertx vertx, RelayOptions proxyOptions, PortGuard guard) {
     this.connections = guard.connections();
     this.budget = guard.sendBudget();
     guard.addProxy(streams);
-    this.leadership = relaying.leadership();
-    this.stale = relaying.stale();
+    this.leadership = proxyOptions.leadership();
+    this.stale = proxyOptions.stale();
     for (Window window : Window.values()) {
-      clients.put(window, client(vertx, relaying.tls(), window));
+      clients.put(window, client(vertx, proxyOptions.tls(), window));
     }
   }
 
@@ -155,16 +153,16 @@ final class LeaderProxyClient {
         .httpClientBuilder()
         .with(options)
         .with(new PoolOptions().setHttp2MaxSize(1).setMaxWaitQueueSize(WAITING_MAX))
-        .withConnectHandler(new KeepAlive(vertx, this::silenceMillis)::watch)
+        .withConnectHandler(new KeepAlive(vertx, this::keepAliveTimeoutMillis)::watch)
         .build();
   }
 
   /**
-   * Takes a place among the streams until a request is over. Fails as OVERLOADED when its caller
-   * has its share: calls that stay open would keep all others from the leader. Reserves the memory
-   * of the response as well, or fails likewise.
+   * Reserves a stream slot and the response's memory until the request ends. Fails as OVERLOADED if
+   * the send budget or the caller's quota is exhausted; without a quota, long-lived calls could
+   * block all others.
    */
-  Window enter(HttpServerRequest request, String caller) {
+  Window reserve(HttpServerRequest request, String caller) {
     if (!streams.tryTake(caller, 1)) {
       throw new ApiException(ApiException.Reason.OVERLOADED, PortGuard.TOO_MANY);
     }
@@ -179,7 +177,7 @@ final class LeaderProxyClient {
     if (LeaderMethod.changes(path)) {
       return Window.WIDE; // its response is short
     }
-    Window window = budget.isTight() || ENDLESS.contains(path) ? Window.NARROW : Window.WIDE;
+    Window window = budget.isTight() || LONG_LIVED.contains(path) ? Window.NARROW : Window.WIDE;
     if (!account.tryAdd(List.of(window.reservation()), false)) {
       throw SendBudget.exhausted();
     }
@@ -187,8 +185,8 @@ final class LeaderProxyClient {
   }
 
   /**
-   * Whether another node leads and its heartbeats arrive. Raft has its own event loops, so they do
-   * even while a burst of calls occupies those of the internal port.
+   * Whether another node leads and its heartbeats arrive. Raft has its own event loops, so they
+   * arrive even while a burst of calls occupies those of the internal port.
    */
   boolean isLeaderAlive() {
     return !leadership.isSelf() && leadership.leader().isPresent() && stale.within(FRESH);
@@ -200,18 +198,18 @@ final class LeaderProxyClient {
    * the stack overflows.
    */
   static void cancel(Context context, HttpClientRequest stream) {
-    context.runOnContext(turn -> stream.reset(Http2Error.CANCEL.code()));
+    context.runOnContext(ignored -> stream.reset(Http2Error.CANCEL.code()));
   }
 
-  private long silenceMillis(HttpConnection connection) {
-    if (!leads(connection)) {
+  private long keepAliveTimeoutMillis(HttpConnection connection) {
+    if (!isToLeader(connection)) {
       return FORMER_LEADER_MS;
     }
-    return isLeaderAlive() ? BUSY_LEADER_MS : KeepAlive.SILENCE_MS;
+    return isLeaderAlive() ? BUSY_LEADER_MS : KeepAlive.TIMEOUT_MS;
   }
 
-  /** Whether a connection is the leader's; also when nobody knows of one. */
-  private boolean leads(HttpConnection connection) {
+  /** Whether a connection goes to the leader; also true while no leader is known. */
+  private boolean isToLeader(HttpConnection connection) {
     return leadership
         .leader()
         .map(
@@ -226,7 +224,7 @@ final class LeaderProxyClient {
     return open(member, window, HttpMethod.POST, path);
   }
 
-  /** The same for plain HTTP. */
+  /** Opens a stream with any HTTP method; on failure, nothing was sent. */
   Future<HttpClientRequest> open(Member member, Window window, HttpMethod method, String path) {
     return Objects.requireNonNull(clients.get(window))
         .request(

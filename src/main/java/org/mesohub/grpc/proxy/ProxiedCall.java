@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One call proxied to the leader. Confined to its event loop.
  *
- * <p>It seeks a leader, opens a stream, and streams until the leader, the client, the deadline or a
- * lost connection ends it. It seeks again if the leader is unreachable, or no longer leads and the
+ * <p>It finds a leader, opens a stream, and streams until the leader, the client, the deadline or a
+ * lost connection ends it. It retries if the leader is unreachable, or no longer leads and the
  * request is short. It is served locally if this node turns out to lead, and fails as UNAVAILABLE
  * if there is no leader in time.
  *
@@ -47,28 +47,28 @@ import org.slf4j.LoggerFactory;
 final class ProxiedCall {
   private static final Logger LOG = LoggerFactory.getLogger(ProxiedCall.class);
 
-  /** Pause before a leader that could not be reached is looked for again, in milliseconds. */
-  private static final long AGAIN_MS = 20;
+  /** Delay before a retry after the leader was unreachable or refused the call. */
+  private static final long RETRY_MS = 20;
 
   /** Pause between checks that a busy leader is still alive, in milliseconds. */
   private static final long RECHECK_MS = 500;
 
-  /** Deadlines further away than this are no deadlines, in milliseconds. */
+  /** Timeouts of this length or more are treated as no deadline. */
   private static final long DEADLINE_MS_MAX = 24L * 60 * 60 * 1000;
 
   /** HTTP/2 error code: the sender does not need the stream any more. */
   private static final long CANCEL = 8;
 
-  /** HTTP/2 error code: the receiver has done nothing about the stream. */
+  /** HTTP/2 error code: the receiver has not processed the stream. */
   private static final long REFUSED_STREAM = 7;
 
-  private final LeaderProxy relay;
+  private final LeaderProxy proxy;
   private final HttpServerRequest request;
   private final HttpServerResponse response;
   private final LeaderMethod call;
   private final Principal principal;
 
-  /** Who has its place among the calls in progress. */
+  /** The name under which the call holds its slot. */
   private final String caller;
 
   private final LeaderProxyClient.Window window;
@@ -78,10 +78,10 @@ final class ProxiedCall {
   private final long startedNanos = System.nanoTime();
   private final long timeoutNanos;
   private final Context context;
-  private final ReplayBuffer kept = new ReplayBuffer();
+  private final ReplayBuffer replay = new ReplayBuffer();
 
-  /** Whether a leader has refused it and no other has it yet. */
-  private boolean refused;
+  /** Whether an attempt has failed and the request is yet to be replayed to a leader. */
+  private boolean retrying;
 
   /** Whether the last attempt to connect failed for a reason that load does not explain. */
   private boolean connectFailed;
@@ -89,67 +89,67 @@ final class ProxiedCall {
   private boolean done;
   private boolean waiting;
   private boolean sent;
-  private boolean sentWhole;
-  private boolean answeredWhole;
+  private boolean requestEnded;
+  private boolean responseEnded;
 
   /** Whether the leader has sent everything, and only the client is waited for. */
   private boolean finishing;
 
-  private long patienceTimer = -1;
+  private long leaderWaitTimer = -1;
   private long deadlineTimer = -1;
-  private @Nullable HttpClientRequest out;
+  private @Nullable HttpClientRequest upstream;
   private @Nullable Member leader;
 
   ProxiedCall(
-      LeaderProxy relay,
+      LeaderProxy proxy,
       HttpServerRequest request,
       LeaderMethod call,
       Principal principal,
       LeaderProxyClient.Window window) {
     this.window = window;
     this.outflow = window.outflow(request.response());
-    this.relay = relay;
+    this.proxy = proxy;
     this.request = request;
     this.response = request.response();
     this.call = call;
     this.principal = principal;
     this.caller = ProxyHeaders.caller(request, principal);
-    this.stalls = relay.watch(response, this::cut);
+    this.stalls = proxy.stallWatch(response, this::resetStalled);
     this.path = String.valueOf(request.path());
     this.timeoutNanos = GrpcTimeout.nanos(request.getHeader(GrpcTimeout.HEADER));
-    this.context = relay.vertx().getOrCreateContext();
+    this.context = proxy.vertx().getOrCreateContext();
   }
 
   /** Fails as OVERLOADED when too many calls are in progress, of this client or of all. */
   void start() {
-    relay.guard().enter(caller);
-    relay.metrics().started();
+    proxy.guard().enter(caller);
+    proxy.metrics().started();
     request.pause();
-    request.exceptionHandler(gone -> clientGone());
-    response.exceptionHandler(gone -> clientGone());
+    request.exceptionHandler(ignored -> onClientDisconnect());
+    response.exceptionHandler(ignored -> onClientDisconnect());
     startWaiting();
     long timeoutMs = timeoutNanos / 1_000_000;
     if (timeoutMs < DEADLINE_MS_MAX) {
       deadlineTimer =
-          relay.vertx().setTimer(Math.max(1, timeoutMs), late -> fail(Call.deadlineExceeded()));
+          proxy.vertx().setTimer(Math.max(1, timeoutMs), id -> fail(Call.deadlineExceeded()));
     }
-    seek();
+    findLeader();
   }
 
-  private void seek() {
+  private void findLeader() {
     if (done) {
       return;
     }
-    Leadership leadership = relay.options().leadership();
-    if (leadership.isSelf() && !sentWhole) {
-      answerHere();
+    Leadership leadership = proxy.options().leadership();
+    if (leadership.isSelf() && !requestEnded) {
+      serveLocally();
       return;
     }
     Optional<Member> known = leadership.leader();
     if (known.isEmpty()) {
       leadership
-          .awaitKnown(Duration.ofMillis(relay.patienceMillis()))
-          .onSuccess(found -> context.runOnContext(turn -> seek()));
+          .awaitKnown(Duration.ofMillis(proxy.leaderWaitMillis()))
+          .onSuccess(found -> context.runOnContext(ignored -> findLeader()));
     } else if ("true".equals(request.getHeader(ProxyHeaders.REDIRECT))) {
       redirect(known.get());
     } else {
@@ -157,13 +157,13 @@ final class ProxiedCall {
     }
   }
 
-  private void answerHere() {
+  private void serveLocally() {
     done = true;
-    letGo();
-    relay.metrics().handedBack();
+    release();
+    proxy.metrics().handedBack();
     request.exceptionHandler(null);
     response.exceptionHandler(null);
-    relay.local().handle(request);
+    proxy.local().handle(request);
     request.resume();
   }
 
@@ -174,17 +174,17 @@ final class ProxiedCall {
         Map.of(ProxyHeaders.LEADER, to.publicAddress()));
   }
 
-  private void noLeader() {
+  private void onLeaderTimeout() {
     long waitedMillis = (System.nanoTime() - startedNanos) / 1_000_000;
     if (!connectFailed
         && waitedMillis < LeaderProxyClient.BUSY_LEADER_MS
-        && relay.client().isLeaderAlive()) {
-      patienceTimer = relay.vertx().setTimer(RECHECK_MS, late -> noLeader());
+        && proxy.client().isLeaderAlive()) {
+      leaderWaitTimer = proxy.vertx().setTimer(RECHECK_MS, id -> onLeaderTimeout());
       return;
     }
     String cause =
         leader == null
-            ? relay.options().leadership().unknown()
+            ? proxy.options().leadership().unknown()
             : "the leader " + leader.id() + " cannot be reached from here";
     end(
         GrpcStatus.UNAVAILABLE,
@@ -198,7 +198,7 @@ final class ProxiedCall {
 
   private void open(Member to) {
     leader = to;
-    relay
+    proxy
         .client()
         .open(to, window, path)
         .onComplete(
@@ -214,45 +214,45 @@ final class ProxiedCall {
                   unreachable instanceof SocketException
                       && !(unreachable instanceof ConnectTimeoutException);
               if (!done) {
-                relay.vertx().setTimer(AGAIN_MS, again -> seek());
+                proxy.vertx().setTimer(RETRY_MS, id -> findLeader());
               }
             });
   }
 
   private void stream(HttpClientRequest opened) {
-    out = opened;
+    upstream = opened;
     stopWaiting();
     opened.setChunked(true);
     Handler<Throwable> lost =
         failure -> {
-          if (opened == out) { // else the call has gone on to another leader
-            lost(failure);
+          if (opened == upstream) { // ignore failures of an earlier attempt
+            onUpstreamFailure(failure);
           }
         };
     opened.exceptionHandler(lost);
-    opened.response().onComplete(this::answered, lost);
-    ProxyHeaders.pass(request.headers(), opened.headers());
-    ProxyHeaders.set(opened.headers(), principal, relay.options().nodeId(), request);
+    opened.response().onComplete(this::onResponse, lost);
+    ProxyHeaders.copyForwardable(request.headers(), opened.headers());
+    ProxyHeaders.set(opened.headers(), principal, proxy.options().nodeId(), request);
     if (timeoutNanos != Long.MAX_VALUE) {
-      long left = timeoutNanos - (System.nanoTime() - startedNanos);
-      opened.putHeader(GrpcTimeout.HEADER, GrpcTimeout.header(Math.max(1, left)));
+      long remaining = timeoutNanos - (System.nanoTime() - startedNanos);
+      opened.putHeader(GrpcTimeout.HEADER, GrpcTimeout.header(Math.max(1, remaining)));
     }
-    Buffer whole = kept.bytes();
-    if (refused && whole != null) {
-      refused = false;
-      opened.end(whole);
+    Buffer body = replay.bytes();
+    if (retrying && body != null) {
+      retrying = false;
+      opened.end(body);
       return;
     }
     if (request.isEnded()) {
-      send(opened);
+      onRequestEnd(opened);
       return;
     }
     opened.drainHandler(drained -> request.resume());
     request.handler(
         bytes -> {
           sent = true;
-          keep(bytes);
-          if (refused) {
+          bufferForReplay(bytes);
+          if (retrying) {
             return;
           }
           opened.write(bytes);
@@ -260,35 +260,35 @@ final class ProxiedCall {
             request.pause();
           }
         });
-    request.endHandler(end -> send(opened));
+    request.endHandler(end -> onRequestEnd(opened));
     request.resume();
     if (!sent) {
       opened.sendHead();
     }
   }
 
-  private void keep(Buffer bytes) {
-    kept.add(bytes);
-    if (refused && kept.bytes() == null) {
+  private void bufferForReplay(Buffer bytes) {
+    replay.add(bytes);
+    if (retrying && replay.bytes() == null) {
       end(GrpcStatus.UNAVAILABLE, "the leader changed; nothing was stored, try again", Map.of());
     }
   }
 
   /**
-   * Looks for the leader anew once the whole request is here; false when it is too long, or nodes
-   * have not agreed on a leader in time.
+   * Schedules a retry for when the request is complete. Returns false if it is too long to replay,
+   * or the wait for a leader has expired.
    */
-  private boolean again() {
-    HttpClientRequest before = out;
-    boolean late = System.nanoTime() - startedNanos > relay.patienceMillis() * 1_000_000L;
-    if (late || kept.bytes() == null || before == null) {
+  private boolean tryRetry() {
+    HttpClientRequest before = upstream;
+    boolean expired = System.nanoTime() - startedNanos > proxy.leaderWaitMillis() * 1_000_000L;
+    if (expired || replay.bytes() == null || before == null) {
       return false;
     }
-    refused = true;
-    out = null;
+    retrying = true;
+    upstream = null;
     startWaiting();
-    if (sentWhole) {
-      relay.vertx().setTimer(AGAIN_MS, turn -> seek());
+    if (requestEnded) {
+      proxy.vertx().setTimer(RETRY_MS, ignored -> findLeader());
     } else {
       before.reset(CANCEL);
       request.resume();
@@ -296,82 +296,85 @@ final class ProxiedCall {
     return true;
   }
 
-  /** The request is whole. */
-  private void send(HttpClientRequest opened) {
+  /** Half-closes the stream to the leader, or starts the pending retry. */
+  private void onRequestEnd(HttpClientRequest opened) {
     if (done) {
-      return; // the leader must not take a cancelled request for a complete one
+      return; // a cancelled request must not look complete to the leader
     }
     sent = true;
-    sentWhole = true;
-    if (refused) {
-      seek();
+    requestEnded = true;
+    if (retrying) {
+      findLeader();
     } else {
       opened.end();
     }
   }
 
-  private void answered(HttpClientResponse answer) {
-    if (done || (answer.headers().contains(ProxyHeaders.MOVED) && again())) {
+  private void onResponse(HttpClientResponse reply) {
+    if (done || (reply.headers().contains(ProxyHeaders.MOVED) && tryRetry())) {
       return;
     }
-    answer.exceptionHandler(this::lost);
-    boolean whole = answer.headers().contains(RawStatus.STATUS);
-    if (!whole && answer.statusCode() != 200) {
-      lost(new IllegalStateException("HTTP status " + answer.statusCode()));
+    reply.exceptionHandler(this::onUpstreamFailure);
+    boolean trailersOnly = reply.headers().contains(RawStatus.STATUS);
+    if (!trailersOnly && reply.statusCode() != 200) {
+      onUpstreamFailure(new IllegalStateException("HTTP status " + reply.statusCode()));
       return;
     }
-    copy(answer.headers(), response.headers());
+    copy(reply.headers(), response.headers());
 
-    answer.handler(
+    reply.handler(
         bytes -> {
           if (!done) {
             outflow.write(bytes);
             if (!done && outflow.isFull()) {
-              answer.pause();
+              reply.pause();
               stalls.begin();
               outflow.onDrain(
                   () -> {
                     stalls.end();
-                    answer.resume();
+                    reply.resume();
                   });
             }
           }
         });
-    answer.endHandler(end -> ended(answer, whole));
-    if (!whole) {
+    reply.endHandler(end -> onResponseEnd(reply, trailersOnly));
+    if (!trailersOnly) {
       response.writeHead();
     }
   }
 
-  private void ended(HttpClientResponse answer, boolean whole) {
-    answeredWhole = true;
+  private void onResponseEnd(HttpClientResponse reply, boolean trailersOnly) {
+    responseEnded = true;
     if (done) {
       return;
     }
-    String status = (whole ? answer.headers() : answer.trailers()).get(RawStatus.STATUS);
+    String status = (trailersOnly ? reply.headers() : reply.trailers()).get(RawStatus.STATUS);
     if (status == null) {
-      lost(new IllegalStateException("no status received"));
+      onUpstreamFailure(new IllegalStateException("no status received"));
       return;
     }
     if (status.equals("0") && JsonResponseHandler.isJson(response)) {
       finishing = true;
-      outflow.end(() -> finish(answer, status), true, stalls);
+      outflow.end(() -> finish(reply, status), true, stalls);
     } else {
-      finish(answer, status);
+      finish(reply, status);
     }
   }
 
-  private void finish(HttpClientResponse answer, String status) {
+  private void finish(HttpClientResponse reply, String status) {
     done(status);
     // After a status in the headers, even empty trailers make some clients report UNKNOWN.
-    if (!answer.trailers().isEmpty()) {
-      copy(answer.trailers(), response.trailers());
+    if (!reply.trailers().isEmpty()) {
+      copy(reply.trailers(), response.trailers());
     }
     response.end();
     stopSending();
   }
 
-  /** The client may take shorter headers than this node does. */
+  /**
+   * Copies headers, truncating the status message to the client's limit, which may be lower than
+   * this node's.
+   */
   private void copy(MultiMap from, MultiMap to) {
     from.forEach(
         (name, value) ->
@@ -380,43 +383,47 @@ final class ProxiedCall {
                 name.equals(RawStatus.MESSAGE) ? StatusMessage.refit(value, request) : value));
   }
 
-  /** The leader's side broke. */
-  private void lost(Throwable failure) {
+  /** Handles a failure of the stream to the leader, with a retry if that is safe. */
+  private void onUpstreamFailure(Throwable failure) {
     if (done || finishing) {
       return;
     }
-    boolean undone = failure instanceof StreamResetException e && e.getCode() == REFUSED_STREAM;
-    boolean unread = sentWhole && !call.changes() && response.headers().isEmpty();
-    if ((undone || (unread && failure instanceof HttpClosedException)) && again()) {
+    boolean unprocessed =
+        failure instanceof StreamResetException e && e.getCode() == REFUSED_STREAM;
+    boolean retryableRead = requestEnded && !call.changes() && response.headers().isEmpty();
+    if ((unprocessed || (retryableRead && failure instanceof HttpClosedException)) && tryRetry()) {
       return;
     }
-    if (failure instanceof StreamResetException reset && !undone) {
+    if (failure instanceof StreamResetException reset && !unprocessed) {
       done("RESET");
       response.reset(reset.getCode());
       stopSending();
       return;
     }
-    String who = leader == null ? "the leader" : "the leader " + leader.id();
+    String leaderName = leader == null ? "the leader" : "the leader " + leader.id();
     String cause =
-        who + " was lost before its response was complete (" + failure.getMessage() + ")";
-    fail(call.lost(cause, sent && !undone));
+        leaderName + " was lost before its response was complete (" + failure.getMessage() + ")";
+    fail(call.lost(cause, sent && !unprocessed));
   }
 
-  private void clientGone() {
+  private void onClientDisconnect() {
     if (!done) {
       done(GrpcStatus.CANCELLED.name());
-      HttpClientRequest stream = out;
+      HttpClientRequest stream = upstream;
       if (stream != null) {
         LeaderProxyClient.cancel(context, stream);
       }
     }
   }
 
-  /** The leader may have ended its answer long ago: nobody else would let go of the rest of it. */
-  private void cut(long stalledMillis) {
+  /**
+   * Resets a stalled client's stream. The leader may have finished long ago, so nothing else would
+   * release the buffered response.
+   */
+  private void resetStalled(long stalledMillis) {
     LOG.info("{} cancelled: the client has not read for {} ms", path, stalledMillis);
-    clientGone();
-    response.reset(relay.guard().stalledResetCode());
+    onClientDisconnect();
+    response.reset(proxy.guard().stalledResetCode());
     StallWatch.letGo(request.connection());
   }
 
@@ -425,7 +432,7 @@ final class ProxiedCall {
     end(status.status(), String.valueOf(status.message()), Map.of());
   }
 
-  /** Ends the call from here. */
+  /** Ends the call with a status of this node's own. */
   private void end(GrpcStatus status, String message, Map<String, String> trailers) {
     if (!done) {
       done(status.name());
@@ -434,10 +441,10 @@ final class ProxiedCall {
     }
   }
 
-  /** Lets go of the leader's stream, and reads away what the client still sends. */
+  /** Cancels an unfinished stream to the leader, and drains the client's request. */
   private void stopSending() {
-    HttpClientRequest stream = out;
-    if (stream != null && !(sentWhole && answeredWhole)) {
+    HttpClientRequest stream = upstream;
+    if (stream != null && !(requestEnded && responseEnded)) {
       LeaderProxyClient.cancel(context, stream);
     }
     if (!response.closed()) {
@@ -447,33 +454,33 @@ final class ProxiedCall {
 
   private void done(String status) {
     done = true;
-    letGo();
-    relay.metrics().relayed(path, status, System.nanoTime() - startedNanos);
+    release();
+    proxy.metrics().relayed(path, status, System.nanoTime() - startedNanos);
   }
 
-  private void letGo() {
-    relay.guard().leave(caller, request);
+  private void release() {
+    proxy.guard().leave(caller, request);
     outflow.close();
     stalls.end();
     stopWaiting();
-    relay.vertx().cancelTimer(deadlineTimer);
+    proxy.vertx().cancelTimer(deadlineTimer);
   }
 
   private void startWaiting() {
     waiting = true;
-    relay.waits();
-    patienceTimer = relay.vertx().setTimer(relay.patienceMillis(), late -> noLeader());
+    proxy.addWaiter();
+    leaderWaitTimer = proxy.vertx().setTimer(proxy.leaderWaitMillis(), id -> onLeaderTimeout());
   }
 
   private void stopWaiting() {
     if (waiting) {
       waiting = false;
-      relay.waited();
-      relay.vertx().cancelTimer(patienceTimer);
+      proxy.removeWaiter();
+      proxy.vertx().cancelTimer(leaderWaitTimer);
     }
   }
 
-  /** The body of a request as far as it has come, for as long as it is short. */
+  /** Buffers a request body for retries, up to a size limit. */
   private static final class ReplayBuffer {
     private static final int BYTES_MAX = 64 << 10;
 
@@ -486,7 +493,7 @@ final class ProxiedCall {
       }
     }
 
-    /** All that has come; null when that was too long. */
+    /** Returns the body received so far; null if it has exceeded the limit. */
     @Nullable Buffer bytes() {
       return bytes;
     }

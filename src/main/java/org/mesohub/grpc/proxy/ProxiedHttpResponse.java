@@ -23,65 +23,65 @@ final class ProxiedHttpResponse {
 
   private final HttpServerRequest request;
   private final HttpServerResponse response;
-  private final HttpClientResponse answer;
+  private final HttpClientResponse upstream;
   private final Outflow outflow;
   private final StallWatch stalls;
   private final Context context;
   private boolean stopped;
 
   /**
-   * @param allowedMillis how long the client may leave the answer unread as things are now
+   * @param allowedMillis how long the client may leave the response unread at the current load
    */
   ProxiedHttpResponse(
       Vertx vertx,
       LongSupplier allowedMillis,
       HttpServerRequest request,
       Outflow outflow,
-      HttpClientResponse answer) {
+      HttpClientResponse upstream) {
     this.context = vertx.getOrCreateContext();
     this.outflow = outflow;
     this.request = request;
     this.response = request.response();
-    this.answer = answer;
-    this.stalls = new StallWatch(vertx, allowedMillis, outflow::sentBytes, this::cut);
+    this.upstream = upstream;
+    this.stalls = new StallWatch(vertx, allowedMillis, outflow::sentBytes, this::abortStalled);
   }
 
-  /** Sends it on, after status and headers. */
+  /** Starts streaming the body; the status and headers must already be set. */
   void start() {
-    response.closeHandler(gone -> stop());
+    response.closeHandler(ignored -> stop());
 
-    answer.exceptionHandler(
-        broken -> {
-          LOG.debug("a proxied response was interrupted", broken);
-          breakOff();
+    upstream.exceptionHandler(
+        failure -> {
+          LOG.debug("a proxied response was interrupted", failure);
+          abort();
         });
-    answer.endHandler(
+    upstream.endHandler(
         end -> {
-          answer.trailers().forEach((name, value) -> response.putTrailer(name, value));
+          upstream.trailers().forEach((name, value) -> response.putTrailer(name, value));
           response.end();
         });
-    answer.handler(this::write);
+    upstream.handler(this::write);
   }
 
   private void write(Buffer bytes) {
     outflow.write(bytes);
     if (outflow.isFull()) {
-      answer.pause();
+      upstream.pause();
       stalls.begin();
       outflow.onDrain(
           () -> {
             stalls.end();
-            answer.resume();
+            upstream.resume();
           });
     }
   }
 
-  private void cut(long stalledMillis) {
+  private void abortStalled(long stalledMillis) {
     LOG.info("{} cancelled: the client has not read for {} ms", request.path(), stalledMillis);
-    breakOff();
+    abort();
   }
 
-  private void breakOff() {
+  private void abort() {
     if (stopped) {
       return;
     }
@@ -93,12 +93,12 @@ final class ProxiedHttpResponse {
     }
   }
 
-  /** Takes no more from the leader. */
+  /** Cancels the stream from the leader. */
   private void stop() {
     stopped = true;
     stalls.end();
-    answer.handler(null);
-    answer.endHandler(null);
-    LeaderProxyClient.cancel(context, answer.request());
+    upstream.handler(null);
+    upstream.endHandler(null);
+    LeaderProxyClient.cancel(context, upstream.request());
   }
 }

@@ -7,17 +7,17 @@ import java.io.IOException;
 
 /** Extracts a read's staleness bound from the first bytes of its request. */
 final class StalenessParser {
-  /** Length of what stands before a message: whether it is packed, and how long it is. */
+  /** Size of the compression flag and length that precede each message. */
   private static final int PREFIX_BYTES = 5;
 
   private StalenessParser() {}
 
   /**
-   * The value of {@code max_staleness_ms}, a field at the top of the message; 0 when the bytes do
-   * not hold the whole message, or hold something else, or the message is packed.
+   * Returns the top-level field {@code max_staleness_ms}; 0 if the message is incomplete, malformed
+   * or compressed.
    *
-   * @param bytes of the request, from its first on
-   * @param field number of the field
+   * @param bytes the beginning of the request body
+   * @param field the field's number
    */
   static long millis(Buffer bytes, int field) {
     if (bytes.length() < PREFIX_BYTES || bytes.getByte(0) != 0) {

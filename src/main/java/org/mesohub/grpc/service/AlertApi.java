@@ -27,7 +27,7 @@ import org.mesohub.proto.v1.TestAlertsResponse;
 
 /**
  * Serves {@code mesohub.v1.AlertService}. A caller who is limited to some networks sees the rules
- * and stations of those, and neither addresses nor the causes of failures.
+ * and stations of those networks, and neither addresses nor the causes of failures.
  */
 public final class AlertApi {
   /** Keeps a response below the 4 MiB that clients accept. */
@@ -55,13 +55,14 @@ public final class AlertApi {
             "List",
             Right.READ,
             ListAlertsRequest.parser(),
-            (who, request) -> Future.succeededFuture(list(who, request.getName(), STATIONS_MAX)))
+            (principal, request) ->
+                Future.succeededFuture(list(principal, request.getName(), STATIONS_MAX)))
         .unary("Test", Right.ADMIN, TestAlertsRequest.parser(), this::test)
         .build();
   }
 
-  AlertSummary summary(Principal who) {
-    ListAlertsResponse all = list(who, "", 0);
+  AlertSummary summary(Principal principal) {
+    ListAlertsResponse all = list(principal, "", 0);
     return AlertSummary.newBuilder()
         .setRules(all.getRulesCount())
         .setFiring(all.getRulesList().stream().mapToLong(AlertRule::getFiring).sum())
@@ -74,8 +75,8 @@ public final class AlertApi {
         .build();
   }
 
-  private ListAlertsResponse list(Principal who, String name, int stationsMax) {
-    NetworkView view = NetworkView.of(who.caller().scope(), federation);
+  private ListAlertsResponse list(Principal principal, String name, int stationsMax) {
+    NetworkView view = NetworkView.of(principal.caller().scope(), federation);
     boolean unlimited = view.scope().isAll();
     var response = ListAlertsResponse.newBuilder();
     int listed = 0;
@@ -151,7 +152,7 @@ public final class AlertApi {
     }
   }
 
-  private Future<TestAlertsResponse> test(Principal who, TestAlertsRequest request) {
+  private Future<TestAlertsResponse> test(Principal principal, TestAlertsRequest request) {
     List<RuleState> rules = visible(NetworkView.ALL, request.getName());
     if (rules.isEmpty()) {
       throw new ApiException(
@@ -174,7 +175,7 @@ public final class AlertApi {
             });
   }
 
-  /** The rule of a name, or all for an empty one. */
+  /** Returns the visible rule with a name, or all visible rules for an empty name. */
   private List<RuleState> visible(NetworkView view, String name) {
     List<RuleState> all =
         alerts.rules().stream()

@@ -20,12 +20,12 @@ import org.mesohub.proto.v1.RepairResponse;
 import org.mesohub.proto.v1.RestoreResponse;
 import org.mesohub.segment.ChunkId;
 
-/** {@code mesohub.v1.BackupService}. */
+/** Serves {@code mesohub.v1.BackupService}. */
 public final class BackupApi {
   /** Most bytes of a catalogue in one message. */
   static final int PIECE_BYTES_MAX = 1 << 20;
 
-  /** Most chunks wanted, or sent, by one message. */
+  /** Most chunks requested or sent by one message. */
   static final int CHUNKS_MAX = 64;
 
   /** Most lost chunks named by one message; a request with as many stays below 4 MiB. */
@@ -42,7 +42,7 @@ public final class BackupApi {
             "Repair",
             Right.ADMIN,
             RepairRequest.parser(),
-            (who, ask) -> repair(node.calledBy(who.caller()), ask))
+            (principal, request) -> repair(node.calledBy(principal.caller()), request))
         .build();
   }
 

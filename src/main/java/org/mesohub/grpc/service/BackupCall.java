@@ -34,23 +34,23 @@ import org.mesohub.segment.ChunkId;
  * more than it has read.
  */
 final class BackupCall {
-  /** Ids of one message. */
+  /** Most chunk ids per message. */
   private static final int IDS_MAX = 4_096;
 
-  /** Chunks wanted beyond which the client is not read. */
-  private static final int WANTED_MAX = 8 * BackupApi.CHUNKS_MAX;
+  /** Number of queued chunk requests above which the request stream is paused. */
+  private static final int REQUESTED_MAX = 8 * BackupApi.CHUNKS_MAX;
 
-  /** Chunks read before the client has taken those before: 2 MiB each. */
+  /** Most chunks that are read ahead of the client, at 2 MiB each. */
   private static final int READ_AHEAD = 4;
 
-  /** A copy holds back the removal of chunks; nobody may forget one. */
-  private static final long SILENCE_MS_MAX = 600_000;
+  /** Ends an abandoned backup, whose pinned snapshot would block garbage collection. */
+  private static final long IDLE_TIMEOUT_MS = 600_000;
 
   private final NodeApi node;
   private final Call call;
-  private final Deque<ChunkId> wanted = new ArrayDeque<>();
+  private final Deque<ChunkId> requested = new ArrayDeque<>();
   private final Deque<Future<Buffer>> reading = new ArrayDeque<>();
-  private Backups.@Nullable Copy copy;
+  private Backups.@Nullable Copy snapshot;
 
   /** Bytes of the catalogue sent; -1 before the header. */
   private int sent = -1;
@@ -59,13 +59,13 @@ final class BackupCall {
       Map.<ChunkId, Integer>of().entrySet().iterator();
   private boolean begun;
   private boolean ended;
-  private long heardNanos = System.nanoTime();
+  private long lastReceivedNanos = System.nanoTime();
 
-  /** What the writer waits for. */
-  private @Nullable Promise<Void> more;
+  /** Wakes the response writer when chunks are requested or the request ends. */
+  private @Nullable Promise<Void> workAvailable;
 
-  /** What the reader waits for. */
-  private @Nullable Promise<Void> room;
+  /** Resumes the request stream when the queue has drained to half its limit. */
+  private @Nullable Promise<Void> queueDrained;
 
   private BackupCall(NodeApi node, Call call) {
     this.node = node;
@@ -78,11 +78,11 @@ final class BackupCall {
   }
 
   private Future<Void> message(MessageBytes bytes) {
-    heardNanos = System.nanoTime();
+    lastReceivedNanos = System.nanoTime();
     BackupRequest request = Messages.parse(BackupRequest.parser(), bytes);
     return switch (request.getPartCase()) {
       case BEGIN -> begin(request.getBegin().getSkipDamaged());
-      case WANT -> want(request.getWant());
+      case WANT -> enqueue(request.getWant());
       case PART_NOT_SET -> throw invalid("a message must contain begin or want");
     };
   }
@@ -94,47 +94,49 @@ final class BackupCall {
     begun = true;
     return (skipDamaged ? node.backups().copySkippingDamage() : node.backups().copy())
         .map(
-            made -> {
-              opened(made);
+            created -> {
+              opened(created);
               return null;
             });
   }
 
   private void opened(Backups.Copy opened) {
     call.cleanup(opened::close);
-    copy = opened;
+    snapshot = opened;
     listed = opened.chunks().entrySet().iterator();
-    heardNanos = System.nanoTime();
-    long timer = call.vertx().setPeriodic(SILENCE_MS_MAX / 10, id -> checkSilence());
+    lastReceivedNanos = System.nanoTime();
+    long timer = call.vertx().setPeriodic(IDLE_TIMEOUT_MS / 10, id -> checkIdle());
     call.cleanup(() -> call.vertx().cancelTimer(timer));
     Outbound.pumpLater(call, () -> next(opened));
   }
 
-  private void checkSilence() {
-    if (!ended && room == null && System.nanoTime() - heardNanos > SILENCE_MS_MAX * 1_000_000) {
+  private void checkIdle() {
+    if (!ended
+        && queueDrained == null
+        && System.nanoTime() - lastReceivedNanos > IDLE_TIMEOUT_MS * 1_000_000) {
       call.fail(
           new StatusException(
               GrpcStatus.DEADLINE_EXCEEDED,
-              "the backup client has sent nothing for " + SILENCE_MS_MAX / 1000 + " s"));
+              "the backup client has sent nothing for " + IDLE_TIMEOUT_MS / 1000 + " s"));
     }
   }
 
-  private Future<Void> want(BackupWant want) {
-    if (copy == null) {
+  private Future<Void> enqueue(BackupWant want) {
+    if (snapshot == null) {
       throw invalid("the first message of a backup must be begin");
     }
     if (want.getIdsCount() > BackupApi.CHUNKS_MAX) {
       throw invalid(
           "want.ids: " + want.getIdsCount() + " are too many, at most " + BackupApi.CHUNKS_MAX);
     }
-    want.getIdsList().forEach(id -> wanted.add(BackupApi.id(id)));
+    want.getIdsList().forEach(id -> requested.add(BackupApi.id(id)));
     wake();
-    if (wanted.size() <= WANTED_MAX) {
+    if (requested.size() <= REQUESTED_MAX) {
       return Future.succeededFuture();
     }
-    Promise<Void> waits = Promise.promise();
-    room = waits;
-    return waits.future();
+    Promise<Void> promise = Promise.promise();
+    queueDrained = promise;
+    return promise.future();
   }
 
   private void end() {
@@ -146,10 +148,10 @@ final class BackupCall {
   }
 
   private void wake() {
-    Promise<Void> waits = more;
-    more = null;
-    if (waits != null) {
-      waits.complete();
+    Promise<Void> promise = workAvailable;
+    workAvailable = null;
+    if (promise != null) {
+      promise.complete();
     }
   }
 
@@ -175,9 +177,9 @@ final class BackupCall {
     if (ended) {
       return Future.succeededFuture(null);
     }
-    Promise<Void> waits = Promise.promise();
-    more = waits;
-    return waits.future().compose(woken -> next(open));
+    Promise<Void> promise = Promise.promise();
+    workAvailable = promise;
+    return promise.future().compose(woken -> next(open));
   }
 
   private BackupIds ids() {
@@ -190,14 +192,14 @@ final class BackupCall {
   }
 
   private void readAhead(Backups.Copy open) {
-    while (reading.size() < READ_AHEAD && !wanted.isEmpty()) {
-      ChunkId id = wanted.remove();
+    while (reading.size() < READ_AHEAD && !requested.isEmpty()) {
+      ChunkId id = requested.remove();
       reading.add(open.chunk(id).map(bytes -> chunk(id, bytes)));
     }
-    Promise<Void> waits = room;
-    if (waits != null && wanted.size() <= WANTED_MAX / 2) {
-      room = null;
-      waits.complete();
+    Promise<Void> promise = queueDrained;
+    if (promise != null && requested.size() <= REQUESTED_MAX / 2) {
+      queueDrained = null;
+      promise.complete();
     }
   }
 

@@ -20,7 +20,7 @@ import org.mesohub.proto.v1.RemoveNodeRequest;
 import org.mesohub.proto.v1.TransferLeadershipRequest;
 import org.mesohub.proto.v1.TransferLeadershipResponse;
 
-/** {@code mesohub.v1.ClusterService}. */
+/** Serves {@code mesohub.v1.ClusterService}. */
 public final class ClusterService {
   private ClusterService() {}
 
@@ -31,23 +31,27 @@ public final class ClusterService {
             "Status",
             Right.READ,
             ClusterStatusRequest.parser(),
-            (who, ask) -> cluster.clusterStatus().map(ClusterService::status))
+            (principal, request) -> cluster.clusterStatus().map(ClusterService::status))
         .unary(
             "TransferLeadership",
             Right.ADMIN,
             TransferLeadershipRequest.parser(),
-            (who, ask) -> cluster.transferLeadership(ask.getNode()).map(ClusterService::moved))
+            (principal, request) ->
+                cluster.transferLeadership(request.getNode()).map(ClusterService::transferred))
         .unary(
             "AddNode",
             Right.ADMIN,
             AddNodeRequest.parser(),
-            (who, ask) -> cluster.addNode(node(ask.getNode())).map(ClusterService::change))
+            (principal, request) ->
+                cluster.addNode(node(request.getNode())).map(ClusterService::change))
         .unary(
             "RemoveNode",
             Right.ADMIN,
             RemoveNodeRequest.parser(),
-            (who, ask) ->
-                cluster.removeNode(ask.getNode(), ask.getForce()).map(ClusterService::change))
+            (principal, request) ->
+                cluster
+                    .removeNode(request.getNode(), request.getForce())
+                    .map(ClusterService::change))
         .build();
   }
 
@@ -107,18 +111,18 @@ public final class ClusterService {
         .build();
   }
 
-  private static LeaderChange change(Reign reign) {
+  private static LeaderChange change(Reign leaderTerm) {
     return LeaderChange.newBuilder()
-        .setTerm(reign.term())
-        .setNode(reign.nodeId())
-        .setTimeUs(reign.sinceMicros())
+        .setTerm(leaderTerm.term())
+        .setNode(leaderTerm.nodeId())
+        .setTimeUs(leaderTerm.sinceMicros())
         .build();
   }
 
-  private static TransferLeadershipResponse moved(Reign reign) {
+  private static TransferLeadershipResponse transferred(Reign leaderTerm) {
     return TransferLeadershipResponse.newBuilder()
-        .setLeader(reign.nodeId())
-        .setTerm(reign.term())
+        .setLeader(leaderTerm.nodeId())
+        .setTerm(leaderTerm.term())
         .build();
   }
 }

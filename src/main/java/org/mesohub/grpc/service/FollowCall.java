@@ -31,16 +31,16 @@ import org.mesohub.query.Query;
 final class FollowCall {
 
   private final Call call;
-  private final NewRounds rounds;
+  private final NewRounds feed;
   private @Nullable Round round;
 
-  private FollowCall(Call call, NewRounds rounds) {
+  private FollowCall(Call call, NewRounds feed) {
     this.call = call;
-    this.rounds = rounds;
+    this.feed = feed;
   }
 
   /**
-   * @param followers those that follow now, by caller
+   * @param followers the per-caller quota of Follow streams
    */
   static void serve(Call call, NodeApi node, FollowRequest request, Shares followers) {
     if (request.getAfterCommit() < -1) {
@@ -88,22 +88,21 @@ final class FollowCall {
 
   private Future<@Nullable Buffer> next() {
     Promise<@Nullable Buffer> message = Promise.promise();
-    seek(message);
+    poll(message);
     return message.future();
   }
 
-  /** Looks until there is something to tell, however long that takes. */
-  private void seek(Promise<@Nullable Buffer> message) {
+  /** Polls, without a timeout, until there is a message to send or the call ends. */
+  private void poll(Promise<@Nullable Buffer> message) {
     Round current = round;
     if (call.isDone()) {
       message.complete(null);
     } else if (current == null) {
-      rounds
-          .next()
+      feed.next()
           .onSuccess(
               found -> {
                 if (found == null) {
-                  seek(message);
+                  poll(message);
                 } else {
                   begin(found, message);
                 }
@@ -118,7 +117,7 @@ final class FollowCall {
                 if (rows == null) {
                   end(current, message);
                 } else if (rows.isEmpty()) {
-                  seek(message);
+                  poll(message);
                 } else {
                   message.complete(rows.get(0));
                 }
@@ -129,7 +128,7 @@ final class FollowCall {
 
   private void begin(Round found, Promise<@Nullable Buffer> message) {
     round = found;
-    if (call.isDone()) { // meanwhile, and its clean-up is over
+    if (call.isDone()) { // its clean-up ran before this round existed
       close();
     }
     QueryResponse.Builder header = ResponseCodec.header(found.rows().header()).toBuilder();
@@ -139,14 +138,14 @@ final class FollowCall {
 
   private void end(Round current, Promise<@Nullable Buffer> message) {
     round = null;
-    rounds.told(current);
+    feed.told(current);
     message.complete(Buffer.buffer(ResponseCodec.end(current.rows()).toByteArray()));
   }
 
-  /** On a worker; empty when no row is new. */
+  /** Encodes a batch's new rows, if any. Runs on a worker thread. */
   private List<Buffer> rows(AnswerBatch batch) {
     Round current = round;
-    AnswerBatch news = current == null ? null : batch.committed(current.after(), current.upTo());
-    return news == null ? List.of() : List.of(Buffer.buffer(BatchCodec.queryResponse(news)));
+    AnswerBatch newRows = current == null ? null : batch.committed(current.after(), current.upTo());
+    return newRows == null ? List.of() : List.of(Buffer.buffer(BatchCodec.queryResponse(newRows)));
   }
 }

@@ -16,12 +16,12 @@ import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.http.Readiness;
 
 /**
- * {@code grpc.health.v1.Health} over the node's readiness, open to everybody. The messages are
+ * {@code grpc.health.v1.Health} over the node's readiness, without authentication. The messages are
  * those of vertx-grpc-health; its own service always reports the server as a whole as serving and
- * does not notice watchers that left.
+ * does not notice watchers that disconnected.
  */
 public final class HealthService {
-  /** How often a watch looks, in milliseconds. */
+  /** Interval at which a watch polls the readiness. */
   private static final long WATCH_MS = 1_000;
 
   private final Vertx vertx;
@@ -39,8 +39,12 @@ public final class HealthService {
     var health = new HealthService(context.vertx(), readiness, services);
     return context
         .service(HealthProto.getDescriptor().findServiceByName("Health"))
-        .unary("Check", null, HealthCheckRequest.parser(), (who, ask) -> health.check(ask))
-        .unary("List", null, HealthListRequest.parser(), (who, ask) -> health.list())
+        .unary(
+            "Check",
+            null,
+            HealthCheckRequest.parser(),
+            (principal, request) -> health.check(request))
+        .unary("List", null, HealthListRequest.parser(), (principal, request) -> health.list())
         .serverStream("Watch", null, HealthCheckRequest.parser(), health::watch)
         .build();
   }
@@ -52,7 +56,7 @@ public final class HealthService {
   private Future<ServingStatus> status() {
     return readiness
         .check()
-        .map(answer -> answer.ready() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
+        .map(result -> result.ready() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
   }
 
   private static HealthCheckResponse response(ServingStatus status) {
@@ -78,38 +82,38 @@ public final class HealthService {
             });
   }
 
-  /** Tells the status now and whenever it changes, until the client leaves. */
+  /** Sends the current status and every change, until the client disconnects. */
   private void watch(Call call, HealthCheckRequest request) {
     if (!isKnown(request.getService())) {
       call.write(response(ServingStatus.SERVICE_UNKNOWN));
       return;
     }
     var watch = new Watch(call);
-    watch.look();
-    long timer = vertx.setPeriodic(WATCH_MS, id -> watch.look());
+    watch.poll();
+    long timer = vertx.setPeriodic(WATCH_MS, id -> watch.poll());
     call.cleanup(() -> vertx.cancelTimer(timer));
   }
 
-  /** What one watcher was told last. */
+  /** One subscription to the health status. */
   private final class Watch {
     private final Call call;
-    private ServingStatus told = ServingStatus.UNKNOWN;
+    private ServingStatus lastSent = ServingStatus.UNKNOWN;
 
     Watch(Call call) {
       this.call = call;
     }
 
-    void look() {
+    void poll() {
       if (readiness.isStopping()) {
         call.fail(new ApiException(ApiException.Reason.UNAVAILABLE, "the node is stopping"));
         return;
       }
       status()
           .onSuccess(
-              now -> {
-                if (now != told) {
-                  told = now;
-                  call.write(response(now));
+              current -> {
+                if (current != lastSent) {
+                  lastSent = current;
+                  call.write(response(current));
                 }
               });
     }

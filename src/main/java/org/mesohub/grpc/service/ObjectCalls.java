@@ -19,18 +19,18 @@ import org.mesohub.proto.v1.ObjectServiceGrpcService;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StatObjectRequest;
 
-/** {@code mesohub.v1.ObjectService}. */
+/** Serves {@code mesohub.v1.ObjectService}. */
 public final class ObjectCalls {
   private final NodeApi node;
-  private final ObjectReadLimiter turns;
+  private final ObjectReadLimiter limiter;
 
-  private ObjectCalls(NodeApi node, ObjectReadLimiter turns) {
+  private ObjectCalls(NodeApi node, ObjectReadLimiter limiter) {
     this.node = node;
-    this.turns = turns;
+    this.limiter = limiter;
   }
 
-  public static Service of(ServiceContext context, NodeApi node, ObjectReadLimiter turns) {
-    var calls = new ObjectCalls(node, turns);
+  public static Service of(ServiceContext context, NodeApi node, ObjectReadLimiter limiter) {
+    var calls = new ObjectCalls(node, limiter);
     return context.service(ObjectServiceGrpcService.SERVICE_DESCRIPTOR).stream(
             "Put", Right.PUT, call -> ObjectPut.handle(node.calledBy(call.caller()), call))
         .serverStream("Get", Right.READ, GetObjectRequest.parser(), calls::get)
@@ -40,15 +40,15 @@ public final class ObjectCalls {
             "Delete",
             Right.DELETE,
             DeleteObjectRequest.parser(),
-            (who, ask) ->
-                node.calledBy(who.caller())
+            (principal, request) ->
+                node.calledBy(principal.caller())
                     .objects()
-                    .delete(ask.getId())
+                    .delete(request.getId())
                     .map(ObjectResponses::info))
         .build();
   }
 
-  /** Objects for a read that may be so stale, and may ask other clusters. */
+  /** Returns the object API for a read with a staleness bound and a federation scope. */
   private ObjectApi reading(Call call, long maxStalenessMillis, Scope scope) {
     if (maxStalenessMillis < 0) {
       throw invalid("max_staleness_ms: must not be negative; use 0 for a linearizable read");
@@ -67,7 +67,7 @@ public final class ObjectCalls {
   }
 
   private void get(Call call, GetObjectRequest request) {
-    turns.open(
+    limiter.open(
         call,
         0,
         () ->

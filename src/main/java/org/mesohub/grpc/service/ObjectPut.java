@@ -51,15 +51,17 @@ final class ObjectPut {
     if (upload != null) {
       throw invalid("header: sent twice; send it once, as the first message");
     }
-    return node.objects().put(ObjectResponses.wanted(header, call.caller())).map(this::opened);
+    return node.objects()
+        .put(ObjectResponses.uploadRequest(header, call.caller()))
+        .map(this::opened);
   }
 
   private @Nullable Void opened(ObjectApi.Upload opened) {
     upload = opened;
     call.cleanup(opened::close);
-    ObjectApi.Stored there = opened.there();
-    if (there != null) {
-      stored(there);
+    ObjectApi.Stored existing = opened.there();
+    if (existing != null) {
+      stored(existing);
       return null;
     }
     durable(opened.durable());

@@ -37,7 +37,7 @@ public final class ObjectResponses {
         .build();
   }
 
-  static ObjectApi.Wanted wanted(PutObjectHeader header, Caller caller) {
+  static ObjectApi.Wanted uploadRequest(PutObjectHeader header, Caller caller) {
     if (header.hasSize() && header.getSize() < 0) {
       throw invalid("header.size: must not be negative");
     }
@@ -84,7 +84,7 @@ public final class ObjectResponses {
                 .toByteArray());
   }
 
-  /** Writes a list, then what came of other clusters, and ends the call. */
+  /** Writes a list, then the outcomes of other clusters, and ends the call. */
   public static void write(Call call, ObjectApi.Listing listing) {
     call.cleanup(listing::close);
     Outbound.pumpLater(

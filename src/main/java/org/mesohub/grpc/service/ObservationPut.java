@@ -39,8 +39,7 @@ final class ObservationPut {
   static final int DATA_BYTES_MAX = 1024 * 1024;
 
   /**
-   * Batch messages up to this size are read on the event loop, for a change of threads costs more,
-   * in bytes.
+   * Largest batch message that is decoded on the event loop, since a thread switch would cost more.
    */
   private static final int INLINE_BYTES_MAX = 8 * 1024;
 
@@ -122,12 +121,12 @@ final class ObservationPut {
     if (data.length() > DATA_BYTES_MAX) {
       throw invalid("data: " + data.length() + " bytes in one message, at most " + DATA_BYTES_MAX);
     }
-    MessageBytes kept = data.compact();
-    return open.bytes(kept.array(), kept.from(), kept.length());
+    MessageBytes compacted = data.compact();
+    return open.bytes(compacted.array(), compacted.from(), compacted.length());
   }
 
-  /** A decoded slice of a message, and the rest of the message. */
-  private record Slice(ObservationBatch rows, PutSlices rest) {
+  /** A decoded slice of a message, and its remaining slices. */
+  private record Slice(ObservationBatch rows, PutSlices remaining) {
     static Slice next(PutSlices slices) {
       return new Slice(slices.next(), slices);
     }
@@ -141,18 +140,18 @@ final class ObservationPut {
     return put(open, Slice.next(slices));
   }
 
-  /** Puts a slice, then decodes each further one when the session has room for it. */
+  /** Puts a slice, then decodes each further one when the session can accept it. */
   private Future<Void> put(PutSession open, Slice slice) {
-    PutSlices rest = slice.rest();
-    Future<Void> taken = open.batch(slice.rows());
-    return !rest.hasMore()
-        ? taken
-        : taken
-            .compose(room -> call.vertx().executeBlocking(() -> Slice.next(rest), false))
+    PutSlices remaining = slice.remaining();
+    Future<Void> accepted = open.batch(slice.rows());
+    return !remaining.hasMore()
+        ? accepted
+        : accepted
+            .compose(ignored -> call.vertx().executeBlocking(() -> Slice.next(remaining), false))
             .compose(next -> put(open, next));
   }
 
-  /** Rows of a message that begins with a batch; costs time by the cell. */
+  /** Parses a message that begins with a batch; the cost grows with the number of cells. */
   private PutSlices slices(MessageBytes message) {
     MessageBytes batch = message.onlyField(PutRequest.BATCH_FIELD_NUMBER);
     if (batch != null) {
@@ -169,7 +168,10 @@ final class ObservationPut {
     return new PutSlices(MessageBytes.of(batch.toByteArray()), columns);
   }
 
-  /** The session, now taking parts of a kind. */
+  /**
+   * Returns the session after checking that the header came first and that data and batches are not
+   * mixed.
+   */
   private PutSession enter(State kind) {
     if (session == null) {
       throw invalid("the first message of a put must be the header");

@@ -67,17 +67,17 @@ public final class OverviewApi {
 
   private static void write(Call call, Overview overview) {
     var begun = new AtomicBoolean();
-    Iterator<List<@Nullable Object>> left = overview.rows().iterator();
+    Iterator<List<@Nullable Object>> remaining = overview.rows().iterator();
     Callable<@Nullable Buffer> next =
         () -> {
           var response = OverviewResponse.newBuilder();
           if (!begun.getAndSet(true)) {
             response.setHeader(OverviewCodec.header(overview));
-          } else if (!left.hasNext()) {
+          } else if (!remaining.hasNext()) {
             return null;
           }
-          while (left.hasNext() && response.getRowsCount() < MESSAGE_ROWS) {
-            response.addRows(OverviewCodec.row(left.next()));
+          while (remaining.hasNext() && response.getRowsCount() < MESSAGE_ROWS) {
+            response.addRows(OverviewCodec.row(remaining.next()));
           }
           return Buffer.buffer(response.build().toByteArray());
         };

@@ -23,7 +23,10 @@ import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
 
-/** One {@code PutFiles} call: a series of puts, answered in order up to the first that fails. */
+/**
+ * One {@code PutFiles} call: a series of puts, whose outcomes are sent in order up to the first
+ * that fails.
+ */
 final class PutFilesCall {
   private final NodeApi node;
   private final Call call;
@@ -32,10 +35,10 @@ final class PutFilesCall {
   /** The puts without a response, oldest first. */
   private final Deque<File> open = new ArrayDeque<>();
 
-  /** The file that takes data. */
+  /** The file that is receiving data. */
   private @Nullable File current;
 
-  private int answered;
+  private int responded;
   private boolean ended;
 
   private static final class File {
@@ -64,17 +67,20 @@ final class PutFilesCall {
   static void handle(NodeApi node, Call call) {
     var files = new PutFilesCall(node, call);
     call.allowLongErrors();
-    // Oldest first: cancelling a later file would make the group before it due.
+    // Oldest first: cancelling a later file would start the commit of the group before it.
     call.cleanup(() -> List.copyOf(files.open).forEach(File::cancel));
     Inbound.feed(call, files::message, files::end);
   }
 
-  /** After a failure nothing more is read, and the call ends once the files before are answered. */
+  /**
+   * Consumes a message. After a failure nothing more is read, and the call ends once the earlier
+   * files' outcomes are sent.
+   */
   private Future<Void> message(MessageBytes bytes) {
-    Future<Void> taken = Inbound.attempt(() -> take(bytes));
-    return taken.succeeded()
-        ? taken
-        : taken.recover(
+    Future<Void> consumed = Inbound.attempt(() -> dispatch(bytes));
+    return consumed.succeeded()
+        ? consumed
+        : consumed.recover(
             failure -> {
               if (current == null) {
                 return Future.failedFuture(failure);
@@ -84,7 +90,7 @@ final class PutFilesCall {
             });
   }
 
-  private Future<Void> take(MessageBytes bytes) {
+  private Future<Void> dispatch(MessageBytes bytes) {
     MessageBytes data = bytes.onlyField(PutRequest.DATA_FIELD_NUMBER);
     if (data != null) {
       return data(data);
@@ -104,7 +110,7 @@ final class PutFilesCall {
     var file = new File();
     current = file;
     open.add(file);
-    file.outcome.future().onComplete(done -> answer());
+    file.outcome.future().onComplete(done -> sendOutcomes());
     try {
       if (header.getReplace()) {
         throw invalid("replace: not supported for a series of files; send this one with Put");
@@ -155,20 +161,20 @@ final class PutFilesCall {
         last.fail(e);
       }
     }
-    answer();
+    sendOutcomes();
   }
 
-  private void answer() {
+  private void sendOutcomes() {
     while (!call.isDone() && !open.isEmpty() && open.element().outcome.future().isComplete()) {
       Future<PutOutcome> outcome = open.remove().outcome.future();
       if (outcome.succeeded()) {
         call.write(ResponseCodec.put(outcome.result()));
-        answered++;
+        responded++;
         continue;
       }
-      // An outcome in doubt is that of every file in the same commit.
+      // An unknown outcome applies to every file of the same commit, so no file is named.
       if (Call.status(outcome.cause()).status() != GrpcStatus.UNKNOWN) {
-        call.trailers().set(StatusText.FAILED_FILE, Integer.toString(answered));
+        call.trailers().set(StatusText.FAILED_FILE, Integer.toString(responded));
       }
       call.fail(outcome.cause());
     }

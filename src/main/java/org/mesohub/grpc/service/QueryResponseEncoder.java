@@ -17,9 +17,9 @@ final class QueryResponseEncoder implements Form {
   private QueryResponseEncoder() {}
 
   @Override
-  public Future<List<Buffer>> head(AnswerStream answer) {
-    var header = ResponseCodec.header(answer.header()).toBuilder();
-    header.getHeaderBuilder().addAllPeers(PeerFailures.among(answer.peers()));
+  public Future<List<Buffer>> head(AnswerStream result) {
+    var header = ResponseCodec.header(result.header()).toBuilder();
+    header.getHeaderBuilder().addAllPeers(PeerFailures.among(result.peers()));
     return Future.succeededFuture(List.of(Buffer.buffer(header.build().toByteArray())));
   }
 
@@ -34,7 +34,7 @@ final class QueryResponseEncoder implements Form {
   }
 
   @Override
-  public Buffer end(AnswerStream answer) {
-    return Buffer.buffer(ResponseCodec.end(answer).toByteArray());
+  public Buffer end(AnswerStream result) {
+    return Buffer.buffer(ResponseCodec.end(result).toByteArray());
   }
 }

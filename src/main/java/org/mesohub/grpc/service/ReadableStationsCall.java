@@ -21,7 +21,7 @@ import org.mesohub.query.Selection;
 
 /** {@code Stations} with {@code skip_damaged}: the stations of intact chunks, then the failure. */
 final class ReadableStationsCall {
-  /** Stations of one message. */
+  /** Most stations per message. */
   private static final int STATIONS_MAX = 1_000;
 
   private ReadableStationsCall() {}
@@ -43,23 +43,24 @@ final class ReadableStationsCall {
         .readableStations(selection)
         .onComplete(
             found -> {
-              Iterator<NodeApi.StationInfo> left =
+              Iterator<NodeApi.StationInfo> remaining =
                   found.stations().stream().filter(search::matches).iterator();
               Outbound.pumpLater(
-                  call, () -> Inbound.attempt(() -> Future.succeededFuture(next(left, found))));
+                  call,
+                  () -> Inbound.attempt(() -> Future.succeededFuture(next(remaining, found))));
             },
             call::fail);
   }
 
   private static @Nullable Buffer next(
-      Iterator<NodeApi.StationInfo> left, NodeApi.ReadableStations found) {
-    if (!left.hasNext()) {
+      Iterator<NodeApi.StationInfo> remaining, NodeApi.ReadableStations found) {
+    if (!remaining.hasNext()) {
       found.requireComplete(TimeRange.ALL);
       return null;
     }
     var response = StationsResponse.newBuilder();
-    while (left.hasNext() && response.getStationsCount() < STATIONS_MAX) {
-      response.addStations(ResponseCodec.station(left.next()));
+    while (remaining.hasNext() && response.getStationsCount() < STATIONS_MAX) {
+      response.addStations(ResponseCodec.station(remaining.next()));
     }
     return Buffer.buffer(response.build().toByteArray());
   }

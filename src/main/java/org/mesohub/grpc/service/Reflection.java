@@ -29,7 +29,7 @@ import org.mesohub.grpc.wire.Messages;
 /**
  * Server reflection under its names of v1 and v1alpha, whose messages are the same on the wire;
  * many clients know only the older. The messages are those of vertx-grpc-reflection, whose own
- * service ends the stream after one question. Open to everybody.
+ * service ends the stream after one request. Needs no authentication.
  */
 public final class Reflection {
   private static final String V1 = "grpc.reflection.v1";
@@ -50,8 +50,7 @@ public final class Reflection {
       ServiceDescriptor service = file.findServiceByName("ServerReflection");
       reflection.add(service);
       both.add(
-          context.service(service).stream("ServerReflectionInfo", null, reflection::converse)
-              .build());
+          context.service(service).stream("ServerReflectionInfo", null, reflection::serve).build());
     }
     return both;
   }
@@ -80,7 +79,7 @@ public final class Reflection {
                                   .setOutputType(renamed(method.getOutputType()))));
       return FileDescriptor.buildFrom(text.build(), new FileDescriptor[0]);
     } catch (DescriptorValidationException e) {
-      throw new IllegalStateException("the reflection proto does not bear renaming", e);
+      throw new IllegalStateException("cannot derive the v1alpha reflection descriptor", e);
     }
   }
 
@@ -113,17 +112,17 @@ public final class Reflection {
     type.getFields().forEach(field -> bySymbol.put(field.getFullName(), file));
   }
 
-  private void converse(Call call) {
+  private void serve(Call call) {
     Inbound.feed(
         call,
         bytes -> {
-          call.write(answer(Messages.parse(ServerReflectionRequest.parser(), bytes)));
+          call.write(respond(Messages.parse(ServerReflectionRequest.parser(), bytes)));
           return Future.succeededFuture();
         },
         call::end);
   }
 
-  private ServerReflectionResponse answer(ServerReflectionRequest request) {
+  private ServerReflectionResponse respond(ServerReflectionRequest request) {
     var response =
         ServerReflectionResponse.newBuilder()
             .setValidHost(request.getHost())

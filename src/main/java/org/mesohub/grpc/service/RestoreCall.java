@@ -17,9 +17,9 @@ import org.mesohub.proto.v1.RestoreRequest;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 
-/** One {@code Restore}: header, catalogue, chunks, each taken before the next is read. */
+/** One {@code Restore}: header, catalogue, chunks, each processed before the next is read. */
 final class RestoreCall {
-  /** Content of the chunks of one message, in bytes. */
+  /** Most bytes of chunk data per message. */
   private static final int BYTES_MAX = 4 << 20;
 
   private final Backups.Restore restore;

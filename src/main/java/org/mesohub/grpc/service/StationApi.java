@@ -75,8 +75,8 @@ public final class StationApi {
             "Networks",
             Right.READ,
             NetworksRequest.parser(),
-            (who, request) ->
-                networks(networks.shownTo(NetworkView.of(who.caller().scope(), federation))))
+            (principal, request) ->
+                networks(networks.shownTo(NetworkView.of(principal.caller().scope(), federation))))
         .build();
   }
 
@@ -96,14 +96,14 @@ public final class StationApi {
     return Future.succeededFuture(response.build());
   }
 
-  private Future<EditResponse> edit(Principal who, EditRequest request) {
+  private Future<EditResponse> edit(Principal principal, EditRequest request) {
     if (request.getEditsCount() == 0 || request.getEditsCount() > EDITS_MAX) {
       throw invalid("edits: " + request.getEditsCount() + " given; send 1 to " + EDITS_MAX);
     }
     List<Edit> edits = request.getEditsList().stream().map(StationApi::read).toList();
     return EditPlan.commit(
-            node.calledBy(who.caller()).reaching(new Reach(Scope.AUTO, Reach.NO_DEADLINE)),
-            new StationEdits.Request(edits, request.getDryRun(), who.name(), any -> true))
+            node.calledBy(principal.caller()).reaching(new Reach(Scope.AUTO, Reach.NO_DEADLINE)),
+            new StationEdits.Request(edits, request.getDryRun(), principal.name(), any -> true))
         .map(
             done ->
                 EditResponse.newBuilder()
@@ -148,13 +148,13 @@ public final class StationApi {
         .onComplete(entries -> write(call, entries.iterator()), call::fail);
   }
 
-  private static void write(Call call, Iterator<StationEdits.Entry> left) {
+  private static void write(Call call, Iterator<StationEdits.Entry> remaining) {
     Outbound.pump(
         call,
         () -> {
           var response = ListEditsResponse.newBuilder();
-          for (int bytes = 0; left.hasNext() && bytes < MESSAGE_BYTES; ) {
-            StationEdits.Entry entry = left.next();
+          for (int bytes = 0; remaining.hasNext() && bytes < MESSAGE_BYTES; ) {
+            StationEdits.Entry entry = remaining.next();
             StationEdit edit =
                 EditCodec.write(entry.edit()).toBuilder()
                     .setWithdrawnBy(entry.withdrawnBy())
@@ -172,7 +172,7 @@ public final class StationApi {
         () -> null);
   }
 
-  private Future<ShowResponse> show(Principal who, ShowRequest request) {
+  private Future<ShowResponse> show(Principal principal, ShowRequest request) {
     if (request.getStationsCount() == 0 || request.getStationsCount() > SHOWN_MAX) {
       throw invalid("stations: " + request.getStationsCount() + " given; name 1 to " + SHOWN_MAX);
     }
@@ -183,7 +183,7 @@ public final class StationApi {
             Set.of(),
             null,
             List.of());
-    NodeApi view = node.calledBy(who.caller());
+    NodeApi view = node.calledBy(principal.caller());
     view.checkAccess(selection);
     return view.edits()
         .histories(

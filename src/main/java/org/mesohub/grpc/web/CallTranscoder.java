@@ -50,7 +50,7 @@ public final class CallTranscoder {
   private final WorkerExecutor jsonWorkers;
 
   /**
-   * @param grpc answers plain calls
+   * @param grpc serves native calls
    */
   public CallTranscoder(
       Vertx vertx, List<Service> services, PortGuard guard, Handler<HttpServerRequest> grpc) {
@@ -68,13 +68,13 @@ public final class CallTranscoder {
     }
   }
 
-  /** Whether a request that is not plain gRPC is a call, or asks whether a page may make it. */
+  /** Whether a request that is not native gRPC is an RPC, or the CORS preflight of a read. */
   public boolean takes(HttpServerRequest request) {
     return methods.containsKey(request.path())
         && (!request.method().equals(HttpMethod.OPTIONS) || isRead(request.path()));
   }
 
-  /** Pages of elsewhere may make these. */
+  /** Whether a method is read-only, so that cross-origin pages may call it. */
   private static boolean isRead(String path) {
     LeaderMethod call = LeaderMethod.at(path);
     return call != null && call.right() == Right.READ && !call.changes();
@@ -113,7 +113,7 @@ public final class CallTranscoder {
   }
 
   private void text(HttpServerRequest request) {
-    whole(
+    transcodeBuffered(
         request,
         new GrpcWebTextResponse(request),
         "base64 is expected",
@@ -139,25 +139,28 @@ public final class CallTranscoder {
     SendBudget.Account account =
         guard.sendBudget().open(ProxyHeaders.host(request), request.path(), request.connection());
     guard.connections().whenOver(request, account::close);
-    whole(
+    transcodeBuffered(
         request,
         new JsonResponse(request, method, account, jsonWorkers, completeness),
         "%s expects a %s".formatted(method.getFullName(), method.getInputType().getFullName()),
         body -> framed(method, body.toString(StandardCharsets.UTF_8)));
   }
 
-  /** Messages with their prefixes out of a body of another form. */
-  private interface Reading {
+  /** Converts a request body to length-prefixed gRPC messages. */
+  private interface BodyDecoder {
     Buffer messages(Buffer body) throws InvalidProtocolBufferException;
   }
 
   /**
-   * Makes a plain call of a request that has to be whole for that.
+   * Buffers the entire request body and dispatches it as a native call.
    *
-   * @param expected said of one that cannot be read
+   * @param expected the error text for a malformed body
    */
-  private void whole(
-      HttpServerRequest request, TranscodedResponse answer, String expected, Reading reading) {
+  private void transcodeBuffered(
+      HttpServerRequest request,
+      TranscodedResponse transcoded,
+      String expected,
+      BodyDecoder decoder) {
     var peeked = new PeekedRequest(request, guard);
     try {
       peeked.peek(
@@ -172,14 +175,14 @@ public final class CallTranscoder {
               return;
             }
             try {
-              peeked.replace(reading.messages(body));
+              peeked.replace(decoder.messages(body));
             } catch (InvalidProtocolBufferException
                 | DecodeException
                 | IllegalArgumentException e) {
               refuse(request, 400, expected + ": " + e.getMessage());
               return;
             }
-            grpc.handle(new TranscodedRequest(peeked, answer));
+            grpc.handle(new TranscodedRequest(peeked, transcoded));
             peeked.resume();
           });
     } catch (ApiException e) {
@@ -187,7 +190,7 @@ public final class CallTranscoder {
     }
   }
 
-  /** The message; of a method that takes a stream, one of each line. */
+  /** Converts JSON to a length-prefixed message; for a client-streaming method, one per line. */
   private static Buffer framed(MethodDescriptor method, String text)
       throws InvalidProtocolBufferException {
     Buffer framed = Buffer.buffer();
@@ -197,7 +200,7 @@ public final class CallTranscoder {
       }
       var message = DynamicMessage.newBuilder(method.getInputType());
       if (!json.isBlank()) {
-        new JsonObject(json); // is one, and nothing after it, which the parser below would not see
+        new JsonObject(json); // rejects trailing text, which the protobuf parser ignores
         JsonFormat.parser().merge(json, message);
       }
       byte[] bytes = message.build().toByteArray();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcWebResponse extends TranscodedResponse {
   public static final String TYPE = "application/grpc-web";
 
-  /** Flag of the message that has trailers. */
+  /** The flag byte of the trailer frame. */
   private static final byte TRAILERS = (byte) 0x80;
 
   GrpcWebResponse(HttpServerRequest request) {
@@ -41,12 +41,11 @@ public final class GrpcWebResponse extends TranscodedResponse {
   }
 
   @Override
-  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean alone) {
-    return response.end(message(trailers));
+  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean trailersOnly) {
+    return response.end(trailerFrame(trailers));
   }
 
-  /** The message that has the trailers. */
-  static Buffer message(MultiMap trailers) {
+  static Buffer trailerFrame(MultiMap trailers) {
     var lines = new StringBuilder();
     trailers.forEach(
         (name, value) ->

@@ -22,8 +22,8 @@ final class GrpcWebTextResponse extends TranscodedResponse {
   }
 
   /**
-   * The messages of a request, which may be in several padded pieces, too. Fails as {@link
-   * IllegalArgumentException} when they are no base64.
+   * Decodes a request body, which may consist of several padded pieces. Throws {@link
+   * IllegalArgumentException} for invalid base64.
    */
   static Buffer decoded(Buffer text) {
     Buffer bytes = Buffer.buffer();
@@ -53,7 +53,7 @@ final class GrpcWebTextResponse extends TranscodedResponse {
   }
 
   @Override
-  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean alone) {
-    return response.end(encoded(GrpcWebResponse.message(trailers)));
+  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean trailersOnly) {
+    return response.end(encoded(GrpcWebResponse.trailerFrame(trailers)));
   }
 }

@@ -34,7 +34,7 @@ final class InfluxReply {
   private boolean sent;
 
   /**
-   * @param metrics null if the request is no write, and so is not counted
+   * @param metrics null if the request is not a write, and so is not counted
    */
   InfluxReply(HttpServerRequest request, @Nullable GrpcMetrics metrics) {
     this.request = request;
@@ -59,7 +59,10 @@ final class InfluxReply {
     send(200, GrpcMetrics.senderOutcome(200), body);
   }
 
-  /** Telegraf drops such a batch, and so does not repeat the lines that were stored. */
+  /**
+   * Reports a partial write with 400, on which Telegraf drops the batch instead of resending the
+   * stored lines.
+   */
   void partial(String text) {
     error(400, "partial", text);
   }
@@ -85,8 +88,8 @@ final class InfluxReply {
 
   private void header(String name, String text) {
     if (!request.response().headWritten()) {
-      String cut = text.substring(0, Math.min(text.length(), HEADER_CHARS_MAX));
-      request.response().putHeader(name, cut.replaceAll("[^ -~]", "?").strip());
+      String truncated = text.substring(0, Math.min(text.length(), HEADER_CHARS_MAX));
+      request.response().putHeader(name, truncated.replaceAll("[^ -~]", "?").strip());
     }
   }
 

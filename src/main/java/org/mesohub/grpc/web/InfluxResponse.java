@@ -45,7 +45,7 @@ final class InfluxResponse extends TranscodedResponse {
   void begin(HttpServerResponse response, @Nullable String status) {}
 
   @Override
-  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean alone) {
+  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean trailersOnly) {
     GrpcStatus status = RawStatus.parse(trailers.get(RawStatus.STATUS));
     String text = StatusText.decoded(trailers.get(RawStatus.MESSAGE));
     switch (status) {
@@ -63,7 +63,7 @@ final class InfluxResponse extends TranscodedResponse {
 
   private void invalid(String text, boolean tooLarge) {
     if (body.isEmpty()) {
-      reply.noContent(""); // clients test their login so
+      reply.noContent(""); // clients test their credentials with an empty write
     } else {
       reply.error(tooLarge || text.contains("limits.putBytesMax") ? 413 : 400, text);
     }

@@ -114,16 +114,22 @@ public final class InfluxTranscoder {
       query(request, reply, given, principal);
     }
     if (!reply.isSent()) {
-      ConnectionTracker.answerExpectation(request);
+      ConnectionTracker.sendContinue(request);
     }
   }
 
-  /** Clients of version 2 send {@code Token USER:PASSWORD} to a server of version 1. */
+  /**
+   * Extracts a request's token; null for none. Clients of version 2 send {@code Token
+   * USER:PASSWORD} to a server of version 1.
+   */
   private @Nullable String token(@Nullable String header, Parameters given) {
     String token = Credentials.token(header);
     if (header != null && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
-      String whole = header.substring(SCHEME.length()).strip();
-      token = principals.knows(whole) ? whole : whole.substring(whole.indexOf(':') + 1);
+      String credential = header.substring(SCHEME.length()).strip();
+      token =
+          principals.knows(credential)
+              ? credential
+              : credential.substring(credential.indexOf(':') + 1);
     } else if (token == null || token.isEmpty()) {
       token = given.get("p");
     }
@@ -220,7 +226,7 @@ public final class InfluxTranscoder {
       }
     }
 
-    /** Empty if absent. */
+    /** Returns a parameter's first value; empty if absent. */
     String get(String name) {
       return values.getOrDefault(name, List.of("")).get(0);
     }

@@ -44,15 +44,15 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
   private static final int PREFIX_BYTES = 5;
 
   /** Estimated memory for each byte of a message: its copies and its decoded form. */
-  private static final int DECODED_TIMES = 6;
+  private static final int DECODED_FACTOR = 6;
 
-  /** The same for the lines that are being sent, on the heap and in direct memory. */
-  private static final int TEXT_TIMES = 16;
+  /** Estimated heap and direct memory of the JSON lines in flight, for each byte of a message. */
+  private static final int TEXT_FACTOR = 16;
 
   private static final long TEXT_BYTES_MAX = 2L * RowLines.PIECE_BYTES;
 
   /** Methods that send a header, and rows or their end right after it. */
-  private static final Set<String> HEADED =
+  private static final Set<String> METHODS_WITH_HEADER =
       Set.of("mesohub.v1.ObservationService.Query", "mesohub.v1.ObservationService.Latest");
 
   private static final Logger LOG = LoggerFactory.getLogger(JsonResponse.class);
@@ -60,11 +60,11 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
   private final WorkerExecutor workers;
   private final MethodDescriptor method;
   private final Completeness completeness;
-  private final GrpcDeframer cutter = new GrpcDeframer(Integer.MAX_VALUE);
+  private final GrpcDeframer deframer = new GrpcDeframer(Integer.MAX_VALUE);
   private final RowLines rows = new RowLines();
   private final SendBudget.Account account;
 
-  /** Charges of the message that is not whole yet. */
+  /** The charges of the partially received message. */
   private final List<Charge> partial = new ArrayList<>();
 
   private long partialBytes;
@@ -75,18 +75,21 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
   /** Whether the next message is a header. */
   private boolean headerNext;
 
-  /** Held back until the first rows are admitted, so that their rejection can be a status 429. */
+  /**
+   * The header message, held back until the first rows are admitted, so that their rejection can be
+   * a status 429.
+   */
   private byte @Nullable [] header;
 
-  /** The next lines of a message, and what makes those after them. */
-  private record Piece(Buffer text, Iterator<Buffer> rest) {
+  /** The next lines of a message, and the iterator over its remaining lines. */
+  private record Piece(Buffer text, Iterator<Buffer> remaining) {
     static Piece of(Iterator<Buffer> lines) {
       return new Piece(lines.hasNext() ? lines.next() : Buffer.buffer(), lines);
     }
   }
 
   /**
-   * @param account to be closed by the caller when the request is over
+   * @param account to be closed by the caller when the request ends
    */
   JsonResponse(
       HttpServerRequest request,
@@ -98,29 +101,29 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
     this.completeness = completeness;
     this.account = account;
     this.reportsChange = LeaderMethod.changes(request.path());
-    this.headerNext = HEADED.contains(method.getFullName());
+    this.headerNext = METHODS_WITH_HEADER.contains(method.getFullName());
     this.workers = workers;
     this.method = method;
   }
 
   @Override
   Future<Void> messages(Buffer bytes) {
-    var whole = new ArrayList<byte[]>(1);
-    cutter.feed(bytes, message -> whole.add(message.getBytes(PREFIX_BYTES, message.length())));
-    long longest = whole.stream().mapToLong(message -> message.length).max().orElse(0);
+    var complete = new ArrayList<byte[]>(1);
+    deframer.feed(bytes, message -> complete.add(message.getBytes(PREFIX_BYTES, message.length())));
+    long longest = complete.stream().mapToLong(message -> message.length).max().orElse(0);
     long cost =
-        (long) DECODED_TIMES * bytes.length() + Math.min(TEXT_BYTES_MAX, TEXT_TIMES * longest);
+        (long) DECODED_FACTOR * bytes.length() + Math.min(TEXT_BYTES_MAX, TEXT_FACTOR * longest);
     if (!charge(cost)) {
       return reject(SendBudget.exhausted());
     }
-    if (whole.isEmpty()) {
+    if (complete.isEmpty()) {
       return Future.succeededFuture();
     }
     List<Charge> charges = List.copyOf(partial);
     partial.clear();
     partialBytes = 0;
     Future<Void> sent = Future.succeededFuture();
-    for (byte[] message : whole) {
+    for (byte[] message : complete) {
       sent = sent.compose(before -> send(message));
     }
     return sent.andThen(done -> charges.forEach(account::remove));
@@ -139,7 +142,7 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
 
   private Future<Void> reject(Exception failure) {
     Refusal refusal = Refusal.of(failure);
-    cutter.close();
+    deframer.close();
     account.close();
     abort(
         failure,
@@ -187,15 +190,15 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
             piece ->
                 send(piece.text)
                     .compose(
-                        taken ->
-                            piece.rest.hasNext()
-                                ? send(() -> Piece.of(piece.rest))
+                        ignored ->
+                            piece.remaining.hasNext()
+                                ? send(() -> Piece.of(piece.remaining))
                                 : Future.succeededFuture()));
   }
 
   private void failed(Throwable failure) {
     LOG.error("{} cannot be encoded as JSON", method.getFullName(), failure);
-    breakOff();
+    reset();
   }
 
   private Iterator<Buffer> lines(byte[] message) throws InvalidProtocolBufferException {
@@ -217,15 +220,15 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
   }
 
   @Override
-  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean alone) {
+  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean trailersOnly) {
     if ("0".equals(trailers.get(RawStatus.STATUS))) {
       if (!completeness.header().isEmpty()) {
         response.putTrailer(Completeness.HEADER, completeness.header());
       }
       return response.end();
     }
-    if (!alone) {
-      breakOff();
+    if (!trailersOnly) {
+      reset();
       return Future.succeededFuture();
     }
     return response.end(error(StatusText.decoded(trailers.get(RawStatus.MESSAGE))));
@@ -235,7 +238,10 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
     return new JsonObject().put("error", text).toBuffer().appendString("\n");
   }
 
-  /** The same as plain HTTP has for the same failures, as far as gRPC tells them apart. */
+  /**
+   * Maps a gRPC status to the HTTP status of the same failure on plain routes, as far as gRPC
+   * distinguishes them.
+   */
   static int httpStatus(GrpcStatus status) {
     return switch (status) {
       case OK -> 200;

@@ -18,8 +18,8 @@ import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.query.HistoryColumns;
 
 /**
- * Streams of {@code mesohub.v1.QueryResponse} as lines of JSON: headers and ends as protobuf has
- * them, and between them a line for each row, as {@link NdjsonWriter} has it, instead of columns.
+ * Converts a stream of {@code mesohub.v1.QueryResponse} to JSON lines: headers and ends in
+ * protobuf's JSON mapping, and each row as a line of {@link NdjsonWriter}.
  */
 final class RowLines {
   /** A piece ends with the rows that bring it to this length. */
@@ -31,9 +31,9 @@ final class RowLines {
   private NdjsonWriter writer = new NdjsonWriter(columns);
 
   /**
-   * Lines of one message, made piece by piece as they are asked for, on one thread at a time.
+   * Returns a lazy iterator over the lines of one message, for one thread at a time.
    *
-   * @param message serialized, and not changed from now on
+   * @param message the serialized message, which must not change afterwards
    */
   Iterator<Buffer> of(byte[] message) throws InvalidProtocolBufferException {
     AnswerMessage read = AnswerMessage.read(message);

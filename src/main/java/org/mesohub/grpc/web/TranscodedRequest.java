@@ -13,8 +13,8 @@ import org.mesohub.grpc.call.HeaderOverrideRequest;
  * or the leader.
  */
 final class TranscodedRequest extends HeaderOverrideRequest {
-  /** What says how the bytes came, and what browsers tell of themselves. */
-  private static final Set<String> NOT_PASSED_ON =
+  /** Transport and browser headers, which do not apply to the native call. */
+  private static final Set<String> DROPPED_HEADERS =
       Set.of(
           "content-type",
           "content-length",
@@ -31,9 +31,9 @@ final class TranscodedRequest extends HeaderOverrideRequest {
 
   private final HttpServerResponse response;
 
-  TranscodedRequest(HttpServerRequest request, TranscodedResponse answer) {
+  TranscodedRequest(HttpServerRequest request, TranscodedResponse transcoded) {
     super(request, headers(request));
-    this.response = answer.response();
+    this.response = transcoded.response();
   }
 
   private static MultiMap headers(HttpServerRequest request) {
@@ -42,7 +42,8 @@ final class TranscodedRequest extends HeaderOverrideRequest {
         .headers()
         .forEach(
             (name, value) -> {
-              if (!NOT_PASSED_ON.contains(name.toLowerCase(Locale.ROOT)) && !name.startsWith(":")) {
+              if (!DROPPED_HEADERS.contains(name.toLowerCase(Locale.ROOT))
+                  && !name.startsWith(":")) {
                 headers.add(name, value);
               }
             });

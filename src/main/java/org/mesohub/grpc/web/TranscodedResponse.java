@@ -25,38 +25,38 @@ import org.mesohub.http.StallWatch;
  * response begins. Confined to the request's event loop.
  */
 abstract class TranscodedResponse implements InvocationHandler {
-  private static final Set<String> OF_THE_BYTES =
+  private static final Set<String> CONTENT_HEADERS =
       Set.of("content-type", "content-length", "grpc-encoding", "grpc-accept-encoding");
 
-  /** Of HTTP/2 for an answer that breaks off, so that half of it is not taken for a whole one. */
+  /** The HTTP/2 error code that resets a failed response, so that it does not look complete. */
   private static final long INTERNAL_ERROR = 2;
 
   private final HttpConnection connection;
   private final HttpServerResponse client;
-  private final HttpServerResponse shown;
+  private final HttpServerResponse facade;
   private final MultiMap headers = MultiMap.caseInsensitiveMultiMap();
   private final MultiMap trailers = MultiMap.caseInsensitiveMultiMap();
   private boolean begun;
   private boolean ended;
 
-  /** What was written so far has been sent when this is done. */
+  /** Completes when everything that the service has written has been transcoded and sent. */
   private Future<Void> sent = Future.succeededFuture();
 
   /** The last write to the client. */
   private Future<Void> written = Future.succeededFuture();
 
-  private @Nullable Handler<Void> drained;
+  private @Nullable Handler<Void> drainHandler;
 
-  /** Tells the service that its client is gone. */
-  private @Nullable Handler<Throwable> gone;
+  /** Notifies the service that its client has disconnected. */
+  private @Nullable Handler<Throwable> disconnectHandler;
 
-  /** Done when the client has taken what was sent last, or nobody waits for that any more. */
-  private Promise<Void> taken = Promise.promise();
+  /** Completes when the last write has been flushed, or the response ends. */
+  private Promise<Void> pendingWrite = Promise.promise();
 
   TranscodedResponse(HttpServerRequest request) {
     this.connection = request.connection();
     this.client = request.response();
-    this.shown =
+    this.facade =
         (HttpServerResponse)
             Proxy.newProxyInstance(
                 TranscodedResponse.class.getClassLoader(),
@@ -65,27 +65,27 @@ abstract class TranscodedResponse implements InvocationHandler {
   }
 
   /**
-   * Takes messages with their prefixes, cut anywhere, and {@linkplain #send sends} what the client
-   * gets of them.
+   * Transcodes length-prefixed messages, split at any byte, and {@linkplain #send sends} the
+   * result.
    *
-   * @return done when as much as that may wait has been sent
+   * @return completes when more input can be accepted
    */
   abstract Future<Void> messages(Buffer bytes);
 
   /**
-   * Says how the answer begins.
+   * Sets the response's HTTP status and headers.
    *
-   * @param status null: with a message; otherwise with this status, there is none
+   * @param status the gRPC status of a response without messages; null if a message follows
    */
   abstract void begin(HttpServerResponse response, @Nullable String status);
 
   /**
-   * What ends the answer.
+   * Ends the response.
    *
-   * @param trailers with the status of gRPC and its text
-   * @param alone whether no message came before
+   * @param trailers include the gRPC status and its message
+   * @param trailersOnly whether no message was sent
    */
-  abstract Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean alone);
+  abstract Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean trailersOnly);
 
   /**
    * Sends what was held back, before the end.
@@ -102,34 +102,34 @@ abstract class TranscodedResponse implements InvocationHandler {
   }
 
   /**
-   * Ends the response without the service, to which the client is gone from now on.
+   * Ends the response early, and reports it to the service as a disconnect.
    *
    * @param reply sends the failure, if nothing has been sent yet
    */
   final void abort(Throwable cause, Consumer<HttpServerResponse> reply) {
     if (begun) {
-      breakOff();
+      reset();
       StallWatch.letGo(connection);
     } else {
       begun = true;
       ended = true;
       reply.accept(client);
     }
-    if (gone != null) {
-      gone.handle(cause);
+    if (disconnectHandler != null) {
+      disconnectHandler.handle(cause);
     }
   }
 
-  /** What the service writes to. */
+  /** Returns the response to which the service writes native gRPC. */
   final HttpServerResponse response() {
-    return shown;
+    return facade;
   }
 
   /**
-   * Sends a part of the answer.
+   * Sends a part of the response.
    *
-   * @return done when the client has taken it; at once when the answer has ended, as the connection
-   *     watches over what is left then
+   * @return completes when the part is flushed; immediately once the response has ended, since the
+   *     connection's timeout covers the remainder
    */
   final Future<Void> send(Buffer text) {
     if (text.length() == 0) {
@@ -144,13 +144,15 @@ abstract class TranscodedResponse implements InvocationHandler {
       return Future.succeededFuture();
     }
     Promise<Void> last = Promise.promise();
-    taken = last;
+    pendingWrite = last;
     written.onComplete(done -> last.tryComplete(), last::tryFail);
     return last.future();
   }
 
-  /** The answer cannot go on; what came of it is not to be taken for a whole one. */
-  final void breakOff() {
+  /**
+   * Resets the stream, so that the client does not mistake a partial response for a complete one.
+   */
+  final void reset() {
     ended = true;
     client.reset(INTERNAL_ERROR);
   }
@@ -167,37 +169,37 @@ abstract class TranscodedResponse implements InvocationHandler {
       case "writeHead" -> Future.succeededFuture();
       case "putHeader" -> {
         headers.set(args[0].toString(), args[1].toString());
-        yield shown;
+        yield facade;
       }
-      case "setChunked", "setStatusCode" -> shown;
+      case "setChunked", "setStatusCode" -> facade;
       case "write" -> write((Buffer) args[0]);
       case "end" -> end(args.length == 0 ? Buffer.buffer() : (Buffer) args[0]);
       case "ended" -> ended || client.ended();
       case "writeQueueFull" -> !sent.isComplete() || client.writeQueueFull();
       case "drainHandler" -> {
-        drained = (Handler<Void>) args[0];
-        client.drainHandler(room -> drained());
-        yield shown;
+        drainHandler = (Handler<Void>) args[0];
+        client.drainHandler(ignored -> drained());
+        yield facade;
       }
       case "exceptionHandler" -> {
-        gone = (Handler<Throwable>) args[0];
-        yield others(method, args);
+        disconnectHandler = (Handler<Throwable>) args[0];
+        yield delegate(method, args);
       }
-      default -> others(method, args);
+      default -> delegate(method, args);
     };
   }
 
-  private @Nullable Object others(Method method, Object[] args) throws Throwable {
+  private @Nullable Object delegate(Method method, Object[] args) throws Throwable {
     try {
       Object result = method.invoke(client, args);
-      return result == client ? shown : result;
+      return result == client ? facade : result;
     } catch (InvocationTargetException e) {
       throw e.getCause();
     }
   }
 
   private void drained() {
-    Handler<Void> waiting = drained;
+    Handler<Void> waiting = drainHandler;
     if (waiting != null && sent.isComplete() && !ended && !client.writeQueueFull()) {
       waiting.handle(null);
     }
@@ -222,13 +224,13 @@ abstract class TranscodedResponse implements InvocationHandler {
     boolean failed =
         trailers.contains(RawStatus.STATUS) && !"0".equals(trailers.get(RawStatus.STATUS));
     if (failed && !sent.isComplete()) {
-      // The client may never read what is on its way.
-      breakOff();
+      // The client may never read the data in flight.
+      reset();
       StallWatch.letGo(connection);
       return Future.succeededFuture();
     }
     ended = true;
-    taken.tryComplete();
+    pendingWrite.tryComplete();
     return sent.compose(before -> flush(!"0".equals(status()))).compose(flushed -> end());
   }
 
@@ -238,19 +240,19 @@ abstract class TranscodedResponse implements InvocationHandler {
 
   private Future<Void> end() {
     if (!trailers.contains(RawStatus.STATUS)) {
-      // An answer without messages has its status there.
+      // A trailers-only response has its status in the headers.
       headers.forEach(
           (name, value) -> {
-            if (!OF_THE_BYTES.contains(name.toLowerCase(Locale.ROOT))) {
+            if (!CONTENT_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
               trailers.add(name, value);
             }
           });
     }
-    boolean alone = !begun;
-    if (alone) {
+    boolean trailersOnly = !begun;
+    if (trailersOnly) {
       begun = true;
       begin(client, trailers.get(RawStatus.STATUS));
     }
-    return end(client, trailers, alone);
+    return end(client, trailers, trailersOnly);
   }
 }

@@ -26,7 +26,7 @@ final class UploadBody {
     this.singleLineForm = mediaType.equals(FORM);
   }
 
-  /** Takes the next bytes of the file, and passes on the messages that are complete. */
+  /** Appends bytes of the file, and emits a message once enough are buffered. */
   void add(Buffer bytes, Handler<Buffer> messages) {
     length += bytes.length();
     for (int i = 0; singleLineForm && i < bytes.length(); i++) {
@@ -38,7 +38,7 @@ final class UploadBody {
     }
   }
 
-  /** Passes on whatever has not been sent, in one buffer. */
+  /** Emits the header, if unsent, and the buffered bytes as one buffer. */
   void flush(Handler<Buffer> messages) {
     Buffer framed = Buffer.buffer(pending.length() + 16);
     if (!headerSent) {

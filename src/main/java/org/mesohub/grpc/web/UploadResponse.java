@@ -19,7 +19,7 @@ import org.mesohub.proto.v1.PutResponse;
 final class UploadResponse extends TranscodedResponse {
   private static final int PREFIX_BYTES = 5;
 
-  /** Named by every reader that finds the input too long, which fails as INVALID. */
+  /** The setting that every reader names in its INVALID error for oversized input. */
   private static final String SIZE_LIMIT_KEY = "limits.putBytesMax";
 
   private static final String CURL_HINT =
@@ -51,7 +51,7 @@ final class UploadResponse extends TranscodedResponse {
   void begin(HttpServerResponse response, @Nullable String status) {}
 
   @Override
-  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean alone) {
+  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean trailersOnly) {
     GrpcStatus status = RawStatus.parse(trailers.get(RawStatus.STATUS));
     if (status == GrpcStatus.OK) {
       report(

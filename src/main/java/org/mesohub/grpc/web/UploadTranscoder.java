@@ -19,8 +19,8 @@ import org.mesohub.http.Credentials;
 
 /**
  * Serves {@code POST} and {@code PUT /observations} by transcoding each to a native gRPC put, so
- * that rights, limits, atomicity and proxying to the leader are the same. Whatever the headers
- * decide is refused before the body is requested.
+ * that rights, limits, atomicity and proxying to the leader are the same. A request with
+ * unacceptable headers is refused before the body is requested.
  */
 public final class UploadTranscoder {
   public static final String PATH = "/observations";
@@ -91,7 +91,7 @@ public final class UploadTranscoder {
     grpc.handle(
         new UploadRequest(request, principal.isEmpty() ? null : token, body, response.response()));
     if (!reply.isSent()) {
-      ConnectionTracker.answerExpectation(request);
+      ConnectionTracker.sendContinue(request);
     }
   }
 

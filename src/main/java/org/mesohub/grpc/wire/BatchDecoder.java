@@ -18,7 +18,7 @@ import org.mesohub.observation.TimeRange;
  * name.
  */
 public final class BatchDecoder {
-  /** Most cells of a batch: few bytes may stand for many of them. */
+  /** Most cells of a batch: a few bytes can expand to many cells. */
   public static final long CELLS_MAX = 1 << 25;
 
   private BatchDecoder() {}
@@ -68,7 +68,10 @@ public final class BatchDecoder {
     return new ObservationBatch(rows, stations, station, times, vectors);
   }
 
-  /** Stations that ascend, as in answers, are distinct; others are remembered. */
+  /**
+   * Validates station ids and rejects duplicates. A set is needed only if they are not ascending,
+   * as they are in results.
+   */
   private static void check(List<StationKey> stations) {
     Set<StationKey> seen = null;
     for (int i = 0; i < stations.size(); i++) {
@@ -121,9 +124,9 @@ public final class BatchDecoder {
     return times;
   }
 
-  public static void length(String field, int count, int wanted) {
-    if (count != wanted) {
-      throw invalid(field + ": " + count + " values given, " + wanted + " are required");
+  public static void length(String field, int count, int expected) {
+    if (count != expected) {
+      throw invalid(field + ": " + count + " values given, " + expected + " are required");
     }
   }
 }

@@ -15,11 +15,11 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.RowSources;
 import org.mesohub.segment.Origin;
 
-/** Writes answer batches as {@code mesohub.v1.ColumnBatch}. Runs on worker threads. */
+/** Writes result batches as {@code mesohub.v1.ColumnBatch}. Runs on worker threads. */
 public final class BatchEncoder {
   private static final byte[] NONE = {};
 
-  /** First guess at the encoded size of a cell, in bytes. */
+  /** Initial estimate of the encoded size of a cell. */
   private static final int CELL_BYTES_GUESS = 3;
 
   private BatchEncoder() {}
@@ -29,7 +29,9 @@ public final class BatchEncoder {
     return message(field, batch, null);
   }
 
-  /** The same with the sources of its rows, for another cluster. */
+  /**
+   * Serializes a batch as a field of a message, with the sources of its rows for another cluster.
+   */
   public static byte[] message(int field, AnswerBatch batch, @Nullable RowSources sources) {
     int rows = batch.rows().rows();
     var out =
@@ -43,34 +45,34 @@ public final class BatchEncoder {
     return out.toBytes();
   }
 
-  /** The serialized batch. */
+  /** Serializes a batch without an enclosing message. */
   public static byte[] batch(AnswerBatch batch) {
     var out = new ReverseWriter(1024);
     write(batch, out);
     return out.toBytes();
   }
 
-  private static void write(AnswerBatch answer, ReverseWriter out) {
-    ObservationBatch rows = answer.rows();
+  private static void write(AnswerBatch result, ReverseWriter out) {
+    ObservationBatch rows = result.rows();
     int count = rows.rows();
-    int[] origin = answer.origin();
-    writeOrigins(answer.origins(), origin, count, out);
-    byte[] flags = answer.flags();
+    int[] origin = result.origin();
+    writeOrigins(result.origins(), origin, count, out);
+    byte[] flags = result.flags();
     if (flags != null && count > 0) {
       out.bytes(ColumnBatch.FLAGS_FIELD_NUMBER, flags, count);
     }
     if (origin != null) {
       long[] commits = new long[count];
       for (int i = 0; i < count; i++) {
-        commits[i] = answer.origins().get(origin[i]).commit();
+        commits[i] = result.origins().get(origin[i]).commit();
       }
       out.packed(ColumnBatch.COMMIT_FIELD_NUMBER, commits, count);
     }
     List<ColumnVector> columns = rows.columns();
     for (int i = columns.size() - 1; i >= 0; i--) {
-      MessageBytes asItCame = columns instanceof WireColumns wire ? wire.cells(i, count) : null;
-      if (asItCame != null) {
-        out.bytes(ColumnBatch.COLUMNS_FIELD_NUMBER, asItCame);
+      MessageBytes encoded = columns instanceof WireColumns wire ? wire.cells(i, count) : null;
+      if (encoded != null) {
+        out.bytes(ColumnBatch.COLUMNS_FIELD_NUMBER, encoded);
         continue;
       }
       int mark = out.size();
@@ -83,7 +85,7 @@ public final class BatchEncoder {
 
   private static void keys(ObservationBatch rows, ReverseWriter out) {
     int count = rows.rows();
-    WireColumns wire = rows.columns() instanceof WireColumns asTheyCame ? asTheyCame : null;
+    WireColumns wire = rows.columns() instanceof WireColumns received ? received : null;
     MessageBytes times = wire == null ? null : wire.timeDelta(rows);
     if (times == null) {
       out.packedDeltas(ColumnBatch.TIME_DELTA_US_FIELD_NUMBER, rows.timeMicros(), count);
@@ -97,11 +99,14 @@ public final class BatchEncoder {
       stations(rows.stations(), inverse(used), out);
     } else {
       out.bytes(ColumnBatch.STATION_FIELD_NUMBER, station);
-      stations(rows.stations(), same(rows.stations().size()), out);
+      stations(rows.stations(), identity(rows.stations().size()), out);
     }
   }
 
-  /** A table longer than the batch is cut to the origins in use: a chunk's may have 65,536. */
+  /**
+   * Writes the origins. A table longer than the batch is reduced to the origins in use, since a
+   * chunk's may have 65,536.
+   */
   private static void writeOrigins(
       List<Origin> all, int @Nullable [] origin, int count, ReverseWriter out) {
     if (origin == null) {
@@ -110,7 +115,7 @@ public final class BatchEncoder {
     }
     int[] written =
         count == 0 || all.size() <= count
-            ? same(all.size())
+            ? identity(all.size())
             : Arrays.stream(origin, 0, count).distinct().toArray();
     var position = new int[all.size()];
     for (int i = 0; i < written.length; i++) {
@@ -135,14 +140,14 @@ public final class BatchEncoder {
     }
   }
 
-  private static int[] same(int size) {
-    int[] same = new int[size];
-    Arrays.setAll(same, i -> i);
-    return same;
+  private static int[] identity(int size) {
+    int[] identity = new int[size];
+    Arrays.setAll(identity, i -> i);
+    return identity;
   }
 
   /**
-   * @param order numbers of those that are written
+   * @param order the indices of the stations to write
    */
   private static void stations(List<StationKey> stations, int[] order, ReverseWriter out) {
     for (int i = order.length - 1; i >= 0; i--) {
@@ -178,7 +183,7 @@ public final class BatchEncoder {
     return Arrays.mismatch(states, 0, count - 1, states, 1, count) < 0;
   }
 
-  /** New index per dictionary entry, in order of first use; -1 for those that no row uses. */
+  /** New index per dictionary entry, in order of first use; -1 for entries that no row uses. */
   private static int[] used(int size, int[] codes, byte[] states, int count) {
     int[] index = new int[size];
     Arrays.fill(index, -1);
@@ -191,7 +196,7 @@ public final class BatchEncoder {
     return index;
   }
 
-  /** Old index per new one. */
+  /** Maps each new dictionary index to its old one. */
   private static int[] inverse(int[] index) {
     int used = 0;
     for (int i : index) {

@@ -13,17 +13,17 @@ import org.mesohub.observation.ValueKind;
 
 /** Reads and checks the cells of one column. */
 final class CellsDecoder {
-  /** Longest text, in UTF-8 bytes, as {@link ColumnVector.Texts} wants it. */
+  /** Longest text, in UTF-8 bytes, as {@link ColumnVector.Texts} requires. */
   private static final int TEXT_BYTES_MAX = 1024;
 
-  /** First absolute value of a decimal that is too large. */
+  /** Exclusive upper bound of a decimal's absolute unscaled value. */
   private static final long UNSCALED_END = Decimal.pow10(18);
 
   private static final String STATES_OF_DECIMALS_TEXT =
       "0..%d, %d..%d (negative zero)"
           .formatted(CellState.SCALE_MAX, CellState.NEGATIVE_ZERO, CellState.END - 1);
 
-  /** Whether a state byte means something in a decimal column, or in another one. */
+  /** Whether each state byte is valid, for decimal columns and for other columns. */
   private static final boolean[] STATES_OF_DECIMALS = known(true);
 
   private static final boolean[] STATES_OF_OTHERS = known(false);

@@ -14,8 +14,8 @@ import org.mesohub.observation.VariableDictionary;
 
 /** Converts column identities to and from protobuf. */
 public final class ColumnCodec {
-  /** Most columns of an answer: room for the results of several clusters. */
-  private static final int ANSWER_COLUMNS_MAX = 4 * CellLimits.RESULT_COLUMNS_MAX;
+  /** Most columns of a response, which may combine the results of several clusters. */
+  private static final int RESPONSE_COLUMNS_MAX = 4 * CellLimits.RESULT_COLUMNS_MAX;
 
   /** Longest variable id or unit, in characters. */
   private static final int NAME_LENGTH_MAX = 128;
@@ -24,7 +24,7 @@ public final class ColumnCodec {
 
   private ColumnCodec() {}
 
-  /** Identity with the names for display. */
+  /** Encodes a column's identity with its display names. */
   static org.mesohub.proto.v1.Column named(Column column) {
     String cfName = VariableDictionary.variable(column.variable()).map(Variable::cfName).orElse("");
     return identity(column).toBuilder()
@@ -33,7 +33,7 @@ public final class ColumnCodec {
         .build();
   }
 
-  /** Identity alone. */
+  /** Encodes a column's identity without display names. */
   public static org.mesohub.proto.v1.Column identity(Column column) {
     return org.mesohub.proto.v1.Column.newBuilder()
         .setVariable(column.variable())
@@ -45,7 +45,7 @@ public final class ColumnCodec {
         .build();
   }
 
-  /** The columns of a put, checked. */
+  /** Decodes and validates the columns of a put. */
   public static List<Column> readPut(List<org.mesohub.proto.v1.Column> columns) {
     if (columns.size() > CellLimits.PUT_COLUMNS_MAX) {
       throw invalid("columns: " + CellLimits.tooManyPutColumns(columns.size()));
@@ -53,14 +53,14 @@ public final class ColumnCodec {
     return read(columns);
   }
 
-  /** The columns of a header, checked. */
+  /** Decodes and validates the columns of a header. */
   public static List<Column> read(List<org.mesohub.proto.v1.Column> columns) {
-    if (columns.size() > ANSWER_COLUMNS_MAX) {
+    if (columns.size() > RESPONSE_COLUMNS_MAX) {
       throw invalid(
           "columns: "
               + columns.size()
               + " are too many, at most "
-              + ANSWER_COLUMNS_MAX
+              + RESPONSE_COLUMNS_MAX
               + "; select the variables");
     }
 

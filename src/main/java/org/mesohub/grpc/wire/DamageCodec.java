@@ -12,7 +12,10 @@ import org.mesohub.proto.v1.DroppedDay;
 
 /** Encodes reports of lost chunks as {@code mesohub.v1} messages. */
 public final class DamageCodec {
-  /** Days and objects that a status lists, so that it stays below the 4 MiB that clients take. */
+  /**
+   * Most days and objects that a status lists, so that it stays below the 4 MiB that clients
+   * accept.
+   */
   static final int LISTED_MAX = 1_000;
 
   private DamageCodec() {}

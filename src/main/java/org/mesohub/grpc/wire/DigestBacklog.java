@@ -20,27 +20,28 @@ import org.mesohub.routing.Digest;
  * a time, in small fragments; one that has only grown goes as a delta. Confined to one context.
  */
 public final class DigestBacklog {
-  /** Small enough that a slow line takes one within the time that a peer may be silent. */
+  /** Small enough that a slow link delivers a fragment within the peer's heartbeat timeout. */
   static final int PIECE_BYTES = 16 << 10;
 
-  /** A bit that is told by itself takes so much at most. */
-  private static final int ADDED_BYTES = 4;
+  /** Most bytes that one bit takes in a delta. */
+  private static final int DELTA_BYTES_PER_BIT = 4;
 
   /**
-   * What a digest is of.
+   * Identifies a digest.
    *
-   * @param beyond what the listener may tell others of the cluster, rather than what it may know
+   * @param beyond whether it is the digest that the subscriber may forward to third parties, rather
+   *     than the one for its own use
    */
   public record Subject(String cluster, boolean beyond) {}
 
-  /** A digest on its way. */
-  private static final class Sending {
+  /** A digest that is being sent in fragments. */
+  private static final class Transfer {
     final Subject subject;
     final Digest digest;
     final ByteString bytes;
     int offset;
 
-    Sending(Subject subject, Digest digest, ByteString bytes) {
+    Transfer(Subject subject, Digest digest, ByteString bytes) {
       this.subject = subject;
       this.digest = digest;
       this.bytes = bytes;
@@ -61,108 +62,115 @@ public final class DigestBacklog {
     }
   }
 
-  private final Map<Subject, Digest> told = new HashMap<>();
-  private final Set<Subject> waiting = new LinkedHashSet<>();
+  private final Map<Subject, Digest> sent = new HashMap<>();
+  private final Set<Subject> pending = new LinkedHashSet<>();
 
-  /** Sums of digests that the listener has from an earlier call. */
-  private Map<Subject, Integer> known;
+  /** The checksums of the digests that the subscriber has from an earlier call. */
+  private Map<Subject, Integer> resumedChecksums;
 
-  private Map<Subject, Digest> now = Map.of();
-  private @Nullable Sending sending;
+  private Map<Subject, Digest> current = Map.of();
+  private @Nullable Transfer inFlight;
 
-  public DigestBacklog(Map<Subject, Integer> known) {
-    this.known = known;
+  public DigestBacklog(Map<Subject, Integer> resumedChecksums) {
+    this.resumedChecksums = resumedChecksums;
   }
 
-  /** Takes all digests as they are from now on: others are of no interest any more. */
-  public void now(Map<Subject, Digest> digests) {
-    now = digests;
-    known.forEach(
+  /**
+   * Replaces the current digests, queues the changed ones and drops the subjects that are absent.
+   */
+  public void update(Map<Subject, Digest> digests) {
+    current = digests;
+    resumedChecksums.forEach(
         (subject, sum) -> {
           Digest digest = digests.get(subject);
           if (digest != null && digest.sum() == sum) {
-            told.put(subject, digest);
+            sent.put(subject, digest);
           }
         });
-    known = Map.of();
-    told.keySet().retainAll(digests.keySet());
-    waiting.retainAll(digests.keySet());
-    digests.keySet().stream().filter(this::isLate).forEach(waiting::add);
-    if (sending != null && !digests.containsKey(sending.subject)) {
-      sending = null;
+    resumedChecksums = Map.of();
+    sent.keySet().retainAll(digests.keySet());
+    pending.retainAll(digests.keySet());
+    digests.keySet().stream().filter(this::isStale).forEach(pending::add);
+    if (inFlight != null && !digests.containsKey(inFlight.subject)) {
+      inFlight = null;
     }
   }
 
-  /** Whether the listener has another digest than the one that is right, or none. */
-  @SuppressWarnings("ReferenceEquality") // the filter is one object while nothing in it changes
-  public boolean isLate(Subject subject) {
-    Digest right = now.get(subject);
-    Digest known = told.get(subject);
-    return right != null && (known == null || known.filter() != right.filter());
+  /** Whether the subscriber's digest of a subject is outdated or missing. */
+  @SuppressWarnings("ReferenceEquality") // an unchanged filter is the same instance
+  public boolean isStale(Subject subject) {
+    Digest latest = current.get(subject);
+    Digest lastSent = sent.get(subject);
+    return latest != null && (lastSent == null || lastSent.filter() != latest.filter());
   }
 
-  /** Has the listener compare all that it was told. */
-  public void compare() {
-    waiting.addAll(now.keySet());
+  /** Queues all digests, so that the subscriber verifies the unchanged ones by checksum. */
+  public void scheduleVerification() {
+    pending.addAll(current.keySet());
   }
 
-  /** The next piece; null when all is told. */
+  /** Returns the next fragment; null if nothing is pending. */
   public @Nullable DigestPiece next() {
-    Sending on = sending;
-    if (on == null) {
-      var subjects = waiting.iterator();
+    Transfer transfer = inFlight;
+    if (transfer == null) {
+      var subjects = pending.iterator();
       if (!subjects.hasNext()) {
         return null;
       }
       Subject subject = subjects.next();
       subjects.remove();
-      on = begin(subject);
+      transfer = begin(subject);
     }
-    DigestPiece piece = on.next();
-    if (on.offset < on.bytes.size()) {
-      sending = on;
+    DigestPiece piece = transfer.next();
+    if (transfer.offset < transfer.bytes.size()) {
+      inFlight = transfer;
     } else {
-      sending = null;
-      told.put(on.subject, on.digest);
-      if (isLate(on.subject)) {
-        waiting.add(on.subject);
+      inFlight = null;
+      sent.put(transfer.subject, transfer.digest);
+      if (isStale(transfer.subject)) {
+        pending.add(transfer.subject);
       }
     }
     return piece;
   }
 
-  /** A digest that is told in one, if it has to be. */
-  public @Nullable Digest whole(Subject subject) {
-    if (!isLate(subject)) {
+  /**
+   * Returns a digest to send unfragmented and marks it as sent; null if the subscriber is up to
+   * date.
+   */
+  public @Nullable Digest pollFull(Subject subject) {
+    if (!isStale(subject)) {
       return null;
     }
-    Digest digest = now.get(subject);
+    Digest digest = current.get(subject);
     if (digest != null) {
-      told.put(subject, digest);
+      sent.put(subject, digest);
     }
     return digest;
   }
 
-  /** Takes it that nothing was told. */
-  public void forget() {
-    told.clear();
+  public void markAllUnsent() {
+    sent.clear();
   }
 
-  private Sending begin(Subject subject) {
-    Digest digest = now.get(subject);
+  private Transfer begin(Subject subject) {
+    Digest digest = current.get(subject);
     if (digest == null) {
       throw new IllegalStateException("no digest for " + subject);
     }
-    Digest before = told.get(subject);
-    ByteString added = before == null ? null : added(before, digest);
-    return new Sending(subject, digest, added == null ? whole(digest) : added);
+    Digest before = sent.get(subject);
+    ByteString delta = before == null ? null : encodeDelta(before, digest);
+    return new Transfer(subject, digest, delta == null ? encodeFull(digest) : delta);
   }
 
-  /** What is new; null when that is no less than the whole, or something has gone. */
-  private static @Nullable ByteString added(Digest before, Digest digest) {
+  /**
+   * Encodes the additions to a digest; null if they may exceed the full filter's size, or anything
+   * was removed.
+   */
+  private static @Nullable ByteString encodeDelta(Digest before, Digest digest) {
     int[] bits = digest.filter().since(before.filter());
     if (bits == null
-        || ADDED_BYTES * bits.length > digest.filter().bits() / Byte.SIZE
+        || DELTA_BYTES_PER_BIT * bits.length > digest.filter().bits() / Byte.SIZE
         || !digest.networks().containsAll(before.networks())) {
       return null;
     }
@@ -174,14 +182,17 @@ public final class DigestBacklog {
       message.addAddedBits(bit - last);
       last = bit;
     }
-    if (bits.length == 0) { // it is told to be compared
+    if (bits.length == 0) { // an empty delta serves to verify the checksum
       message.setSum(digest.sum());
     }
     return message.build().toByteString();
   }
 
-  /** The bytes of the filter are not copied: a hub may be telling many at the same time. */
-  private static ByteString whole(Digest digest) {
+  /**
+   * Encodes a full digest without copying its filter, since a hub may send it to many subscribers
+   * at once.
+   */
+  private static ByteString encodeFull(Digest digest) {
     byte[] words = digest.filter().words();
     ByteString head =
         head(digest)

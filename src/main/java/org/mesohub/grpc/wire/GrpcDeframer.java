@@ -14,126 +14,136 @@ import java.util.function.Consumer;
  * message until it is complete. Used by one thread at a time.
  */
 public final class GrpcDeframer {
-  /** Flag and length before each message, bytes. */
+  /** Size of the compression flag and length that precede each message. */
   private static final int PREFIX_BYTES = 5;
 
   /**
-   * Room for a message that has begun: this many times what is there of it, and no more than it
-   * will need. So a message is copied once or twice, and a length that is claimed costs little.
+   * A partial message's buffer grows to this multiple of the bytes received, up to its declared
+   * length. A message is thus copied once or twice, and a false length costs little memory.
    */
-  private static final int ROOM_FACTOR = 4;
+  private static final int GROWTH_FACTOR = 4;
 
-  private static final int ROOM_BYTES_MIN = 64;
+  private static final int CAPACITY_MIN = 64;
   private static final byte[] NONE = {};
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
   private final long messageBytesMax;
 
-  /** The message that has begun; empty when none has. */
-  private byte[] begun = NONE;
+  /** The buffer of the partial message; empty if there is none. */
+  private byte[] partial = NONE;
 
-  private int have;
-  private boolean over;
+  private int partialLength;
+  private boolean closed;
 
   /**
-   * @param messageBytesMax of a longer message only the prefix is handed over, and nothing after it
+   * @param messageBytesMax the size limit; for a longer message only the prefix is emitted, and the
+   *     deframer closes
    */
   public GrpcDeframer(long messageBytesMax) {
     this.messageBytesMax = messageBytesMax;
   }
 
-  /** Bytes of the message that has begun and is not whole. */
-  public int held() {
-    return have;
+  /** Returns the number of bytes received of the partial message. */
+  public int bufferedBytes() {
+    return partialLength;
   }
 
-  /** Memory taken for it, bytes. */
-  public int room() {
-    return begun.length;
+  /** Returns the bytes allocated for the partial message. */
+  public int capacity() {
+    return partial.length;
   }
 
-  /** Forgets what has begun and hands over nothing more. */
+  /** Discards the partial message and ignores further input. */
   public void close() {
-    over = true;
-    forget();
+    closed = true;
+    clear();
   }
 
-  /** Takes the next bytes, cut anywhere; hands over what is whole. */
-  public void feed(Buffer bytes, Consumer<Buffer> whole) {
+  /** Consumes input, split at any byte, and emits each complete message. */
+  public void feed(Buffer bytes, Consumer<Buffer> sink) {
     int at = 0;
-    while (at < bytes.length() && !over) {
-      at = have == 0 ? fresh(bytes, at, whole) : more(bytes, at, whole);
+    while (at < bytes.length() && !closed) {
+      at = partialLength == 0 ? startMessage(bytes, at, sink) : continueMessage(bytes, at, sink);
     }
   }
 
-  /** A message that begins here; most are whole, and are not copied. */
-  private int fresh(Buffer bytes, int at, Consumer<Buffer> whole) {
+  /**
+   * Starts a message at an offset and returns the offset reached. A complete message is not copied.
+   */
+  private int startMessage(Buffer bytes, int at, Consumer<Buffer> sink) {
     int end = bytes.length();
     if (end - at >= PREFIX_BYTES) {
       long length = length(bytes, at);
       if (length > messageBytesMax) {
-        over = true;
-        whole.accept(bytes.slice(at, at + PREFIX_BYTES));
+        closed = true;
+        sink.accept(bytes.slice(at, at + PREFIX_BYTES));
         return end;
       }
       int after = at + PREFIX_BYTES + (int) length;
       if (after <= end) {
-        whole.accept(at == 0 && after == end ? bytes : bytes.slice(at, after));
+        sink.accept(at == 0 && after == end ? bytes : bytes.slice(at, after));
         return after;
       }
     }
-    return hold(bytes, at, end);
+    return append(bytes, at, end);
   }
 
-  private int more(Buffer bytes, int at, Consumer<Buffer> whole) {
-    int after = hold(bytes, at, (int) Math.min(bytes.length(), at + wanted() - have));
-    if (have == PREFIX_BYTES && length(begun) > messageBytesMax) {
-      over = true;
-      whole.accept(taken());
-    } else if (have >= PREFIX_BYTES && have == wanted()) {
-      whole.accept(taken());
+  private int continueMessage(Buffer bytes, int at, Consumer<Buffer> sink) {
+    int after =
+        append(bytes, at, (int) Math.min(bytes.length(), at + expectedLength() - partialLength));
+    if (partialLength == PREFIX_BYTES && length(partial) > messageBytesMax) {
+      closed = true;
+      sink.accept(takeMessage());
+    } else if (partialLength >= PREFIX_BYTES && partialLength == expectedLength()) {
+      sink.accept(takeMessage());
     }
     return after;
   }
 
-  /** Bytes of the message that has begun, as far as they are known. */
-  private long wanted() {
-    return have < PREFIX_BYTES ? PREFIX_BYTES : PREFIX_BYTES + length(begun);
+  /**
+   * Returns the partial message's total length, or the prefix length while the prefix is
+   * incomplete.
+   */
+  private long expectedLength() {
+    return partialLength < PREFIX_BYTES ? PREFIX_BYTES : PREFIX_BYTES + length(partial);
   }
 
-  /** Copies some bytes behind those held; gives their end. */
-  private int hold(Buffer bytes, int from, int to) {
-    int needed = have + to - from;
-    if (needed > begun.length) {
-      long room = Math.max(ROOM_BYTES_MIN, (long) needed * ROOM_FACTOR);
-      begun = Arrays.copyOf(begun, (int) Math.max(needed, Math.min(room, wanted(bytes, from))));
+  /** Appends bytes to the partial message; returns {@code to}. */
+  private int append(Buffer bytes, int from, int to) {
+    int needed = partialLength + to - from;
+    if (needed > partial.length) {
+      long capacity = Math.max(CAPACITY_MIN, (long) needed * GROWTH_FACTOR);
+      partial =
+          Arrays.copyOf(
+              partial, (int) Math.max(needed, Math.min(capacity, expectedLength(bytes, from))));
     }
-    bytes.getBytes(from, to, begun, have);
-    have = needed;
+    bytes.getBytes(from, to, partial, partialLength);
+    partialLength = needed;
     return to;
   }
 
-  /** Bytes of the message that has begun, or begins at {@code from}; a guess below a prefix. */
-  private long wanted(Buffer bytes, int from) {
-    if (have > 0) {
-      return have < PREFIX_BYTES ? ROOM_BYTES_MIN : wanted();
+  /**
+   * Returns the total length of the partial message, or of the one at {@code from}; an estimate
+   * while its prefix is incomplete.
+   */
+  private long expectedLength(Buffer bytes, int from) {
+    if (partialLength > 0) {
+      return partialLength < PREFIX_BYTES ? CAPACITY_MIN : expectedLength();
     }
-    return bytes.length() - from < PREFIX_BYTES
-        ? ROOM_BYTES_MIN
-        : PREFIX_BYTES + length(bytes, from);
+    return bytes.length() - from < PREFIX_BYTES ? CAPACITY_MIN : PREFIX_BYTES + length(bytes, from);
   }
 
-  /** What has begun, which is no longer held. */
-  private Buffer taken() {
-    Buffer message = BufferInternal.buffer(Unpooled.wrappedBuffer(begun, 0, have));
-    forget();
+  /** Returns the buffered message and clears the buffer. */
+  private Buffer takeMessage() {
+    Buffer message = BufferInternal.buffer(Unpooled.wrappedBuffer(partial, 0, partialLength));
+    clear();
     return message;
   }
 
-  private void forget() {
-    begun = NONE;
-    have = 0;
+  private void clear() {
+    partial = NONE;
+    partialLength = 0;
   }
 
   private static long length(byte[] message) {

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcTimeout {
   public static final String HEADER = "grpc-timeout";
 
-  /** Longest value of the header, as the number has eight digits at most. */
+  /** Largest number in the header, which allows eight digits. */
   private static final long VALUE_MAX = 99_999_999;
 
   private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
   private GrpcTimeout() {}
 
-  /** Nanoseconds of a header; {@link Long#MAX_VALUE} when there is none, or none that reads. */
+  /** Parses a header to nanoseconds; {@link Long#MAX_VALUE} if it is absent or malformed. */
   public static long nanos(@Nullable String header) {
     if (header == null || header.length() < 2 || header.length() > 9) {
       return Long.MAX_VALUE;
@@ -42,7 +42,7 @@ public final class GrpcTimeout {
     };
   }
 
-  /** The header for a time, rounded up to what it can say. */
+  /** Formats a timeout, rounded up to the precision of the header. */
   public static String header(long nanos) {
     long micros = Math.max(1, (nanos + 999) / 1_000);
     if (micros <= VALUE_MAX) {

@@ -6,7 +6,9 @@ import org.mesohub.api.ApiException;
 public final class Invalid {
   private Invalid() {}
 
-  /** The message names the field and says what would be right. */
+  /**
+   * @param message names the field and its valid values
+   */
   public static ApiException invalid(String message) {
     return new ApiException(ApiException.Reason.INVALID, message);
   }

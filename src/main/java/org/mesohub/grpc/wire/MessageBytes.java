@@ -7,9 +7,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as it came: some bytes of an array that nobody changes.
+ * A serialized message, as a slice of an array that must not be modified.
  *
- * @param from first of them
+ * @param from offset of the first byte
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record MessageBytes(byte[] array, int from, int length) {
@@ -17,7 +17,7 @@ public record MessageBytes(byte[] array, int from, int length) {
     return new MessageBytes(all, 0, all.length);
   }
 
-  /** The bytes of a buffer, in place where they are on the heap. */
+  /** Wraps a buffer's bytes; copies them only if they are not on the heap. */
   public static MessageBytes of(Buffer buffer) {
     ByteBuf held = ((BufferInternal) buffer).getByteBuf();
     return held.hasArray()
@@ -25,19 +25,24 @@ public record MessageBytes(byte[] array, int from, int length) {
         : of(buffer.getBytes());
   }
 
-  /** These bytes in an array that is hardly longer, so that keeping them keeps little else. */
+  /**
+   * Copies the slice if its array is more than twice as long, so that retaining it wastes little
+   * memory.
+   */
   public MessageBytes compact() {
     return array.length <= 2 * length ? this : of(copy());
   }
 
-  /** Whether the first thing in the message is a length-delimited field; at most field 15. */
+  /**
+   * Whether the message starts with the given length-delimited field, whose number is at most 15.
+   */
   public boolean beginsWith(int field) {
     return length > 0 && array[from] == WireReader.bytes(field);
   }
 
   /**
-   * The bytes of a length-delimited field where it is all that the message holds; null for what a
-   * parser must look at. They stay where they are: most bytes of a put or an answer are such.
+   * Returns a length-delimited field without copying, if it is the message's only content;
+   * otherwise null. This fast path covers most bytes of puts and results.
    *
    * @param field number of the field, at most 15
    */
@@ -58,7 +63,6 @@ public record MessageBytes(byte[] array, int from, int length) {
     return null;
   }
 
-  /** An array of these bytes alone. */
   public byte[] copy() {
     return Arrays.copyOfRange(array, from, from + length);
   }

@@ -10,8 +10,8 @@ import com.google.protobuf.UnsafeByteOperations;
 /** The size limit of messages, and parsing without copies. */
 public final class Messages {
   /**
-   * Largest message accepted, in bytes: the 4 MiB of the 2018 contract and room for the fields
-   * around them.
+   * Largest message accepted, in bytes: the 4 MiB of the 2018 contract plus an allowance for the
+   * other fields.
    */
   public static final int MESSAGE_BYTES_MAX = 4 * 1024 * 1024 + 64 * 1024;
 
@@ -29,7 +29,7 @@ public final class Messages {
     return parse(parser, MessageBytes.of(bytes));
   }
 
-  /** Parses without copying bytes fields: they share {@code bytes}, which nobody changes. */
+  /** Parses without copying bytes fields: they share {@code bytes}, which must not be modified. */
   public static <T> T parse(Parser<T> parser, MessageBytes bytes) {
     try {
       CodedInputStream in =

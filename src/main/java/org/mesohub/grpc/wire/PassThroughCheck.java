@@ -9,7 +9,7 @@ import org.mesohub.observation.ValueKind;
 
 /**
  * Checks whether the encoded cells of a column can be forwarded unchanged, without decoding their
- * numbers. A yes is certain; after a no they must be decoded to know.
+ * numbers. The check is conservative: cells that fail it may still be valid, and must be decoded.
  */
 final class PassThroughCheck {
   private static final int STATE = WireReader.bytes(1);
@@ -19,15 +19,24 @@ final class PassThroughCheck {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  /** The highest bit of each of eight bytes: a state without a value, a number that goes on. */
+  /**
+   * The high bit of each of eight bytes, which marks a state without a value or a varint
+   * continuation.
+   */
   private static final long HIGH = 0x8080_8080_8080_8080L;
 
   private static final long EACH = 0x0101_0101_0101_0101L;
 
-  /** Added to the lower bits of states without a value, it carries but for those not known. */
+  /**
+   * Added to the low bits of a state without a value, carries into the high bit only for a valid
+   * state.
+   */
   private static final long BELOW_MISSING = EACH * -CellState.MISSING;
 
-  /** Added to states with a value, it carries where that is more than digits after the point. */
+  /**
+   * Added to a state with a value, carries into the high bit if the state exceeds the largest
+   * scale.
+   */
   private static final long ABOVE_SCALES = EACH * (Byte.MAX_VALUE - CellState.SCALE_MAX);
 
   private static final long FIRST_HALF = 0x8080_8080L;
@@ -43,32 +52,35 @@ final class PassThroughCheck {
     this.end = at + cells.length();
   }
 
-  static boolean is(MessageBytes cells, Column column, int rows) {
+  static boolean canForward(MessageBytes cells, Column column, int rows) {
     return rows > 0
         && column.kind() == ValueKind.DECIMAL
         && new PassThroughCheck(cells).areDecimals(rows);
   }
 
-  /** States and then numbers, nothing else. */
+  /** Whether the message is exactly a state field followed by the matching unscaled values. */
   private boolean areDecimals(int rows) {
     int states = field(STATE);
     if (states != 1 && states != rows) {
       return false;
     }
-    int present = present(states);
+    int present = countPresent(states);
     at += states;
     if (present < 0) {
       return false;
     }
-    int wanted = states == 1 ? present * rows : present;
+    int expected = states == 1 ? present * rows : present;
     if (at == end) {
-      return wanted == 0;
+      return expected == 0;
     }
     int length = field(UNSCALED);
-    return length >= 0 && at + length == end && numbers() == wanted;
+    return length >= 0 && at + length == end && countVarints() == expected;
   }
 
-  /** Length of the field that begins here, which is then read on from; -1: it is another one. */
+  /**
+   * Consumes a field's tag and length, and returns the length; -1 for another tag or an invalid
+   * length.
+   */
   private int field(int tag) {
     if (at >= end || bytes[at] != tag) {
       return -1;
@@ -85,41 +97,43 @@ final class PassThroughCheck {
     return -1;
   }
 
-  /** How many states say that there is a value; -1 when some say more than that. */
-  private int present(int states) {
+  /** Counts the states with a value; -1 if any state is not a plain scale, missing or absent. */
+  private int countPresent(int states) {
     int present = states;
-    long others = 0;
+    long invalid = 0;
     int next = at;
     int after = at + states;
     for (; next <= after - Long.BYTES; next += Long.BYTES) {
-      long eight = (long) LONGS.get(bytes, next);
-      long none = eight & HIGH;
-      long rest = eight & ~HIGH;
-      others |= (none & ~(rest + BELOW_MISSING)) | (~none & (rest + ABOVE_SCALES));
-      present -= Long.bitCount(none);
+      long word = (long) LONGS.get(bytes, next);
+      long withoutValue = word & HIGH;
+      long lowBits = word & ~HIGH;
+      invalid |=
+          (withoutValue & ~(lowBits + BELOW_MISSING)) | (~withoutValue & (lowBits + ABOVE_SCALES));
+      present -= Long.bitCount(withoutValue);
     }
     for (; next < after; next++) {
       int state = bytes[next];
       present -= state >>> (Integer.SIZE - 1);
-      others |= CellState.SCALE_MAX - state | state - CellState.MISSING;
+      invalid |= CellState.SCALE_MAX - state | state - CellState.MISSING;
     }
-    return (others & HIGH) == 0 ? present : -1;
+    return (invalid & HIGH) == 0 ? present : -1;
   }
 
-  /** How many numbers the rest is; -1 when some may be too large or end nowhere. */
-  private int numbers() {
+  /** Counts the remaining varints; -1 if one is truncated or may be too large. */
+  private int countVarints() {
     if (at < end && bytes[end - 1] < 0) {
       return -1;
     }
     int count = 0;
     int next = at;
     for (; next <= end - Long.BYTES; next += Long.BYTES) {
-      long more = (long) LONGS.get(bytes, next) & HIGH;
-      // A number of eight bytes or more has four of one half.
-      if ((more & FIRST_HALF) == FIRST_HALF || (more & SECOND_HALF) == SECOND_HALF) {
+      long continuation = (long) LONGS.get(bytes, next) & HIGH;
+      // A varint of eight or more bytes fills one half of a word with continuation bits.
+      if ((continuation & FIRST_HALF) == FIRST_HALF
+          || (continuation & SECOND_HALF) == SECOND_HALF) {
         return -1;
       }
-      count += Long.BYTES - Long.bitCount(more);
+      count += Long.BYTES - Long.bitCount(continuation);
     }
     int run = 0;
     for (; next < end; next++) {

@@ -15,20 +15,20 @@ import org.mesohub.segment.Batches;
  * thread at a time.
  */
 public final class PutSlices {
-  /** Cells of a slice. */
+  /** Most cells per slice. */
   private static final int CELLS_MAX = 1 << 20;
 
   private final List<Column> columns;
   private final List<MessageBytes> cells;
 
   /** All rows; its columns are not decoded where {@link #cells} has them. */
-  private final ObservationBatch whole;
+  private final ObservationBatch allRows;
 
   private int next;
 
   /**
    * @param batch a serialized {@code ColumnBatch}
-   * @param columns those of the put's header
+   * @param columns the columns of the put's header
    */
   public PutSlices(MessageBytes batch, List<Column> columns) {
     this.columns = columns;
@@ -38,38 +38,38 @@ public final class PutSlices {
             : WireBatch.withoutColumns(batch, columns.size());
     if (wire == null || (long) wire.rows * columns.size() <= CELLS_MAX) {
       this.cells = List.of();
-      this.whole = BatchCodec.rows(WireBatch.of(batch, columns.size()), columns);
+      this.allRows = BatchCodec.rows(WireBatch.of(batch, columns.size()), columns);
     } else {
       BatchCodec.checkPut(wire);
       this.cells = wire.cells;
-      this.whole = BatchDecoder.keys(wire, columns);
+      this.allRows = BatchDecoder.keys(wire, columns);
     }
   }
 
   /** Whether rows are left after the first call of {@link #next}. */
   public boolean hasMore() {
-    return next < whole.rows();
+    return next < allRows.rows();
   }
 
   /** The next slice; the first one of a batch without rows is empty. */
   public ObservationBatch next() {
     if (cells.isEmpty()) {
-      next = whole.rows();
-      return whole;
+      next = allRows.rows();
+      return allRows;
     }
     int from = next;
-    next = Math.min(whole.rows(), from + CELLS_MAX / columns.size());
+    next = Math.min(allRows.rows(), from + CELLS_MAX / columns.size());
     int[] rows = IntStream.range(from, next).toArray();
     var vectors = new ArrayList<ColumnVector>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
-      var read = new WireCells(whole.rows());
+      var read = new WireCells(allRows.rows());
       WireReader.read(cells.get(i), read);
       vectors.add(
           Batches.gather(
-              CellsDecoder.vector(read, columns.get(i), whole.rows(), "batch.columns[" + i + "]"),
+              CellsDecoder.vector(read, columns.get(i), allRows.rows(), "batch.columns[" + i + "]"),
               rows));
     }
-    ObservationBatch keys = Batches.slice(whole, from, next);
+    ObservationBatch keys = Batches.slice(allRows, from, next);
     return new ObservationBatch(
         keys.rows(), keys.stations(), keys.station(), keys.timeMicros(), vectors);
   }

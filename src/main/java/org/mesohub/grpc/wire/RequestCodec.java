@@ -69,7 +69,10 @@ public final class RequestCodec {
         List.copyOf(where));
   }
 
-  /** Both 0 stand for all times; a begin after 1970 with an end of 0 has none. */
+  /**
+   * Decodes a time range. Two zeros mean all times; a positive start with an end of 0 is
+   * open-ended.
+   */
   public static TimeRange range(long fromMicros, long toMicros) {
     if (fromMicros == 0 && toMicros == 0) {
       return TimeRange.ALL;
@@ -184,8 +187,9 @@ public final class RequestCodec {
   }
 
   /**
-   * A client's query, with bare numbers in its units. Not for that of another cluster, whose
-   * conditions are final: an older release sends bare numbers that ignore the units.
+   * Interprets the bare numbers of a client's conditions in the query's units. Not for a query from
+   * another cluster, whose conditions are final: an older release sends bare numbers that ignore
+   * the units.
    */
   public static Query inUnits(Query query) {
     return query.of(

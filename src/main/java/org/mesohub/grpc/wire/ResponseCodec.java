@@ -103,9 +103,9 @@ public final class ResponseCodec {
     return QueryResponse.newBuilder().setHeader(message).build();
   }
 
-  /** What an answer says when all its rows have been sent. */
-  public static QueryResponse end(AnswerStream answer) {
-    return end(answer.sources(), answer.peers());
+  /** Encodes the final message of a result, with its sources and peer outcomes. */
+  public static QueryResponse end(AnswerStream result) {
+    return end(result.sources(), result.peers());
   }
 
   public static QueryResponse end(AnswerSources sources, List<org.mesohub.api.PeerOutcome> peers) {
@@ -137,7 +137,7 @@ public final class ResponseCodec {
         .build();
   }
 
-  /** Names in the trailers what came of other clusters, if any were asked. */
+  /** Sets the trailer with the peer outcomes, if there are any. */
   public static void peers(MultiMap trailers, List<PeerOutcome> peers) {
     if (!peers.isEmpty()) {
       trailers.set(
@@ -152,7 +152,7 @@ public final class ResponseCodec {
     }
   }
 
-  /** What follows where other clusters were asked, without sources. */
+  /** Encodes a final message with peer outcomes but no sources. */
   public static QueryResponse end(List<org.mesohub.api.PeerOutcome> peers) {
     return QueryResponse.newBuilder()
         .setEnd(

@@ -5,7 +5,7 @@ import java.util.Arrays;
 /**
  * Writes protobuf wire format from the end towards the beginning: the length of a nested message is
  * known when its header is written, so one pass over the cells suffices and nothing is boxed.
- * Whoever writes fields does so in descending order. Not thread-safe.
+ * Callers write fields in descending order. Not thread-safe.
  */
 final class ReverseWriter {
   /** Longest varint, in bytes. */
@@ -67,7 +67,7 @@ final class ReverseWriter {
   }
 
   void varint(long value) {
-    int at = reserve(VARINT_BYTES_MAX); // first: it may exchange the array
+    int at = reserve(VARINT_BYTES_MAX); // must come first: it may replace the array
     start = varint(bytes, at, value);
   }
 
@@ -85,7 +85,7 @@ final class ReverseWriter {
     close(field, mark);
   }
 
-  /** A packed field of the zigzag forms of the differences of neighbours; the first one's to 0. */
+  /** Writes a packed field of zigzag-encoded deltas; the first is relative to 0. */
   void packedDeltas(int field, long[] values, int count) {
     int mark = size();
     int at = reserve(count * VARINT_BYTES_MAX);
@@ -99,17 +99,17 @@ final class ReverseWriter {
   }
 
   /**
-   * A packed field of {@code through[values[i]]} for the rows whose state is not negative; all rows
+   * A packed field of {@code mapping[values[i]]} for the rows whose state is not negative; all rows
    * when {@code states} is empty.
    */
-  void packedMapped(int field, int[] values, int[] through, byte[] states, int count) {
+  void packedMapped(int field, int[] values, int[] mapping, byte[] states, int count) {
     int mark = size();
     int at = reserve(count * VARINT_BYTES_MAX);
     byte[] to = bytes;
     boolean all = states.length == 0;
     for (int i = count - 1; i >= 0; i--) {
       if (all || states[i] >= 0) {
-        at = varint(to, at, through[values[i]]);
+        at = varint(to, at, mapping[values[i]]);
       }
     }
     start = at;
@@ -146,7 +146,7 @@ final class ReverseWriter {
     close(field, mark);
   }
 
-  /** Writes before {@code at}, where there is room, and gives where the varint starts. */
+  /** Writes a varint into the reserved space before {@code at}; returns its start. */
   private static int varint(byte[] to, int at, long value) {
     if ((value & ~0x7FL) == 0) {
       to[at - 1] = (byte) value;
@@ -159,16 +159,16 @@ final class ReverseWriter {
     }
     int length = (70 - Long.numberOfLeadingZeros(value)) / 7;
     int begin = at - length;
-    long rest = value;
+    long remaining = value;
     for (int i = begin; i < at - 1; i++) {
-      to[i] = (byte) (rest | 0x80);
-      rest >>>= 7;
+      to[i] = (byte) (remaining | 0x80);
+      remaining >>>= 7;
     }
-    to[at - 1] = (byte) rest;
+    to[at - 1] = (byte) remaining;
     return begin;
   }
 
-  /** Makes room for {@code count} bytes before {@link #start}, which it gives. */
+  /** Ensures capacity for {@code count} bytes before {@link #start}, and returns that offset. */
   private int reserve(int count) {
     if (start < count) {
       int used = size();

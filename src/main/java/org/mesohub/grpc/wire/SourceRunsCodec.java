@@ -12,7 +12,9 @@ import org.mesohub.query.RowSources;
 public final class SourceRunsCodec {
   private SourceRunsCodec() {}
 
-  /** Only the sets in use: others may be of rows that a policy withholds. */
+  /**
+   * Encodes only the source sets in use, since others may belong to rows that a policy withholds.
+   */
   static SourceRuns write(RowSources sources, int rows) {
     var message = SourceRuns.newBuilder();
     var positions = new int[sources.sets().size()];
@@ -38,7 +40,7 @@ public final class SourceRunsCodec {
     return message.build();
   }
 
-  /** Fails as INVALID. */
+  /** Decodes the sources of a batch's rows. Fails as INVALID. */
   public static RowSources read(SourceRuns message, int rows) {
     BatchDecoder.length("batch.row_sources.rows", message.getRowsCount(), message.getSetCount());
     int[] index = message.getSetsCount() == 1 ? null : new int[rows];

@@ -30,7 +30,10 @@ public final class WireBatch implements WireReader.Fields {
 
   private static final int ROW_SOURCES = WireReader.bytes(ColumnBatch.ROW_SOURCES_FIELD_NUMBER);
 
-  /** Most entries of the station and source dictionaries: a few bytes make an object of each. */
+  /**
+   * Most entries of the station and source dictionaries: each takes few bytes on the wire but an
+   * object in memory.
+   */
   private static final int ENTRIES_MAX = 4 * BatchCodec.ROWS_MAX;
 
   public int rows;
@@ -38,16 +41,18 @@ public final class WireBatch implements WireReader.Fields {
   final WireNumbers station = new WireNumbers();
   final WireNumbers timeDelta = new WireNumbers();
 
-  /** The fields of {@link #station} and {@link #timeDelta}; null when they came in parts. */
+  /**
+   * The encoded fields of {@link #station} and {@link #timeDelta}; null when they arrived in parts.
+   */
   @Nullable MessageBytes stationField;
 
   @Nullable MessageBytes timeField;
   final List<WireCells> columns = new ArrayList<>();
 
-  /** The same as bytes, where columns are not to be read. */
+  /** The encoded columns, used instead of {@link #columns} when decoding is deferred. */
   final List<MessageBytes> cells = new ArrayList<>(0);
 
-  /** How many there were, of which only those that are expected were read. */
+  /** Number of columns in the message, including those skipped beyond the expected number. */
   int columnsGiven;
 
   public final WireNumbers commit = new WireNumbers();
@@ -56,7 +61,7 @@ public final class WireBatch implements WireReader.Fields {
   public final List<Source> sources = new ArrayList<>(0);
   public @Nullable MessageBytes rowSources;
 
-  /** Network of the station before: neighbours share it as a rule, and then its text as well. */
+  /** The previous station's network, so that consecutive stations share one string. */
   private String network = "";
 
   private final int columnsExpected;
@@ -67,7 +72,7 @@ public final class WireBatch implements WireReader.Fields {
     this.asBytes = asBytes;
   }
 
-  /** Reads a serialized batch but for its columns, which stay as they are. */
+  /** Parses a serialized batch, leaving its columns encoded. */
   public static WireBatch withoutColumns(MessageBytes message, int columnsExpected) {
     var batch = new WireBatch(columnsExpected, true);
     WireReader.read(message, batch);

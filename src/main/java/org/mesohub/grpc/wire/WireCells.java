@@ -27,7 +27,7 @@ final class WireCells implements WireReader.Fields {
   final List<String> dictionary = new ArrayList<>(0);
 
   /**
-   * @param rows how many the batch is likely to have
+   * @param rows the expected row count, as a capacity hint
    */
   WireCells(int rows) {
     this.rows = rows;

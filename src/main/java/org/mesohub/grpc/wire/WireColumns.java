@@ -11,16 +11,16 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 
 /**
- * The columns of a batch as they arrived: checked, but only decoded where somebody looks, so that a
- * batch that is handed on is not decoded to be encoded again. Used by one thread at a time.
+ * The columns of a received batch, validated but decoded lazily, so that a forwarded batch is not
+ * decoded and encoded again. Used by one thread at a time.
  */
 final class WireColumns extends AbstractList<ColumnVector> implements RandomAccess {
-  /** What the fields of the keys say, decoded. */
+  /** The decoded keys of the batch. */
   @SuppressWarnings("ArrayRecordComponent")
   record Keys(List<StationKey> stations, int[] station, long[] timeMicros) {
     /** Whether rows have these keys, unchanged. */
     @SuppressWarnings("ReferenceEquality")
-    private boolean are(ObservationBatch rows) {
+    private boolean matches(ObservationBatch rows) {
       return rows.stations() == stations
           && rows.station() == station
           && rows.timeMicros() == timeMicros;
@@ -35,7 +35,7 @@ final class WireColumns extends AbstractList<ColumnVector> implements RandomAcce
   private final @Nullable MessageBytes timeDelta;
   private final @Nullable ColumnVector[] decoded;
 
-  /** Fails as INVALID where a rule is broken. */
+  /** Validates the columns; fails as INVALID. */
   WireColumns(List<Column> columns, WireBatch batch, Keys keys) {
     this.columns = columns;
     this.cells = new ArrayList<>(batch.cells);
@@ -45,25 +45,30 @@ final class WireColumns extends AbstractList<ColumnVector> implements RandomAcce
     this.timeDelta = batch.timeField;
     this.decoded = new ColumnVector[columns.size()];
     for (int i = 0; i < decoded.length; i++) {
-      if (!PassThroughCheck.is(cells.get(i), columns.get(i), rows)) {
+      if (!PassThroughCheck.canForward(cells.get(i), columns.get(i), rows)) {
         get(i);
       }
     }
   }
 
-  /** A column's message, when it is of so many rows. */
+  /** Returns a column's encoded cells; null if the row count differs from the received one. */
   @Nullable MessageBytes cells(int index, int count) {
     return count == rows ? cells.get(index) : null;
   }
 
-  /** The packed station numbers as they came; null when they do not tell those of some rows. */
-  @Nullable MessageBytes station(ObservationBatch of) {
-    return of.rows() == rows && keys.are(of) ? station : null;
+  /**
+   * Returns the packed station indices as received; null if they cannot be reused for the given
+   * rows.
+   */
+  @Nullable MessageBytes station(ObservationBatch batch) {
+    return batch.rows() == rows && keys.matches(batch) ? station : null;
   }
 
-  /** The same for the differences of times. */
-  @Nullable MessageBytes timeDelta(ObservationBatch of) {
-    return of.rows() == rows && keys.are(of) ? timeDelta : null;
+  /**
+   * Returns the packed time deltas as received; null if they cannot be reused for the given rows.
+   */
+  @Nullable MessageBytes timeDelta(ObservationBatch batch) {
+    return batch.rows() == rows && keys.matches(batch) ? timeDelta : null;
   }
 
   @Override

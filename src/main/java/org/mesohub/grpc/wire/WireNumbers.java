@@ -4,9 +4,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Arrays;
 
 /**
- * The numbers of one repeated field in the order they came, in an array instead of protobuf's
- * lists. A packed field is read from the bytes where they arrived; protobuf allows it to come in
- * parts, and numbers one by one as well.
+ * The values of one repeated numeric field, in a primitive array. Packed fields are read in place;
+ * as protobuf allows, they may be split or mixed with unpacked values.
  */
 public final class WireNumbers {
   private static final long[] NONE = {};
@@ -19,7 +18,7 @@ public final class WireNumbers {
     return size;
   }
 
-  /** The numbers; may be longer than {@link #size()}. */
+  /** Returns the backing array; may be longer than {@link #size()}. */
   public long[] values() {
     return values;
   }
@@ -38,7 +37,7 @@ public final class WireNumbers {
   /**
    * Appends packed varints.
    *
-   * @param expected how many are likely; right for all batches that this product writes
+   * @param expected a capacity hint, which is exact for all batches that this product writes
    */
   void varints(MessageBytes field, int expected) throws InvalidProtocolBufferException {
     byte[] bytes = field.array();
@@ -50,13 +49,13 @@ public final class WireNumbers {
     if (bytes[to - 1] < 0) {
       throw truncated();
     }
-    room(Math.min(field.length(), Math.max(expected, 1)));
+    ensureCapacity(Math.min(field.length(), Math.max(expected, 1)));
     long[] into = values;
     int next = size;
     while (at < to) {
       if (next == into.length) {
         size = next;
-        room(to - at);
+        ensureCapacity(to - at);
         into = values;
       }
       int one = bytes[at++];
@@ -86,7 +85,7 @@ public final class WireNumbers {
     size = next;
   }
 
-  /** Appends packed varints of numbers with their sign in the lowest bit. */
+  /** Appends packed zigzag-encoded varints. */
   void zigzags(MessageBytes field, int expected) throws InvalidProtocolBufferException {
     int first = size;
     varints(field, expected);
@@ -96,17 +95,17 @@ public final class WireNumbers {
     }
   }
 
-  /** The number whose sign is in the lowest bit. */
+  /** Decodes a zigzag-encoded number. */
   static long zigzag(long number) {
     return number >>> 1 ^ -(number & 1);
   }
 
-  /** Appends packed numbers of four bytes each, the lowest first, as ints. */
+  /** Appends packed little-endian 32-bit values. */
   void fixed32s(MessageBytes field) throws InvalidProtocolBufferException {
     if (field.length() % Integer.BYTES != 0) {
       throw truncated();
     }
-    room(field.length() / Integer.BYTES);
+    ensureCapacity(field.length() / Integer.BYTES);
     byte[] bytes = field.array();
     int to = field.from() + field.length();
     for (int at = field.from(); at < to; at += Integer.BYTES) {
@@ -118,8 +117,11 @@ public final class WireNumbers {
     }
   }
 
-  /** Room for as many more, and no more than that for the first: most fields come in one part. */
-  private void room(int more) {
+  /**
+   * Ensures capacity for more values. The first allocation is exact, since most fields arrive in
+   * one part.
+   */
+  private void ensureCapacity(int more) {
     if (values.length - size < more) {
       values = Arrays.copyOf(values, Math.max(size + more, size + (size >> 1)));
     }

@@ -8,11 +8,11 @@ import com.google.protobuf.Parser;
 import java.io.IOException;
 
 /**
- * Reads messages field by field from the bytes where they arrived, by protobuf's rules: what it
- * takes and what it refuses is what the generated parser does.
+ * Reads protobuf messages in place, field by field. Accepts and rejects the same input as the
+ * generated parser.
  */
 final class WireReader {
-  /** Takes the fields of a message. */
+  /** Receives the fields of a message. */
   interface Fields {
     /** Reads a field; false without reading when its tag is not known. */
     boolean read(int tag, WireReader in) throws IOException;
@@ -33,12 +33,12 @@ final class WireReader {
     this.in = CodedInputStream.newInstance(array, from, message.length());
   }
 
-  /** Tag of a number field, and of single numbers where it is repeated. */
+  /** Returns the tag of a varint field, or of an unpacked element of a repeated one. */
   static int varint(int field) {
     return field << TYPE_BITS | TYPE_VARINT;
   }
 
-  /** Tag of a text, of bytes, of a message, and of packed numbers. */
+  /** Returns the tag of a length-delimited field: a string, bytes, a message or packed numbers. */
   static int bytes(int field) {
     return field << TYPE_BITS | TYPE_BYTES;
   }
@@ -66,7 +66,7 @@ final class WireReader {
     in.checkLastTagWas(0);
   }
 
-  /** Reads a message within the message. */
+  /** Reads a nested message. */
   void message(Fields fields) throws IOException {
     int before = in.pushLimit(in.readRawVarint32());
     fields(fields);
@@ -93,7 +93,7 @@ final class WireReader {
     return in.readStringRequireUtf8();
   }
 
-  /** Bytes in place. */
+  /** Reads a length-delimited field without copying. */
   MessageBytes bytes() throws IOException {
     int length = in.readRawVarint32();
     int at = from + in.getTotalBytesRead();

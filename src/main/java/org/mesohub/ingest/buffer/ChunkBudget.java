@@ -26,7 +26,7 @@ final class ChunkBudget {
   /**
    * Charges rows from {@code from} on until the budget is spent or {@code to} is reached.
    *
-   * @return the row after the last one charged; at least one is
+   * @return the row after the last one charged; at least one row is always charged
    */
   int charge(ObservationBatch batch, int from, int to) {
     int columns = batch.columns().size();

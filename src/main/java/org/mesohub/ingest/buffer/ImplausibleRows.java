@@ -25,8 +25,8 @@ final class ImplausibleRows {
     }
   }
 
-  /** Other warnings, preceded by this one if there were such rows. */
-  List<String> before(List<String> warnings) {
+  /** Returns the warnings, preceded by one about implausible rows if there were any. */
+  List<String> prependWarning(List<String> warnings) {
     if (rows == 0) {
       return warnings;
     }

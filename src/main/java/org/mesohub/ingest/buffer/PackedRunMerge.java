@@ -24,7 +24,7 @@ import org.mesohub.segment.VersionCursor;
 
 /** Merges {@link PackedRuns} with a heap, and unpacks each row straight into its batch. */
 final class PackedRunMerge implements VersionCursor {
-  /** The buffers of all runs together, unless each has the minimum, bytes. */
+  /** Total size of the read buffers, exceeded only to give each run the minimum. */
   private static final int BUFFERS_BYTES = 4 << 20;
 
   private static final int BUFFER_BYTES_MIN = 256;
@@ -37,18 +37,18 @@ final class PackedRunMerge implements VersionCursor {
   private final Origin origin;
   private final FileChannel file;
 
-  /** Ascending. */
+  /** The stations of the file, in ascending order. */
   private final List<StationKey> stations;
 
   /** By a station's number in the file, its index in {@link #stations}. */
   private final int[] rankOf;
 
-  private final PriorityQueue<Head> waiting = new PriorityQueue<>();
+  private final PriorityQueue<Head> heap = new PriorityQueue<>();
 
   /** By rank of a station, its index in the batch plus one; all zero between batches. */
   private final int[] indexInBatch;
 
-  /** The run with the smallest key, which is not in {@link #waiting}; null at the end. */
+  /** The run with the smallest key, which is not in {@link #heap}; null at the end. */
   private @Nullable Head first;
 
   /** A run, and the key of the row whose cells come next. */
@@ -64,7 +64,7 @@ final class PackedRunMerge implements VersionCursor {
       this.run = run;
     }
 
-    /** Reads the rest of a key after its station. */
+    /** Reads a row's time; its station must be the last item read. */
     void readKey() throws IOException {
       rank = rankOf[(int) items.number];
       long unit = items.next() == PackedRuns.SECONDS ? PackedRuns.SECOND_MICROS : 1;
@@ -99,12 +99,12 @@ final class PackedRunMerge implements VersionCursor {
       int share = BUFFERS_BYTES / spill.runs().size();
       int bufferBytes = Math.max(BUFFER_BYTES_MIN, Math.min(BUFFER_BYTES_MAX, share));
       for (PackedRuns.Run run : spill.runs()) {
-        var head = new Head(new PackedRunReader(file, run, bufferBytes), waiting.size());
+        var head = new Head(new PackedRunReader(file, run, bufferBytes), heap.size());
         head.items.next();
         head.readKey();
-        waiting.add(head);
+        heap.add(head);
       }
-      this.first = waiting.poll();
+      this.first = heap.poll();
     } catch (IOException | RuntimeException | Error e) {
       file.close();
       throw e;
@@ -135,7 +135,7 @@ final class PackedRunMerge implements VersionCursor {
     var batch = new Batch(CellLimits.batchRows(spill.columns().size(), RebatchingCursor.ROWS_MIN));
     try {
       while (first != null && batch.accepts(first)) {
-        first = batch.addRow(first) ? smallest(first) : waiting.poll();
+        first = batch.addRow(first) ? smallest(first) : heap.poll();
       }
     } catch (IOException e) {
       throw spill.unreadable(e);
@@ -144,12 +144,12 @@ final class PackedRunMerge implements VersionCursor {
   }
 
   private @Nullable Head smallest(Head advanced) {
-    Head other = waiting.peek();
+    Head other = heap.peek();
     if (other == null || advanced.compareTo(other) < 0) {
       return advanced;
     }
-    waiting.add(advanced);
-    return waiting.poll();
+    heap.add(advanced);
+    return heap.poll();
   }
 
   /** A batch being filled. It has only the columns and stations of its rows. */
@@ -176,7 +176,7 @@ final class PackedRunMerge implements VersionCursor {
       this.timeMicros = new long[rowsMax];
     }
 
-    /** Whether the next row belongs here: there is room, or it repeats the last key. */
+    /** Whether the next row belongs here: the batch is not full, or it repeats the last key. */
     boolean accepts(Head head) {
       if (rows == 0 || head.micros != timeMicros[rows - 1] || head.rank != rank[rows - 1]) {
         keyRow = rows;
@@ -194,7 +194,7 @@ final class PackedRunMerge implements VersionCursor {
       return true;
     }
 
-    /** Takes the next row of a run; returns whether the run has another. */
+    /** Appends the next row of a run; returns whether the run has another. */
     boolean addRow(Head head) throws IOException {
       PackedRunReader items = head.items;
       int row = rows++;
@@ -267,7 +267,7 @@ final class PackedRunMerge implements VersionCursor {
           columns.stream().map(cells -> cells.vector(rows)).toList());
     }
 
-    /** Ascending. */
+    /** Returns the ranks of this batch's stations, in ascending order. */
     private int[] distinctRanks() {
       var ranks = new int[rows];
       int count = 0;
@@ -285,7 +285,7 @@ final class PackedRunMerge implements VersionCursor {
   @Override
   public void close() {
     first = null;
-    waiting.clear();
+    heap.clear();
     try {
       file.close();
     } catch (IOException e) {

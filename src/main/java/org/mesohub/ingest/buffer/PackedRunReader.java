@@ -12,14 +12,14 @@ final class PackedRunReader {
   private final PackedRuns.Run run;
   private final CRC32C checksum = new CRC32C();
 
-  /** Has room for an eight-byte load behind its content. */
+  /** Padded, so that an eight-byte load past its content stays in bounds. */
   private final byte[] buffer;
 
   private int at;
   private int end;
   private long filePosition;
 
-  /** The number of the last item. */
+  /** The numeric payload of the last item read. */
   long number;
 
   /**
@@ -95,22 +95,22 @@ final class PackedRunReader {
     if (filePosition == run.to()) {
       return at < end;
     }
-    int kept = end - at;
-    System.arraycopy(buffer, at, buffer, 0, kept);
-    int length = (int) Math.min(buffer.length - Long.BYTES - kept, run.to() - filePosition);
-    for (var into = ByteBuffer.wrap(buffer, kept, length); into.hasRemaining(); ) {
+    int unread = end - at;
+    System.arraycopy(buffer, at, buffer, 0, unread);
+    int length = (int) Math.min(buffer.length - Long.BYTES - unread, run.to() - filePosition);
+    for (var into = ByteBuffer.wrap(buffer, unread, length); into.hasRemaining(); ) {
       int read = file.read(into, filePosition);
       if (read < 0) {
         throw new IOException("it ends too early");
       }
       filePosition += read;
     }
-    checksum.update(buffer, kept, length);
+    checksum.update(buffer, unread, length);
     if (filePosition == run.to() && (int) checksum.getValue() != run.checksum()) {
       throw new IOException("checksum mismatch");
     }
     at = 0;
-    end = kept + length;
+    end = unread + length;
     return true;
   }
 }

@@ -79,7 +79,7 @@ final class PackedRunWriter {
 
   /**
    * @param station the file's numbers of the batch's stations
-   * @param column those of its columns
+   * @param column the file's numbers of the batch's columns
    */
   private void writeRows(ObservationBatch sorted, int[] station, int[] column) throws IOException {
     var states = new byte[column.length][];

@@ -33,7 +33,7 @@ record PackedRuns(Path file, List<Run> runs, Run stations, List<Column> columns,
   /** A text outside the dictionary: the number of UTF-8 bytes that follow. */
   static final int TEXT = CellState.END + STATE_BIAS;
 
-  /** The column of the next cell, unless that is the one after the previous cell's. */
+  /** Sets the column of the next cell; omitted if it follows the previous cell's column. */
   static final int COLUMN = TEXT + 1;
 
   /** Starts a row: an index into the station dictionary. */

@@ -21,38 +21,41 @@ import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.VersionBatch;
 
 /**
- * Encodes sorted rows in parallel: splits them where a chunk is full, and the rest into equal
+ * Encodes sorted rows in parallel: splits them where a chunk is full, and the remainder into equal
  * pieces, each encoded independently. Chunks are emitted in order, on the thread that adds. Split
  * points depend only on the rows (their number, and {@code ChunkBudget}), not on the machine. Not
  * thread-safe.
  */
 public final class ParallelChunkEncoder {
   /**
-   * Rows of the rest that are worth a task of their own: an hour of a large network of networks
-   * keeps two cores busy. Compaction makes full chunks of them later.
+   * Most rows per piece of the remainder, so that an hour of a large network of networks keeps two
+   * cores busy. Compaction makes full chunks of them later.
    */
   private static final int PIECE_ROWS = 32_768;
 
-  /** Pieces under way at once, one encoded here, one by another thread: more would take memory. */
+  /** Most pieces in flight, which bounds memory: one on the calling thread and one on a worker. */
   private static final int TASKS_MAX = 2;
 
   private final Executor workers;
   private final Consumer<EncodedChunk> sink;
   private final Deque<FutureTask<Encoder>> tasks = new ArrayDeque<>();
   private final Deque<Encoder> idle = new ArrayDeque<>();
-  private List<VersionBatch> gathered = new ArrayList<>();
-  private int gatheredRows;
+  private List<VersionBatch> buffered = new ArrayList<>();
+  private int bufferedRows;
 
   /**
-   * By task, modulo their limit: whether it made two chunks. Read a whole round later, when that is
-   * certain.
+   * Whether a task produced two chunks, by task number modulo {@link #TASKS_MAX}. Read that many
+   * tasks later, when the task has certainly finished.
    */
   private final boolean[] halved = new boolean[TASKS_MAX];
 
-  private int taken;
+  private int emittedTasks;
   private final ChunkBudget budget = new ChunkBudget();
 
-  /** Encodes one piece at a time. Its buffers, large enough to burden the collector, are reused. */
+  /**
+   * Encodes one piece at a time. Its buffers, large enough to burden the JVM's garbage collector,
+   * are reused.
+   */
   private static final class Encoder {
     final Set<Column> columns;
     final List<EncodedChunk> chunks = new ArrayList<>();
@@ -83,61 +86,61 @@ public final class ParallelChunkEncoder {
     while (from < rows) {
       int to =
           budget.charge(
-              sorted.rows(), from, Math.min(rows, from + ChunkLimits.ROWS_MAX - gatheredRows));
-      gather(Batches.slice(sorted, from, to));
+              sorted.rows(), from, Math.min(rows, from + ChunkLimits.ROWS_MAX - bufferedRows));
+      buffer(Batches.slice(sorted, from, to));
       from = to;
-      if (gatheredRows == ChunkLimits.ROWS_MAX || budget.isSpent()) {
+      if (bufferedRows == ChunkLimits.ROWS_MAX || budget.isSpent()) {
         endChunk();
       }
     }
   }
 
-  /** Starts to encode the rows gathered so far as one piece. */
+  /** Starts encoding the buffered rows as one piece. */
   public void endChunk() {
-    if (gatheredRows > 0) {
-      start(gathered);
-      gathered = new ArrayList<>();
-      gatheredRows = 0;
+    if (bufferedRows > 0) {
+      start(buffered);
+      buffered = new ArrayList<>();
+      bufferedRows = 0;
       budget.reset();
     }
   }
 
-  private void gather(VersionBatch rows) {
-    gathered.add(rows);
-    gatheredRows += rows.rows().rows();
+  private void buffer(VersionBatch rows) {
+    buffered.add(rows);
+    bufferedRows += rows.rows().rows();
   }
 
-  /** Hands over everything that is left. */
+  /** Encodes the remaining rows and emits all chunks. */
   public void finish() {
-    if (tasks.isEmpty() && gatheredRows > 0 && gatheredRows <= PIECE_ROWS) {
-      // Nothing to do beside it: no other thread is woken for it.
-      List<VersionBatch> only = gathered;
-      gathered = new ArrayList<>();
-      gatheredRows = 0;
+    if (tasks.isEmpty() && bufferedRows > 0 && bufferedRows <= PIECE_ROWS) {
+      // A single piece is encoded here, without waking a worker.
+      List<VersionBatch> only = buffered;
+      buffered = new ArrayList<>();
+      bufferedRows = 0;
       encoderOf(only).encode(only).chunks.forEach(sink);
       idle.clear();
       return;
     }
-    int pieces = (gatheredRows + PIECE_ROWS - 1) / PIECE_ROWS;
+    int pieces = (bufferedRows + PIECE_ROWS - 1) / PIECE_ROWS;
     int begin = 0;
     for (int piece = 1; piece <= pieces; piece++) {
-      int end = (int) ((long) gatheredRows * piece / pieces);
-      start(between(begin, end));
+      int end = (int) ((long) bufferedRows * piece / pieces);
+      start(slice(begin, end));
       begin = end;
     }
-    gathered = new ArrayList<>();
-    gatheredRows = 0;
+    buffered = new ArrayList<>();
+    bufferedRows = 0;
     while (!tasks.isEmpty()) {
-      takeFirst();
+      emitOldest();
     }
     idle.clear();
   }
 
-  /** Some of the rows gathered, by position among all of them. */
-  private List<VersionBatch> between(int begin, int end) {
+  /** Returns the buffered rows at positions {@code [begin, end)}. */
+  private List<VersionBatch> slice(int begin, int end) {
     var parts = new ArrayList<VersionBatch>();
     int start = 0;
-    for (VersionBatch batch : gathered) {
+    for (VersionBatch batch : buffered) {
       int rows = batch.rows().rows();
       int from = Math.max(0, begin - start);
       int to = Math.min(rows, end - start);
@@ -150,9 +153,9 @@ public final class ParallelChunkEncoder {
   }
 
   private void start(List<VersionBatch> rows) {
-    takeFinished();
+    emitFinished();
     Encoder encoder = encoderOf(rows);
-    encoder.encoder.expectHalves(halved[(taken + tasks.size()) % TASKS_MAX]);
+    encoder.encoder.expectHalves(halved[(emittedTasks + tasks.size()) % TASKS_MAX]);
     var task = new FutureTask<>(() -> encoder.encode(rows));
     tasks.add(task);
     try {
@@ -161,19 +164,25 @@ public final class ParallelChunkEncoder {
       task.run();
     }
     if (tasks.size() == TASKS_MAX) {
-      takeFirst();
-      takeFinished();
+      emitOldest();
+      emitFinished();
     }
   }
 
-  /** Without this, each piece would count as the second and be encoded on this thread. */
-  private void takeFinished() {
+  /**
+   * Emits the leading finished tasks. Otherwise they would count as in flight, and each new piece
+   * would be encoded on this thread.
+   */
+  private void emitFinished() {
     while (!tasks.isEmpty() && tasks.getFirst().isDone()) {
-      takeFirst();
+      emitOldest();
     }
   }
 
-  /** An idle encoder only if it had the same columns, or it would keep the buffers of others. */
+  /**
+   * Reuses an idle encoder only for the same columns, since it would retain the buffers of other
+   * columns.
+   */
   private Encoder encoderOf(List<VersionBatch> rows) {
     Set<Column> columns = new HashSet<>();
     int count = 0;
@@ -185,14 +194,13 @@ public final class ParallelChunkEncoder {
     return used != null && used.columns.equals(columns) ? used : new Encoder(columns, count);
   }
 
-  private void takeFirst() {
-    // Does nothing for those that a worker has started; so two threads encode, and nobody waits for
-    // a busy pool.
+  private void emitOldest() {
+    // Runs the tasks that no worker has started, so that a busy pool never blocks this thread.
     tasks.descendingIterator().forEachRemaining(FutureTask::run);
     FutureTask<Encoder> first = tasks.remove();
     try {
       Encoder done = first.get();
-      halved[taken++ % TASKS_MAX] = done.chunks.size() == 2;
+      halved[emittedTasks++ % TASKS_MAX] = done.chunks.size() == 2;
       done.chunks.forEach(sink);
       if (done.columns.size() <= CellLimits.NARROW_COLUMNS_MAX) {
         idle.add(done);

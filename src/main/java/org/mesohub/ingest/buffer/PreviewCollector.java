@@ -28,7 +28,7 @@ public final class PreviewCollector {
   private static final int SHEETS_MAX = 200;
   private static final int TABLES_MAX = 4;
 
-  /** By their headings. */
+  /** The distinct input tables, by their headings. */
   private final Map<List<String>, InputTable> tables = new LinkedHashMap<>();
 
   private final Set<String> sheets = new LinkedHashSet<>();
@@ -63,9 +63,9 @@ public final class PreviewCollector {
     }
   }
 
-  void table(Supplier<InputTable> understood) {
+  void table(Supplier<InputTable> description) {
     if (tables.size() < TABLES_MAX) {
-      InputTable table = understood.get();
+      InputTable table = description.get();
       tables.putIfAbsent(headings(table), table);
     }
   }

@@ -55,10 +55,13 @@ public final class PutCollector implements RowSink {
   /** Puts up to this many rows are left unsorted, to be sorted with others of their commit. */
   private static final int FEW_ROWS_MAX = 2_048;
 
-  /** Heap of such a put, bytes; a larger one is committed alone. */
+  /** Largest heap size of a put that shares a commit. */
   private static final int FEW_BYTES_MAX = 2 << 20;
 
-  /** Characters of texts and column names in such a put's largest row; it surely fits a chunk. */
+  /**
+   * Most characters of texts and column names per row of a put that shares a commit, so that the
+   * row is certain to fit in a chunk.
+   */
   private static final int FEW_ROW_CHARS_MAX = 128 << 10;
 
   /** Distinct stations of a put that spills, so that counting them takes bounded memory. */
@@ -89,9 +92,10 @@ public final class PutCollector implements RowSink {
   private final List<Rejected> firstRejects = new ArrayList<>();
   private final MessageList notes = new MessageList(NOTES_MAX);
   private final MessageList warnings = new MessageList(WARNINGS_MAX);
-  private final ImplausibleRows ahead = new ImplausibleRows(System.currentTimeMillis() * 1_000);
-  private final List<Edit> described = new ArrayList<>();
-  private EditInterner lines = new EditInterner();
+  private final ImplausibleRows implausibleRows =
+      new ImplausibleRows(System.currentTimeMillis() * 1_000);
+  private final List<Edit> stationEdits = new ArrayList<>();
+  private EditInterner interner = new EditInterner();
   private final SpillWriter spills;
   private final Map<Column, Set<Column>> moves = new HashMap<>();
   private int moveCount;
@@ -108,7 +112,7 @@ public final class PutCollector implements RowSink {
   private PutMemory.Reservation readerMemory;
   private PutMemory.Reservation stationMemory;
 
-  /** What {@link #batches} count in {@link #rowsInMemory}. */
+  /** The weight of {@link #batches}, as charged to {@link #rowsInMemory}. */
   private long buffered;
 
   private int stationCount;
@@ -141,24 +145,24 @@ public final class PutCollector implements RowSink {
   }
 
   @Override
-  public void batch(ObservationBatch read) {
+  public void batch(ObservationBatch parsed) {
     ObservationBatch batch =
         networks.canonical(
-            read.stations().size() > read.rows() ? Batches.withOwnStations(read) : read);
-    requireInScope(read);
+            parsed.stations().size() > parsed.rows() ? Batches.withOwnStations(parsed) : parsed);
+    requireInScope(parsed);
     if (preview != null) {
       preview.add(batch);
     }
     reserveStations(Math.max(stations.size(), batch.stations().size()));
-    noteColumns(batch);
-    noteDays(batch);
-    ahead.add(batch);
+    trackColumns(batch);
+    trackDays(batch);
+    implausibleRows.add(batch);
     withoutPosition += withoutPosition(batch);
     rows += batch.rows();
     if (!staysInMemory && widensTooMuch(batch)) {
-      spill(hasRoomForBackground());
+      spill(canSpillInBackground());
       if (widensTooMuch(batch)) {
-        spill(false); // the rows that were kept to fill a chunk
+        spill(false); // the rows held back to fill a chunk
       }
     }
     long all = buffer(batch);
@@ -166,20 +170,21 @@ public final class PutCollector implements RowSink {
         || (buffered < limits.rowsPerPutMax() && all <= sharedRowsMax() && fitsPool())) {
       return;
     }
-    spill(hasRoomForBackground());
+    spill(canSpillInBackground());
   }
 
   private boolean fitsPool() {
     return buffered <= FEW_ROWS_MAX || HeapPool.PROCESS.makeRoom(0);
   }
 
-  private boolean hasRoomForBackground() {
+  private boolean canSpillInBackground() {
     return rowsInMemory.get() <= limits.rowsInMemoryMax() / 2;
   }
 
   /**
-   * What all puts may hold before this one spills. Large puts exceed the limit while they sort; a
-   * small put that spilled then would lose its group commit and queue behind their drafts.
+   * Returns the total row weight of all puts above which this one spills. Large puts exceed the
+   * limit while they sort; a small put that spilled then would lose its group commit and queue
+   * behind their preparation.
    */
   private long sharedRowsMax() {
     return (!spilled && buffered <= FEW_ROWS_MAX ? 2 : 1) * limits.rowsInMemoryMax();
@@ -190,7 +195,7 @@ public final class PutCollector implements RowSink {
     scope = permitted;
   }
 
-  /** Names the caller whose share of the memory the put uses; call it before any input. */
+  /** Sets the caller whose share of the memory the put uses; call it before any input. */
   public void chargeTo(String caller) {
     readerMemory = memory.reservation(caller);
     stationMemory = memory.stationReservation(caller);
@@ -212,7 +217,10 @@ public final class PutCollector implements RowSink {
     }
   }
 
-  /** Names a network as the input does: the error must not reveal what an alias stands for. */
+  /**
+   * Throws FORBIDDEN for a network outside the scope. The error uses the input's name, since it
+   * must not reveal what an alias stands for.
+   */
   private void requireInScope(String given) {
     String network = networks.network(given);
     if (!scope.permits(network)) {
@@ -223,7 +231,7 @@ public final class PutCollector implements RowSink {
     }
   }
 
-  /** Returns what all puts hold in memory with these rows. */
+  /** Buffers a batch; returns the row weight that all puts now hold in memory. */
   private long buffer(ObservationBatch batch) {
     batches.add(batch);
     size.add(batch);
@@ -233,7 +241,7 @@ public final class PutCollector implements RowSink {
     return all;
   }
 
-  private void noteColumns(ObservationBatch batch) {
+  private void trackColumns(ObservationBatch batch) {
     batch.columns().forEach(cells -> columns.add(cells.column()));
     if (columns.size() > CellLimits.PUT_COLUMNS_MAX) {
       throw new ApiException(
@@ -255,21 +263,21 @@ public final class PutCollector implements RowSink {
     readerMemory.growTo(bytes);
   }
 
-  /** Spills nothing from now on: for a small put that is read where nothing may block. */
-  public void keepInMemory() {
+  /** Disables spilling, for a small put that is parsed on a thread that must not block. */
+  public void disableSpilling() {
     staysInMemory = true;
   }
 
   @Override
   public void reject(Reject reject) {
     rejected++;
-    keep(reject);
+    retainReject(reject);
   }
 
   @Override
   public void rejectCell(Reject reject) {
     rejectedCells++;
-    keep(reject);
+    retainReject(reject);
   }
 
   @Override
@@ -324,7 +332,10 @@ public final class PutCollector implements RowSink {
     return !source.isEmpty() && !source.equals(STANDARD_INPUT);
   }
 
-  /** A replacement removes moved values itself, and restores those that they had overwritten. */
+  /**
+   * Returns the stored cells that the put withdraws. Moves are omitted for a replacement, which
+   * removes moved values itself, and restores those that they had overwritten.
+   */
   private Withdrawals withdrawals() {
     boolean withMoves = !moves.isEmpty() && isNamed(source) && !replacesSource;
     return withMoves || reports != null || replacesSource
@@ -333,10 +344,11 @@ public final class PutCollector implements RowSink {
   }
 
   public PutFindings findings() {
-    return new PutFindings(rejectedCells, notes.toList(), ahead.before(warnings.toList()));
+    return new PutFindings(
+        rejectedCells, notes.toList(), implausibleRows.prependWarning(warnings.toList()));
   }
 
-  private void keep(Reject reject) {
+  private void retainReject(Reject reject) {
     if (firstRejects.size() < IngestLimits.REJECTS_KEPT_MAX) {
       firstRejects.add(
           new Rejected(
@@ -350,44 +362,44 @@ public final class PutCollector implements RowSink {
   }
 
   @Override
-  public void stations(List<StationRecord> read) {
-    listLines += read.size();
+  public void stations(List<StationRecord> parsed) {
+    listLines += parsed.size();
     if (listLines > IngestLimits.STATIONS_MAX) {
       throw new FormatException(
           "the list has more than " + IngestLimits.STATIONS_MAX + " stations; put it in parts", 0);
     }
-    for (StationRecord record : read) {
+    for (StationRecord record : parsed) {
       var key = new StationKey(networks.network(record.key().network()), record.key().station());
       requireInScope(record.key().network());
       if (preview != null) {
         preview.add(key, record);
       }
-      record.edits().forEach(edit -> described.add(lines.intern(edit.of(key))));
+      record.edits().forEach(edit -> stationEdits.add(interner.intern(edit.of(key))));
     }
-    stationMemory.growTo(lines.heapBytes());
+    stationMemory.growTo(interner.heapBytes());
   }
 
   /** The edits of a station list, in input order; empty for observations. */
-  public List<Edit> described() {
-    return List.copyOf(described);
+  public List<Edit> stationEdits() {
+    return List.copyOf(stationEdits);
   }
 
-  /** Rows that do not tell where they are. */
+  /** Returns the number of rows without a latitude. */
   public long withoutPosition() {
     return withoutPosition;
   }
 
   private static int withoutPosition(ObservationBatch batch) {
-    int none = batch.rows();
+    int missing = batch.rows();
     for (ColumnVector cells : batch.columns()) {
       if (cells.column().variable().equals("latitude")) {
         for (int row = 0; row < batch.rows(); row++) {
-          none -= cells.isPresent(row) ? 1 : 0;
+          missing -= cells.isPresent(row) ? 1 : 0;
         }
         break;
       }
     }
-    return none;
+    return missing;
   }
 
   public long rejected() {
@@ -399,8 +411,8 @@ public final class PutCollector implements RowSink {
   }
 
   public long stations() {
-    if (!described.isEmpty()) {
-      return described.stream().map(Edit::station).distinct().count();
+    if (!stationEdits.isEmpty()) {
+      return stationEdits.stream().map(Edit::station).distinct().count();
     }
     return Math.max(stations.size(), stationCount);
   }
@@ -416,15 +428,18 @@ public final class PutCollector implements RowSink {
         : new PutOutcome.Span(new Day(Collections.min(days)), new Day(Collections.max(days)));
   }
 
-  /** Everything gathered, ready to be read in key order. Sorts or spills the rest. */
+  /**
+   * Sorts or spills the buffered rows as needed, and returns all rows of the put for reading in key
+   * order.
+   */
   public PutRows rowsReady(Origin origin) {
     readerMemory.release();
     if (!spilled) {
-      if (described.isEmpty()) {
+      if (stationEdits.isEmpty()) {
         stationMemory.release();
       }
-      lines = new EditInterner();
-      ObservationBatch all = joined();
+      interner = new EditInterner();
+      ObservationBatch all = drainBatches();
       stationCount = all.stations().size();
       return isFew(all)
           ? new PutRows.Few(all, withdrawals())
@@ -454,7 +469,7 @@ public final class PutCollector implements RowSink {
     return names + longest <= FEW_ROW_CHARS_MAX;
   }
 
-  /** Gives back the memory that was counted; the rows may live on with the commit. */
+  /** Releases the memory charged for the buffered rows; the commit may still reference them. */
   public void releaseMemory() {
     rowsInMemory.addAndGet(-buffered);
     buffered = 0;
@@ -464,13 +479,13 @@ public final class PutCollector implements RowSink {
 
   /** Ends a put. A station list is counted until then, because it cannot spill. */
   public void end() {
-    described.clear();
-    lines = new EditInterner();
+    stationEdits.clear();
+    interner = new EditInterner();
     releaseMemory();
     releaseStations();
   }
 
-  /** Forgets everything. */
+  /** Releases all memory and deletes the spill files. */
   public void discard() {
     readerMemory.release();
     end();
@@ -482,7 +497,7 @@ public final class PutCollector implements RowSink {
     stationMemory.release();
   }
 
-  private ObservationBatch joined() {
+  private ObservationBatch drainBatches() {
     ObservationBatch all = Sorter.concat(batches);
     batches = new ArrayList<>();
     return all;
@@ -490,14 +505,14 @@ public final class PutCollector implements RowSink {
 
   /**
    * @param background whether memory allows writing while the next rows are parsed. The rows being
-   *     written then take what is set aside for the sorted copy of the next.
+   *     written then use the memory reserved for the sorted copy of the next.
    */
   private void spill(boolean background) {
     if (buffered == 0) {
       return;
     }
     spilled = true;
-    noteStations();
+    trackStations();
     boolean narrow =
         columns.size() <= CellLimits.NARROW_COLUMNS_MAX
             && buffered <= NARROW_WEIGHT_MAX * size.rows();
@@ -511,11 +526,11 @@ public final class PutCollector implements RowSink {
 
   private void spillSorted(boolean background) {
     boolean light = buffered == size.rows();
-    VersionBatch sorted = Sorter.sort(joined(), spillOrigin).batch();
+    VersionBatch sorted = Sorter.sort(drainBatches(), spillOrigin).batch();
     int count = sorted.rows().rows();
     int end = background ? endOfFullChunks(sorted.rows()) : count;
     if (light) {
-      releaseMemory(); // others stay counted while they are encoded, which takes as much again
+      releaseMemory(); // heavier rows stay charged: encoding doubles their size
     }
     spills.writeSorted(Batches.slice(sorted, 0, end), !background);
     releaseMemory();
@@ -531,16 +546,16 @@ public final class PutCollector implements RowSink {
   private static int endOfFullChunks(ObservationBatch sorted) {
     int count = sorted.rows();
     long lastDay = Day.of(sorted.timeMicros()[count - 1]).startMicros();
-    int whole = count - count % ChunkLimits.ROWS_MAX;
-    for (int end = whole; 2 * end >= count; end -= ChunkLimits.ROWS_MAX) {
+    int fullChunkRows = count - count % ChunkLimits.ROWS_MAX;
+    for (int end = fullChunkRows; 2 * end >= count; end -= ChunkLimits.ROWS_MAX) {
       if (sorted.timeMicros()[end - 1] < lastDay) {
         return end;
       }
     }
-    return whole == 0 ? count : whole;
+    return fullChunkRows == 0 ? count : fullChunkRows;
   }
 
-  private void noteStations() {
+  private void trackStations() {
     batches.forEach(batch -> stations.addAll(batch.stations()));
     if (stations.size() > STATIONS_MAX) {
       throw new ApiException(
@@ -552,7 +567,7 @@ public final class PutCollector implements RowSink {
     }
   }
 
-  private void noteDays(ObservationBatch batch) {
+  private void trackDays(ObservationBatch batch) {
     long from = Long.MAX_VALUE;
     long to = Long.MIN_VALUE;
     for (int row = 0; row < batch.rows(); row++) {

@@ -72,7 +72,7 @@ public final class PutMemory {
   static final class Reservation {
     private final Pool pool;
     private final String caller;
-    private long own;
+    private long heldBytes;
 
     private Reservation(Pool pool, String caller) {
       this.pool = pool;
@@ -81,13 +81,14 @@ public final class PutMemory {
 
     /**
      * Raises the reservation. The only put that has one may exceed the limit, as far as the {@link
-     * HeapPool} has room. So may the others together by a quarter, however much one caller holds.
+     * HeapPool} has capacity. However much one caller holds, the other callers together may reserve
+     * a quarter of the limit.
      *
      * @throws ApiException OVERLOADED when other work holds the memory, TOO_LARGE if it never fits
      */
     void growTo(long bytes) {
       synchronized (pool) {
-        if (bytes <= Math.max(own, UNCOUNTED_BYTES)) {
+        if (bytes <= Math.max(heldBytes, UNCOUNTED_BYTES)) {
           return;
         }
         if (bytes > HeapPool.PROCESS.requestBytesMax()) {
@@ -97,10 +98,10 @@ public final class PutMemory {
               HeapPool.PROCESS.exceededBy(
                   "reading this input", "nothing was stored: put it in parts"));
         }
-        long others = pool.reserved - own;
+        long others = pool.reserved - heldBytes;
         if ((others > 0 && others + bytes > pool.bytesMax && !isGuaranteed(others + bytes))
-            || !HeapPool.PROCESS.makeRoom(bytes - own)) {
-          // Released at once, so that of several growing puts the last one goes on.
+            || !HeapPool.PROCESS.makeRoom(bytes - heldBytes)) {
+          // Released at once, so that of several growing puts the last one can finish.
           release();
           throw new ApiException(
               ApiException.Reason.OVERLOADED,
@@ -119,15 +120,15 @@ public final class PutMemory {
     }
 
     private void resize(long bytes) {
-      if (bytes != own) {
+      if (bytes != heldBytes) {
         pool.byCaller.merge(
-            caller, bytes - own, (held, more) -> held + more == 0 ? null : held + more);
-        pool.reserved += bytes - own;
-        own = bytes;
+            caller, bytes - heldBytes, (held, more) -> held + more == 0 ? null : held + more);
+        pool.reserved += bytes - heldBytes;
+        heldBytes = bytes;
       }
     }
 
-    /** Idempotent. */
+    /** Releases the reservation; idempotent. */
     void release() {
       synchronized (pool) {
         resize(0);
@@ -135,7 +136,7 @@ public final class PutMemory {
     }
   }
 
-  /** What all puts have reserved. Takes no lock. */
+  /** Returns the bytes reserved by all puts, without locking. */
   public long reservedBytes() {
     return buffers.reserved + stations.reserved;
   }

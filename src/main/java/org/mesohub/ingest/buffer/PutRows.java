@@ -47,7 +47,7 @@ public sealed interface PutRows extends AutoCloseable {
     return inMemory().columns().stream().map(ColumnVector::column).collect(Collectors.toSet());
   }
 
-  /** The stations, times and columns of the rows, which lie in some days. */
+  /** The stations, times and columns of the rows, which lie within the given days. */
   default PutExtent extent(PutOutcome.Span days) {
     boolean isLarge = this instanceof Spilled || inMemory().stations().size() > EXTENT_STATIONS_MAX;
     long from =
@@ -66,7 +66,7 @@ public sealed interface PutRows extends AutoCloseable {
     return new PutExtent(new Selection(range, stations, networks(), null, List.of()), columns());
   }
 
-  /** The rows where they are one batch. */
+  /** Returns the rows as one batch; must not be called for spilled rows. */
   private ObservationBatch inMemory() {
     if (this instanceof Few few) {
       return few.batch;
@@ -74,7 +74,7 @@ public sealed interface PutRows extends AutoCloseable {
     return this instanceof Sorted sorted ? sorted.batch.rows() : ((Stamped) this).batch.rows();
   }
 
-  /** Gives up memory or disk; idempotent. */
+  /** Deletes the spill file if these rows own one; idempotent. */
   @Override
   void close();
 
@@ -96,7 +96,7 @@ public sealed interface PutRows extends AutoCloseable {
   /**
    * Rows sorted in memory.
    *
-   * @param found what their last draft found in the store
+   * @param found the read set of their last diff against the store
    */
   record Sorted(VersionBatch batch, FoundRows found, Withdrawals withdrawals) implements PutRows {
     public Sorted(VersionBatch batch) {
@@ -128,10 +128,10 @@ public sealed interface PutRows extends AutoCloseable {
   }
 
   /**
-   * Rows on disk.
+   * Rows spilled to disk.
    *
-   * @param origin what spilled chunks name
-   * @param lent whether somebody else deletes them
+   * @param origin the origin encoded in spilled chunks
+   * @param borrowed whether another instance owns the file, so that closing does not delete it
    */
   record Spilled(
       Spill spill,
@@ -140,18 +140,20 @@ public sealed interface PutRows extends AutoCloseable {
       Set<String> networks,
       Set<Column> columns,
       Withdrawals withdrawals,
-      boolean lent)
+      boolean borrowed)
       implements PutRows {
     @Override
     public void close() {
-      if (!lent) {
+      if (!borrowed) {
         spill.delete();
       }
     }
   }
 
-  /** The same for somebody who may close them while they are still needed. */
-  default PutRows lend() {
+  /**
+   * Returns a view of these rows whose {@link #close} does nothing; the caller retains ownership.
+   */
+  default PutRows borrow() {
     return this instanceof Spilled spilled
         ? new Spilled(
             spilled.spill,
@@ -166,7 +168,7 @@ public sealed interface PutRows extends AutoCloseable {
 
   /**
    * The rows as windows of sorted rows; keys ascend from window to window, and no key is in two of
-   * them. Stamped rows are compared in another way.
+   * them. Not supported for stamped rows.
    *
    * @param origin origin of all rows
    */
@@ -183,18 +185,19 @@ public sealed interface PutRows extends AutoCloseable {
   }
 
   /**
-   * {@link #windows(Origin)} without the leading chunks that can be stored as they were spilled.
-   * These go to a sink first. They are full, and no other row of the put has one of their keys.
+   * Returns the {@linkplain #windows(Origin) sorted windows} without the leading chunks that can be
+   * stored as they were spilled. These go to a sink first. They are full, and no other row of the
+   * put has one of their keys.
    *
-   * @param wanted whether a chunk needs neither a comparison nor another origin
+   * @param reusable whether a chunk needs neither a comparison nor another origin
    */
   default VersionCursor windows(
-      Origin origin, Predicate<ChunkSummary> wanted, Consumer<EncodedChunk> sink) {
+      Origin origin, Predicate<ChunkSummary> reusable, Consumer<EncodedChunk> sink) {
     return this instanceof Spilled spilled
             && spilled.spill instanceof SpillRun run
             && spilled.origin.equals(origin)
             && spilled.withdrawals.equals(Withdrawals.NONE)
-        ? new RebatchingCursor(run.openAfter(wanted, sink), origin)
+        ? new RebatchingCursor(run.openAfter(reusable, sink), origin)
         : windows(origin);
   }
 }

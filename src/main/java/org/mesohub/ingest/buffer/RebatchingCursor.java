@@ -15,7 +15,7 @@ import org.mesohub.segment.VersionCursor;
  * diff against the store.
  */
 final class RebatchingCursor implements VersionCursor {
-  /** Rows of a window, at least, but for the last. */
+  /** Rows at which a window is complete, unless the cell limit or the input ends it earlier. */
   static final int ROWS_MIN = 32_768;
 
   /** Cells of a window that is not narrow, unless its first batch has more. */

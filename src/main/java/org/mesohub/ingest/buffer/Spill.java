@@ -6,12 +6,15 @@ import org.mesohub.segment.VersionCursor;
 /** The rows of a put in a temporary file of the node's spill folder, which is emptied at start. */
 public sealed interface Spill permits SpillRun, PackedRuns {
   /**
-   * Reads the rows in key order. Those of one key are in one batch, in input order.
+   * Reads the rows in key order. All rows of a key are in one batch, in input order.
    *
-   * @param origin of rows that were spilled without one
+   * @param origin the origin of rows that were spilled without one
    */
   VersionCursor open(Origin origin);
 
-  /** Never fails, as the client waits for a response and the folder is emptied anyway. */
+  /**
+   * Deletes the file. Never fails, as the client waits for a response and the folder is emptied
+   * anyway.
+   */
   void delete();
 }

@@ -33,11 +33,11 @@ import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
 /**
- * The only run of a put that arrives in key order: encoded chunks of narrow rows, each behind its
- * length.
+ * The only run of a put that arrives in key order: encoded chunks of narrow rows, each prefixed
+ * with its length.
  *
- * @param full the leading chunks that are cut exactly as stored chunks would be
- * @param afterFull the first key behind those; null if there is none
+ * @param full the leading chunks that are split exactly as stored chunks would be
+ * @param afterFull the first key after the full chunks; null if there is none
  */
 public record SpillRun(Path file, List<ChunkSummary> full, @Nullable RowKey afterFull)
     implements Spill {
@@ -53,13 +53,13 @@ public record SpillRun(Path file, List<ChunkSummary> full, @Nullable RowKey afte
         && full.get(full.size() - 1).last().compareTo(RowKey.of(sorted.rows(), 0)) <= 0;
   }
 
-  /** This run with more rows, in the same file. A failure deletes the file. */
+  /** Appends rows to the file and returns the extended run. A failure deletes the file. */
   SpillRun append(VersionBatch sorted) throws IOException {
-    boolean whole = false;
+    boolean succeeded = false;
     var appender = new Appender(this);
     try {
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-        channel.position(Math.max(0, channel.size() - Integer.BYTES)); // over the end mark
+        channel.position(Math.max(0, channel.size() - Integer.BYTES)); // overwrite the end marker
         var out =
             new DataOutputStream(
                 new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16));
@@ -69,10 +69,10 @@ public record SpillRun(Path file, List<ChunkSummary> full, @Nullable RowKey afte
         out.writeInt(0);
         out.flush();
       }
-      whole = true;
+      succeeded = true;
       return new SpillRun(file, List.copyOf(appender.full), appender.afterFull);
     } finally {
-      if (!whole) {
+      if (!succeeded) {
         delete();
       }
     }
@@ -99,15 +99,15 @@ public record SpillRun(Path file, List<ChunkSummary> full, @Nullable RowKey afte
   }
 
   /**
-   * Hands over the leading full chunks undecoded, as long as they are wanted and each of their keys
+   * Emits the leading full chunks undecoded, as long as they are reusable and each of their keys
    * occurs once in the run.
    *
    * @return the remaining rows
    */
-  VersionCursor openAfter(Predicate<ChunkSummary> wanted, Consumer<EncodedChunk> sink) {
+  VersionCursor openAfter(Predicate<ChunkSummary> reusable, Consumer<EncodedChunk> sink) {
     Reader reader = reader();
     try {
-      for (int i = 0; i < full.size() && hasUniqueKeys(i) && wanted.test(full.get(i)); i++) {
+      for (int i = 0; i < full.size() && hasUniqueKeys(i) && reusable.test(full.get(i)); i++) {
         byte[] bytes = reader.readBytes();
         if (bytes == null || !ChunkId.of(bytes).equals(full.get(i).id())) {
           throw new UncheckedIOException(
@@ -129,12 +129,12 @@ public record SpillRun(Path file, List<ChunkSummary> full, @Nullable RowKey afte
 
   static VersionCursor once(VersionBatch batch) {
     return new VersionCursor() {
-      private @Nullable VersionBatch left = batch;
+      private @Nullable VersionBatch remaining = batch;
 
       @Override
       public @Nullable VersionBatch next() {
-        VersionBatch next = left;
-        left = null;
+        VersionBatch next = remaining;
+        remaining = null;
         return next;
       }
     };
@@ -174,7 +174,7 @@ public record SpillRun(Path file, List<ChunkSummary> full, @Nullable RowKey afte
     return new Merge(List.of(reader()));
   }
 
-  /** Reads the run a block at a time; a key may be in several. */
+  /** Reads the run a block at a time; a key may span several blocks. */
   Reader reader() {
     try {
       return new Reader(

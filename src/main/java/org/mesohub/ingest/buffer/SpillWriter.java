@@ -46,7 +46,10 @@ final class SpillWriter {
     this.background = background;
   }
 
-  /** Whether the rows so far are encoded, so that sorted ones may continue them. Waits. */
+  /**
+   * Whether the rows so far are encoded, so that sorted ones may continue them. Blocks for the
+   * pending write.
+   */
   boolean isOrdered() {
     await();
     return packed == null;
@@ -61,7 +64,11 @@ final class SpillWriter {
     start(() -> addSorted(sorted), wait);
   }
 
-  /** As {@link #writeSorted}, for any rows in input order. Takes the list over. */
+  /**
+   * Writes rows of any width in input order, and takes ownership of the list.
+   *
+   * @param wait whether to write them on this thread; otherwise the next call reports a failure
+   */
   void write(List<ObservationBatch> batches, boolean wait) {
     start(
         () -> {
@@ -91,7 +98,7 @@ final class SpillWriter {
     }
   }
 
-  /** Completes the pending write, here if no other thread has begun it. */
+  /** Completes the pending write, on this thread if no other thread has begun it. */
   private void await() {
     writePending();
     if (failure instanceof RuntimeException e) {
@@ -136,7 +143,10 @@ final class SpillWriter {
     }
   }
 
-  /** Makes the writer when it is first needed, and moves the encoded rows there. */
+  /**
+   * Returns the writer of packed runs, creating it on first use and moving the encoded rows into
+   * it.
+   */
   private PackedRunWriter packedRuns() throws IOException {
     PackedRunWriter writer = packed == null ? new PackedRunWriter(folder) : packed;
     packed = writer;
@@ -153,7 +163,7 @@ final class SpillWriter {
     return writer;
   }
 
-  /** All that was written, at least one row. */
+  /** Returns the completed spill. At least one row must have been written. */
   Spill finish() {
     await();
     lock.lock();

@@ -48,7 +48,7 @@ final class AdjustedValueSearch {
   /** Tables that round or convert a value keep at least two decimals. */
   private static final double STEP_MAX = 0.01;
 
-  /** Above the relative error of a float. */
+  /** An upper bound of the relative error of a float. */
   private static final double FLOAT_ERROR = 2e-7;
 
   /**
@@ -100,7 +100,7 @@ final class AdjustedValueSearch {
     }
 
     Renames renames = store.at().edits().ledger().renames();
-    PutTally.noteOtherStations(renames, rows, putOf, tallies);
+    PutTally.warnOfOtherStations(renames, rows, putOf, tallies);
     if (Stream.of(tallies).anyMatch(tally -> tally.adjusted().caution().isEmpty())) {
       Map<RowKey, Edit> covered =
           coveredOldRows(store.at().edits().rules(), changed.rows(), nowMicros);
@@ -112,7 +112,7 @@ final class AdjustedValueSearch {
         }
       }
     }
-    // A download has the current id, so it is new beside the rows of a former one.
+    // A download has the current id, so its rows count as new if they are stored under a former id.
     if (diff.counts().stream().anyMatch(put -> put.corrected() > 0)
         || (!renames.isEmpty() && rows.stations().stream().anyMatch(renames.renamed()::contains))) {
       var search = new AdjustedValueSearch(store, rows);
@@ -122,8 +122,8 @@ final class AdjustedValueSearch {
   }
 
   /**
-   * The rows that are no feed's, each with an adjustment of its values or else a join of its
-   * counter.
+   * Maps each row that is too old to come from a live feed to an adjustment of its values, or else
+   * to a join of its counter.
    */
   private static Map<RowKey, Edit> coveredOldRows(
       Rules rules, ObservationBatch rows, long nowMicros) {
@@ -241,7 +241,10 @@ final class AdjustedValueSearch {
     };
   }
 
-  /** A value that no adjustment changes, such as a dry hour, is no evidence. */
+  /**
+   * Counts a column's evidence by put. A value that no adjustment changes, such as a dry hour, is
+   * no evidence.
+   */
   private void tally(Incoming column, int[] putOf, PutTally[] tallies) {
     for (int row = 0; row < rows.rows(); row++) {
       PutTally tally = tallies[putOf[row]];

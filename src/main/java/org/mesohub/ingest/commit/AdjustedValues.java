@@ -9,11 +9,11 @@ import org.mesohub.api.ApiException;
 /**
  * The evidence that a put is a download of adjusted values, which reads would adjust again.
  *
- * @param equal the values that equal the adjusted reading of the stored one, and not that itself
- * @param others the values under an adjustment that are new, or differ from that reading
+ * @param equal number of values that equal the adjusted stored value but not the raw one
+ * @param others number of values under an adjustment that are new, or differ from the adjusted
+ *     value
  * @param example describes the first equal value; empty for none
- * @param caution what follows if the put is a download although no value is equal; empty for
- *     nothing
+ * @param caution the warning for a possible download in which no value is equal; may be empty
  */
 public record AdjustedValues(long equal, long others, String example, String caution) {
   static final AdjustedValues NONE = new AdjustedValues(0, 0, "", "");
@@ -47,7 +47,10 @@ public record AdjustedValues(long equal, long others, String example, String cau
     return Stream.of(format.split("\\+")).anyMatch(DOWNLOADS::contains);
   }
 
-  /** Null if the equal values may be so by chance: they are a minority, or come from a feed. */
+  /**
+   * Returns the error that refuses the put; null if the equal values may be coincidence, because
+   * they are a minority or come from a feed.
+   */
   @Nullable ApiException refusal(String format) {
     return equal == 0 || equal < others || !mayBeDownload(format)
         ? null

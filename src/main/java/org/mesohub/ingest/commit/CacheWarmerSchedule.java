@@ -15,39 +15,37 @@ import org.slf4j.LoggerFactory;
 public final class CacheWarmerSchedule implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CacheWarmerSchedule.class);
 
-  /** Pause between two looks, seconds: far less than chunks stay open without use. */
+  /** Interval between checks; much shorter than the time after which unused chunks are closed. */
   private static final long PAUSE_SECONDS = 5;
 
-  /** How much longer than the round before it a rest is. */
-  private static final int REST_TIMES = 19;
+  /** Length of the pause after a round, as a multiple of the round's duration. */
+  private static final int PAUSE_FACTOR = 19;
 
   private final Runnable round;
   private final LongSupplier commit;
   private final LongSupplier nanoTime;
-  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-standby");
+  private final ScheduledExecutorService scheduler = Threads.scheduler("mesohub-standby");
 
-  private long playedCommit;
-  private long restedNanos;
+  private long warmedCommit;
+  private long nextStartNanos;
 
   /**
-   * @param round blocks
-   * @param commit the newest that this node has applied
+   * @param round warms the caches; blocks
+   * @param commit the newest commit that this node has applied
    */
   public CacheWarmerSchedule(Runnable round, LongSupplier commit, LongSupplier nanoTime) {
     this.round = round;
     this.commit = commit;
     this.nanoTime = nanoTime;
-    this.restedNanos = nanoTime.getAsLong();
+    this.nextStartNanos = nanoTime.getAsLong();
   }
 
-  /**
-   * @param follows whether another node leads now
-   */
-  public void start(BooleanSupplier follows) {
-    thread.scheduleWithFixedDelay(
+  /** Starts the schedule; rounds are skipped while this node is not a follower. */
+  public void start(BooleanSupplier isFollower) {
+    scheduler.scheduleWithFixedDelay(
         () -> {
           try {
-            look(follows.getAsBoolean());
+            runIfDue(isFollower.getAsBoolean());
           } catch (Throwable e) { // a task that throws is never run again
             LOG.warn("follower cache warming failed and will be retried: {}", e.toString());
           }
@@ -57,25 +55,25 @@ public final class CacheWarmerSchedule implements AutoCloseable {
         TimeUnit.SECONDS);
   }
 
-  /** Plays a round if one is due; for one thread. */
-  void look(boolean follows) {
+  /** Runs a round if one is due. Not thread-safe. */
+  void runIfDue(boolean isFollower) {
     long begin = nanoTime.getAsLong();
     long newest = commit.getAsLong();
-    if (!follows || newest == playedCommit || begin - restedNanos < 0) {
+    if (!isFollower || newest == warmedCommit || begin - nextStartNanos < 0) {
       return;
     }
-    playedCommit = newest;
+    warmedCommit = newest;
     try {
       round.run();
-    } catch (RuntimeException e) { // who needs these chunks or the committer will tell of it
+    } catch (RuntimeException e) { // real requests will report the same failure
       LOG.debug("follower caches were not warmed: {}", e.toString());
     }
     long end = nanoTime.getAsLong();
-    restedNanos = end + REST_TIMES * (end - begin);
+    nextStartNanos = end + PAUSE_FACTOR * (end - begin);
   }
 
   @Override
   public void close() {
-    thread.shutdown();
+    scheduler.shutdown();
   }
 }

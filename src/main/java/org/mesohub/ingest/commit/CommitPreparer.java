@@ -59,19 +59,25 @@ import org.slf4j.LoggerFactory;
 public final class CommitPreparer {
   private static final Logger LOG = LoggerFactory.getLogger(CommitPreparer.class);
 
-  /** Keys of stored rows that are known without a look at the store. */
-  private static final long KNOWN_KEYS_MAX = 1 << 23;
-
-  /** Rows read for them before a small put is compared; larger days are learned beside it. */
-  private static final int LEARNED_ROWS_MAX = 1 << 16;
+  /** Most keys in the in-memory index of stored keys. */
+  private static final long INDEXED_KEYS_MAX = 1 << 23;
 
   /**
-   * Up to so many keys are read merged at once: little is merged for them, and a key that was
-   * corrected before would be read twice otherwise.
+   * Most rows read to index a day while a small put waits; larger days are indexed in the
+   * background.
+   */
+  private static final int FOREGROUND_INDEX_ROWS_MAX = 1 << 16;
+
+  /**
+   * Most keys whose versions are resolved in the first read. Merging so few is cheap, and avoids
+   * reading a corrected key twice.
    */
   private static final int MERGED_KEYS_MAX = 128;
 
-  /** Keys of a draft that others have stored since, and that are compared again: a small put. */
+  /**
+   * Most keys of a prepared commit that are diffed again after concurrent commits wrote them; the
+   * size of a small put.
+   */
   private static final int RECOUNTED_KEYS_MAX = 2_048;
 
   private final QueryEngine engine;
@@ -83,16 +89,16 @@ public final class CommitPreparer {
   private final Executor encoders;
   private final LongSupplier clockMicros;
 
-  /** Of the days that small puts go to; for the committer's thread. */
-  private final KnownKeys known;
+  /** The stored keys of the days that receive small puts; queried on the committer's thread. */
+  private final KnownKeys keyIndex;
 
   private final HotKeys hot;
   private final RecentStations recent = new RecentStations();
 
-  private final KeyIndexLoader learner = new KeyIndexLoader(this::learn, System::nanoTime);
+  private final KeyIndexLoader indexLoader = new KeyIndexLoader(this::loadIndex, System::nanoTime);
 
   /**
-   * @param encoders threads that encode beside the one that drafts
+   * @param encoders threads that encode in parallel with the preparing thread
    * @param licences network → licence of rows whose put names none
    */
   public CommitPreparer(
@@ -112,144 +118,149 @@ public final class CommitPreparer {
     this.encoders = encoders;
     this.licences = licences;
     this.clockMicros = clockMicros;
-    this.known =
+    this.keyIndex =
         new KnownKeys(
             engine,
-            Math.min(KNOWN_KEYS_MAX, HeapPlan.KEY_INDEX.bytes() / Long.BYTES),
-            LEARNED_ROWS_MAX,
-            learner::want);
+            Math.min(INDEXED_KEYS_MAX, HeapPlan.KEY_INDEX.bytes() / Long.BYTES),
+            FOREGROUND_INDEX_ROWS_MAX,
+            indexLoader::request);
     this.hot =
         new HotKeys(
             engine, e -> LOG.warn("the cached key index is unreadable and is discarded", e));
   }
 
-  /** Whether a large day is being learned. */
-  boolean isLearning() {
-    return learner.isBusy();
+  /** Whether a day's key index is being loaded in the background. */
+  boolean isLoadingIndex() {
+    return indexLoader.isBusy();
   }
 
-  private void learn(Day day) {
+  private void loadIndex(Day day) {
     try (Pins.Pinned pinned = pins.pin(catalogue)) {
-      known.learn(pinned.state(), day);
+      keyIndex.learn(pinned.state(), day);
     }
   }
 
   /**
-   * Compares rows as a small put of them would be, and stores nothing; gives how many are not
-   * stored. For the committer's thread.
+   * Diffs rows like a small put but stores nothing; returns the number of new rows. Call it on the
+   * committer's thread.
    */
   long compare(CatalogueState basis, ObservationBatch rows) {
     VersionBatch sorted = Sorter.sort(rows, Origin.local("", "")).batch();
-    PreparedCommit draft =
-        new Run(basis, 1, true, Withdrawals.NONE).draftSmall(sorted, new int[rows.rows()]);
-    return draft.tallies().get(0).stored();
+    PreparedCommit prepared =
+        new Preparation(basis, 1, true, Withdrawals.NONE)
+            .prepareSmall(sorted, new int[rows.rows()]);
+    return prepared.tallies().get(0).stored();
   }
 
-  /** Drafts one put. */
-  public PreparedCommit draft(CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
+  /** Prepares the commit of one put. */
+  public PreparedCommit prepare(CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
     try {
-      return compared(basis, rows, origin, dryRun);
+      return prepareOnce(basis, rows, origin, dryRun);
     } catch (StoreException e) {
       if (dryRun || rows instanceof PutRows.Stamped || !StoreException.isDamage(e)) {
         throw e;
       }
-      PreparedCommit again = storeUncompared(basis, rows, origin);
+      PreparedCommit restored = storeUncompared(basis, rows, origin);
       try {
-        return compared(basis, rows, origin, false);
+        return prepareOnce(basis, rows, origin, false);
       } finally {
-        again.release();
+        restored.release();
       }
     }
   }
 
   /**
-   * Stores the chunks that some rows make in an empty store. Chunks are named by their content, so
-   * this brings back lost ones that the same file once made; any others are garbage.
+   * Uploads the chunks that the rows would produce in an empty store. Chunks are content-addressed,
+   * so this restores lost chunks that the same file once produced; any others become garbage.
    */
   private PreparedCommit storeUncompared(CatalogueState basis, PutRows rows, Origin origin) {
     PutRows fresh =
         rows instanceof PutRows.Sorted sorted
             ? new PutRows.Sorted(sorted.batch(), sorted.withdrawals())
             : rows;
-    return compared(CatalogueState.empty(basis.clusterId()), fresh, origin, false);
+    return prepareOnce(CatalogueState.empty(basis.clusterId()), fresh, origin, false);
   }
 
-  private PreparedCommit compared(
+  private PreparedCommit prepareOnce(
       CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
     if (rows instanceof PutRows.Stamped stamped) {
-      return new Run(basis, 1, dryRun, rows.withdrawals()).draftStamped(stamped.batch());
+      return new Preparation(basis, 1, dryRun, rows.withdrawals()).prepareStamped(stamped.batch());
     }
     if (rows instanceof PutRows.Sorted sorted) {
-      return new Run(basis, 1, dryRun, rows.withdrawals())
-          .draftSorted(sorted.batch(), sorted.found());
+      return new Preparation(basis, 1, dryRun, rows.withdrawals())
+          .prepareSorted(sorted.batch(), sorted.found());
     }
-    return new Run(basis, 1, dryRun, rows.withdrawals()).draft(rows, origin);
-  }
-
-  /** Tells of a draft that its commit is part of this node's state; for the committer's thread. */
-  void committed(PreparedCommit draft, long commit) {
-    List<StationKey> stations = draft.stations();
-    // Without a body the number is that of an earlier commit.
-    if (stations != null && draft.body() != null) {
-      recent.add(commit, stations);
-    }
-    known.committed(draft.basis(), catalogue.get(), commit, draft.keys());
+    return new Preparation(basis, 1, dryRun, rows.withdrawals()).prepare(rows, origin);
   }
 
   /**
-   * The draft for a later state, if the same cells are to be written by it; null when that is not
-   * so, or when more rows than allowed would have to be read to know.
+   * Updates the key caches once this node has applied a commit. Call it on the committer's thread.
    */
-  public @Nullable PreparedCommit rebased(PreparedCommit draft, CatalogueState now, long rowsMax) {
-    CatalogueState basis = draft.basis();
-    var deltas = new ArrayList<DayDelta>(draft.days().size());
+  void committed(PreparedCommit prepared, long commit) {
+    List<StationKey> stations = prepared.stations();
+    // Without a body the number is that of an earlier commit.
+    if (stations != null && prepared.body() != null) {
+      recent.add(commit, stations);
+    }
+    keyIndex.committed(prepared.basis(), catalogue.get(), commit, prepared.keys());
+  }
+
+  /**
+   * Validates a prepared commit against a later state and rebases it. Returns null if it would now
+   * write different cells, its chunks may be marked for GC, or validation would read more than
+   * {@code rowsMax} rows.
+   */
+  public @Nullable PreparedCommit rebased(
+      PreparedCommit prepared, CatalogueState current, long rowsMax) {
+    CatalogueState basis = prepared.basis();
+    var deltas = new ArrayList<DayDelta>(prepared.days().size());
     var changed = new ArrayList<Day>();
-    for (DayDelta delta : draft.days()) {
+    for (DayDelta delta : prepared.days()) {
       var day = new Day(delta.getEpochDay());
-      long version = now.dayVersion(day);
+      long version = current.dayVersion(day);
       if (version != delta.getBasis()) {
         changed.add(day);
       }
       deltas.add(delta.toBuilder().setBasis(version).build());
     }
-    if (!leases.keptBetween(basis.condemnEpoch(), now.condemnEpoch())
-        || now.mayHaveDeleted(basis.commit(), changed.stream())) {
+    if (!leases.keptBetween(basis.condemnEpoch(), current.condemnEpoch())
+        || current.mayHaveDeleted(basis.commit(), changed.stream())) {
       return null;
     }
-    List<StationKey> stations = draft.stations();
+    List<StationKey> stations = prepared.stations();
     if (changed.isEmpty()
-        || (stations != null && recent.areUntouched(stations, basis.commit(), now.commit()))) {
-      return draft.at(now, deltas);
+        || (stations != null && recent.areUntouched(stations, basis.commit(), current.commit()))) {
+      return prepared.at(current, deltas);
     }
-    ComparedPut compared = draft.compared();
+    ComparedPut compared = prepared.compared();
     int touchedMax = compared == null ? 0 : RECOUNTED_KEYS_MAX;
     Set<Long> touched =
-        draft.keys().touched(engine, now, changed, basis.commit(), rowsMax, touchedMax);
+        prepared.keys().touched(engine, current, changed, basis.commit(), rowsMax, touchedMax);
     if (touched == null) {
       return null;
     }
     if (compared == null || touched.isEmpty()) {
-      return draft.at(now, deltas);
+      return prepared.at(current, deltas);
     }
-    ComparedPut.Recount recount = compared.recount(engine, now, touched);
-    return recount == null ? null : draft.at(now, deltas).recounted(recount);
+    ComparedPut.Recount recount = compared.recount(engine, current, touched);
+    return recount == null ? null : prepared.at(current, deltas).recounted(recount);
   }
 
-  /** Drafts several small puts of one origin as one commit; for the committer's thread. */
-  public PreparedCommit draftGroup(
+  /** Prepares several small puts of one origin as one commit; for the committer's thread. */
+  public PreparedCommit prepareGroup(
       CatalogueState basis, List<ObservationBatch> puts, Origin origin) {
-    return draftGroup(
+    return prepareGroup(
         basis, puts, Collections.nCopies(puts.size(), origin), Withdrawals.NONE, true);
   }
 
   /**
-   * Drafts puts with equal withdrawals as one commit. Those of different origins have no key in
+   * Prepares puts with equal withdrawals as one commit. Puts of different origins have no key in
    * common.
    *
    * @param small whether they are few rows on the committer's thread, which has the key caches
    */
-  public PreparedCommit draftGroup(CatalogueState basis, List<PutJob> jobs, boolean small) {
-    return draftGroup(
+  public PreparedCommit prepareGroup(CatalogueState basis, List<PutJob> jobs, boolean small) {
+    return prepareGroup(
         basis,
         jobs.stream().map(job -> PutGroup.batch(job.rows())).toList(),
         jobs.stream().map(PutJob::origin).toList(),
@@ -257,7 +268,7 @@ public final class CommitPreparer {
         small);
   }
 
-  PreparedCommit draftGroup(
+  PreparedCommit prepareGroup(
       CatalogueState basis,
       List<ObservationBatch> puts,
       List<Origin> origins,
@@ -266,11 +277,11 @@ public final class CommitPreparer {
     Sorter.Sorted sorted = Sorter.sort(Sorter.concat(puts), origins.get(0));
     int[] putOf = putOf(puts, sorted.inputRow());
     VersionBatch rows = withOrigins(sorted.batch().rows(), row -> origins.get(putOf[row]));
-    var run = new Run(basis, puts.size(), false, withdrawals);
-    return small ? run.draftSmall(rows, putOf) : run.draftFiles(rows, putOf);
+    var preparation = new Preparation(basis, puts.size(), false, withdrawals);
+    return small ? preparation.prepareSmall(rows, putOf) : preparation.prepareFiles(rows, putOf);
   }
 
-  /** By sorted row, its put. */
+  /** Returns the index of each sorted row's put. */
   private static int[] putOf(List<ObservationBatch> puts, int[] inputRow) {
     var ofInput = new int[inputRow.length];
     for (int put = 0, from = 0; put < puts.size(); from += puts.get(put++).rows()) {
@@ -282,7 +293,7 @@ public final class CommitPreparer {
   }
 
   /** Rows with a table of their distinct origins. */
-  @SuppressWarnings("ReferenceEquality") // spares consecutive rows the lookup
+  @SuppressWarnings("ReferenceEquality") // skips the lookup for consecutive rows
   private static VersionBatch withOrigins(ObservationBatch rows, IntFunction<Origin> ofRow) {
     Map<Origin, Integer> table = new LinkedHashMap<>();
     var index = new int[rows.rows()];
@@ -310,13 +321,13 @@ public final class CommitPreparer {
           if (!put.licence().isEmpty()) {
             return put;
           }
-          Origin known = ofStation[station[row]];
-          if (known == null || !known.source().equals(put.source())) {
+          Origin cached = ofStation[station[row]];
+          if (cached == null || !cached.source().equals(put.source())) {
             String network = rows.rows().stationAt(row).network();
-            known = Origin.local(put.source(), licences.getOrDefault(network, ""));
-            ofStation[station[row]] = known;
+            cached = Origin.local(put.source(), licences.getOrDefault(network, ""));
+            ofStation[station[row]] = cached;
           }
-          return known;
+          return cached;
         });
   }
 
@@ -324,8 +335,8 @@ public final class CommitPreparer {
     return rows.columns().stream().map(ColumnVector::column).toList();
   }
 
-  /** One draft in the making. */
-  private final class Run {
+  /** The state of one commit while it is being prepared. */
+  private final class Preparation {
     private final CatalogueState basis;
     private final Withdrawals withdrawals;
     private final PutTally[] tallies;
@@ -339,7 +350,7 @@ public final class CommitPreparer {
     private CommitRecord shares = CommitRecord.getDefaultInstance();
     private @Nullable List<StationKey> stations;
 
-    Run(CatalogueState basis, int puts, boolean dryRun, Withdrawals withdrawals) {
+    Preparation(CatalogueState basis, int puts, boolean dryRun, Withdrawals withdrawals) {
       this.withdrawals = withdrawals;
       this.basis = basis;
       this.tallies = new PutTally[puts];
@@ -350,23 +361,23 @@ public final class CommitPreparer {
       this.upload = dryRun ? null : new RunUpload(store, leases, catalogue, encoders);
     }
 
-    PreparedCommit draft(PutRows rows, Origin origin) {
+    PreparedCommit prepare(PutRows rows, Origin origin) {
       try (VersionCursor windows =
-          rows.windows(origin, chunk -> isFinal(chunk, origin), this::adopt)) {
+          rows.windows(origin, chunk -> isReusable(chunk, origin), this::adopt)) {
         for (VersionBatch w = windows.next(); w != null; w = windows.next()) {
           keys.add(w.rows());
           int[] putOf = new int[w.rows().rows()];
-          take(w.rows(), withdrawing(w, putOf, diff(w, putOf, stored(w.rows()))), putOf);
+          applyDiff(w.rows(), applyWithdrawals(w, putOf, diff(w, putOf, stored(w.rows()))), putOf);
         }
         return finish();
       } catch (RuntimeException | Error e) {
-        giveUp();
+        abort();
         throw e;
       }
     }
 
     /** Whether a spilled chunk is what would be stored: its days are new, its licence is right. */
-    private boolean isFinal(ChunkSummary chunk, Origin origin) {
+    private boolean isReusable(ChunkSummary chunk, Origin origin) {
       return basis
               .daysBetween(Day.of(chunk.timeMinMicros()), Day.of(chunk.timeMaxMicros()))
               .isEmpty()
@@ -396,9 +407,9 @@ public final class CommitPreparer {
       }
     }
 
-    PreparedCommit draftSorted(VersionBatch incoming, FoundRows found) {
+    PreparedCommit prepareSorted(VersionBatch incoming, FoundRows found) {
       try {
-        noteStations(incoming.rows());
+        trackStations(incoming.rows());
         keys.add(incoming.rows());
         days.incoming(incoming.rows());
         if (basis.mayHaveDeleted(found.commit(), days.days().stream())) {
@@ -407,52 +418,55 @@ public final class CommitPreparer {
         int[] putOf = new int[incoming.rows().rows()];
         PutDiff.Result plain = found.diff(engine, basis, incoming);
         VersionBatch revised = revised(incoming, plain);
-        take(incoming.rows(), recorded(incoming, revised, putOf, plain), putOf);
+        applyDiff(incoming.rows(), finalDiff(incoming, revised, putOf, plain), putOf);
         // A recount compares cell by cell, and would miss what a concurrent report brought.
         compared = revised == null && withdrawals.reports() == null ? found.with(incoming) : null;
         return finish();
       } catch (RuntimeException | Error e) {
-        giveUp();
+        abort();
         throw e;
       }
     }
 
-    PreparedCommit draftSmall(VersionBatch only, int[] putOf) {
+    PreparedCommit prepareSmall(VersionBatch incoming, int[] putOf) {
       try {
-        noteStations(only.rows());
-        ObservationBatch asked = known.maybeStored(basis, only.rows());
+        trackStations(incoming.rows());
+        ObservationBatch candidates = keyIndex.maybeStored(basis, incoming.rows());
         PutDiff.Result diff =
-            withdrawing(only, putOf, diff(only, putOf, hot.stored(basis, asked, this::stored)));
+            applyWithdrawals(
+                incoming,
+                putOf,
+                diff(incoming, putOf, hot.stored(basis, candidates, this::stored)));
         hot.count(diff);
-        ObservationBatch changed = take(only.rows(), diff, putOf);
+        ObservationBatch changed = applyDiff(incoming.rows(), diff, putOf);
         if (changed != null) {
           keys.add(changed);
-          shares = PutShares.of(only.rows(), putOf, List.of(tallies), changed, days.networks());
+          shares = PutShares.of(incoming.rows(), putOf, List.of(tallies), changed, days.networks());
         }
         return finish();
       } catch (RuntimeException | Error e) {
-        giveUp();
+        abort();
         throw e;
       }
     }
 
-    PreparedCommit draftFiles(VersionBatch all, int[] putOf) {
+    PreparedCommit prepareFiles(VersionBatch all, int[] putOf) {
       try {
-        noteStations(all.rows());
+        trackStations(all.rows());
         keys.add(all.rows());
-        PutDiff.Result diff = withdrawing(all, putOf, diff(all, putOf, stored(all.rows())));
-        ObservationBatch changed = take(all.rows(), diff, putOf);
+        PutDiff.Result diff = applyWithdrawals(all, putOf, diff(all, putOf, stored(all.rows())));
+        ObservationBatch changed = applyDiff(all.rows(), diff, putOf);
         if (changed != null) {
           shares = PutShares.of(all.rows(), putOf, List.of(tallies), changed, days.networks());
         }
         return finish();
       } catch (RuntimeException | Error e) {
-        giveUp();
+        abort();
         throw e;
       }
     }
 
-    PreparedCommit draftStamped(VersionBatch incoming) {
+    PreparedCommit prepareStamped(VersionBatch incoming) {
       ObservationBatch rows = incoming.rows();
       days.incoming(rows);
       keys.add(rows);
@@ -469,18 +483,22 @@ public final class CommitPreparer {
         }
         return finish();
       } catch (RuntimeException | Error e) {
-        giveUp();
+        abort();
         throw e;
       }
     }
 
-    /** A comparison, repeated with the withdrawals as missing cells if there are any. */
-    private PutDiff.Result withdrawing(VersionBatch incoming, int[] putOf, PutDiff.Result plain) {
-      return recorded(incoming, revised(incoming, plain), putOf, plain);
+    /** Returns the final diff, recomputed with withdrawn cells as missing if there are any. */
+    private PutDiff.Result applyWithdrawals(
+        VersionBatch incoming, int[] putOf, PutDiff.Result plain) {
+      return finalDiff(incoming, revised(incoming, plain), putOf, plain);
     }
 
-    /** The final comparison, whose repeated cells are recorded. */
-    private PutDiff.Result recorded(
+    /**
+     * Returns the final diff, allowing for revised rows and overridden cells, and records its
+     * repeated cells.
+     */
+    private PutDiff.Result finalDiff(
         VersionBatch incoming, @Nullable VersionBatch revised, int[] putOf, PutDiff.Result plain) {
       PutDiff.Result diff = revised == null ? plain : diff(revised, putOf, stored(revised.rows()));
       diff =
@@ -499,22 +517,22 @@ public final class CommitPreparer {
       return withdrawals.revise(incoming, plain, versions::of, versions.rank());
     }
 
-    private void noteStations(ObservationBatch all) {
+    private void trackStations(ObservationBatch all) {
       stations =
           all.stations().size() <= RecentStations.STATIONS_MAX ? List.copyOf(all.stations()) : null;
     }
 
-    private void giveUp() {
+    private void abort() {
       if (upload != null) {
         upload.release();
       }
     }
 
-    /** What is stored of some rows, whole or in parts. */
-    private FoldedCursor stored(ObservationBatch asked) {
-      return asked.rows() <= MERGED_KEYS_MAX
-          ? engine.stored(basis, new KeyFilter(asked), columns(asked))
-          : engine.storedParts(basis, new KeyFilter(asked), columns(asked));
+    /** Reads the stored cells of some keys: resolved for a few keys, otherwise in parts. */
+    private FoldedCursor stored(ObservationBatch candidates) {
+      return candidates.rows() <= MERGED_KEYS_MAX
+          ? engine.stored(basis, new KeyFilter(candidates), columns(candidates))
+          : engine.storedParts(basis, new KeyFilter(candidates), columns(candidates));
     }
 
     private PutDiff.Result diff(VersionBatch incoming, int[] putOf, FoldedCursor parts) {
@@ -529,8 +547,10 @@ public final class CommitPreparer {
       }
     }
 
-    /** Counts the outcome of a comparison and writes what changes; gives that, null for nothing. */
-    private @Nullable ObservationBatch take(
+    /**
+     * Tallies a diff and uploads its changed rows. Returns those rows, or null if there are none.
+     */
+    private @Nullable ObservationBatch applyDiff(
         ObservationBatch rows, PutDiff.Result diff, int[] putOf) {
       long[] future = countFuture(rows, putOf);
       for (int put = 0; put < tallies.length; put++) {
@@ -556,7 +576,7 @@ public final class CommitPreparer {
       return changed == null ? null : changed.rows();
     }
 
-    /** By put, the rows dated after now. */
+    /** Counts each put's rows that are dated in the future. */
     private long[] countFuture(ObservationBatch rows, int[] putOf) {
       long[] future = new long[tallies.length];
       for (int row = 0; row < rows.rows(); row++) {
@@ -585,8 +605,8 @@ public final class CommitPreparer {
     }
 
     /**
-     * Small commits travel inline unless the catalogue already carries much, or the rows touch many
-     * days.
+     * Returns the size limit for inlining this commit; 0 if the catalogue's inline budget is used
+     * up.
      */
     private int inlineBytesMax() {
       return basis.inline().bytes() < IngestLimits.INLINE_TOTAL_BYTES_MAX

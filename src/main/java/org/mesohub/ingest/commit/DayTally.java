@@ -15,16 +15,16 @@ import org.mesohub.proto.internal.v1.DayDelta;
 
 /** Adds up by UTC day what a commit compares and changes. */
 public final class DayTally {
-  private static final class OfDay {
+  private static final class DayCounts {
     long created;
     boolean changed;
     boolean supersedes;
     final TreeSet<String> networks = new TreeSet<>();
   }
 
-  private final TreeMap<Integer, OfDay> days = new TreeMap<>();
+  private final TreeMap<Integer, DayCounts> days = new TreeMap<>();
 
-  /** Notes the days of incoming rows, sorted by key. */
+  /** Records the days of incoming rows, sorted by key. */
   void incoming(ObservationBatch sorted) {
     long dayEnd = Long.MIN_VALUE;
     for (int row = 0; row < sorted.rows(); row++) {
@@ -32,15 +32,15 @@ public final class DayTally {
       if (time >= dayEnd) {
         Day day = Day.of(time);
         dayEnd = day.endMicros();
-        days.computeIfAbsent(day.epochDay(), d -> new OfDay());
+        days.computeIfAbsent(day.epochDay(), d -> new DayCounts());
       }
     }
   }
 
-  /** Notes rows that will be written, sorted by key. */
+  /** Records rows that will be written, sorted by key. */
   public void changed(ObservationBatch sorted, boolean[] created) {
     long dayEnd = Long.MIN_VALUE;
-    OfDay tally = new OfDay();
+    DayCounts tally = new DayCounts();
     int station = -1;
     @Nullable String network = null;
     for (int row = 0; row < sorted.rows(); row++) {
@@ -48,7 +48,7 @@ public final class DayTally {
       if (time >= dayEnd) {
         Day day = Day.of(time);
         dayEnd = day.endMicros();
-        tally = days.computeIfAbsent(day.epochDay(), d -> new OfDay());
+        tally = days.computeIfAbsent(day.epochDay(), d -> new DayCounts());
         tally.changed = true;
         station = -1;
         network = null;
@@ -69,7 +69,7 @@ public final class DayTally {
     }
   }
 
-  /** Ascending. */
+  /** Returns the recorded days in ascending order. */
   List<Day> days() {
     return days.keySet().stream().map(Day::new).toList();
   }

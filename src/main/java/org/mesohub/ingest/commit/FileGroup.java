@@ -23,14 +23,14 @@ public final class FileGroup {
   /** Keeps the days and shares of the commit within one log entry. */
   private static final int STATION_DAYS_MAX = 6 * PutFootprint.STATION_DAYS_MAX;
 
-  /** The committer stores them, and other puts wait meanwhile. */
+  /** Most rejects per group, since other puts wait while the committer stores them. */
   private static final int REJECTS_MAX = 8 * IngestLimits.REJECTS_KEPT_MAX;
 
   private final long weightMax;
   private final ConcatSize size = new ConcatSize();
   private final Set<PutOptions.Token> tokens = new HashSet<>();
 
-  /** By station, the last time of each span by its first. */
+  /** Per station, a map from the first to the last time of each span. */
   private final Map<StationKey, TreeMap<Long, Long>> spans = new HashMap<>();
 
   private @Nullable PutJob first;
@@ -40,7 +40,7 @@ public final class FileGroup {
   private int rejects;
 
   /**
-   * @param weightMax of all rows, as {@link IngestLimits#weight}
+   * @param weightMax limit of the {@link IngestLimits#weight} of all rows
    */
   public FileGroup(long weightMax) {
     this.weightMax = weightMax;

@@ -26,85 +26,85 @@ import org.mesohub.segment.VersionCursor;
  * code compiled. Proposes and stores nothing.
  */
 public final class FollowerCacheWarmer {
-  /** Days that puts may go to: those changed last. */
+  /** Number of most recently changed days to warm, as the likely targets of puts. */
   private static final int DAYS_MAX = 4;
 
-  /** Rows of a small put. */
+  /** Rows of each simulated put. */
   private static final int ROWS_MAX = 4;
 
-  private static final long TURN_MS = 10_000;
-  private static final long LEARNING_MS = 10;
+  private static final long COMMITTER_TIMEOUT_MS = 10_000;
+  private static final long INDEX_POLL_MS = 10;
 
   private final Committer committer;
-  private final CommitPreparer drafter;
+  private final CommitPreparer preparer;
   private final QueryEngine engine;
   private final Pins pins;
   private final Supplier<CatalogueState> catalogue;
 
   public FollowerCacheWarmer(
       Committer committer,
-      CommitPreparer drafter,
+      CommitPreparer preparer,
       QueryEngine engine,
       Pins pins,
       Supplier<CatalogueState> catalogue) {
     this.committer = committer;
-    this.drafter = drafter;
+    this.preparer = preparer;
     this.engine = engine;
     this.pins = pins;
     this.catalogue = catalogue;
   }
 
   /**
-   * Blocks while that takes.
+   * Runs warm-up diffs on the recent days in rotation. Blocks.
    *
-   * @param rounds comparisons, with the days by turns
-   * @param millis none begins later than that
+   * @param rounds most diffs to run
+   * @param millis time after which no further diff starts
    */
-  public void play(int rounds, long millis) {
+  public void warmUp(int rounds, long millis) {
     long end = System.nanoTime() + millis * 1_000_000;
-    List<ObservationBatch> puts = latest(run -> true);
+    List<ObservationBatch> puts = sampleRows(run -> true);
     for (int round = 0; round < rounds && !puts.isEmpty() && System.nanoTime() - end < 0; round++) {
-      inTurn(puts.get(round % puts.size()));
-      if (drafter.isLearning()) { // a large day, on another thread
-        Blocking.pause(LEARNING_MS);
+      compareOnCommitter(puts.get(round % puts.size()));
+      if (preparer.isLoadingIndex()) { // let the background load proceed
+        Blocking.pause(INDEX_POLL_MS);
       }
     }
   }
 
   /**
-   * One comparison for each of the days that small puts went to last; blocks. Large puts are left
-   * out: they are compared beside the committer, and nobody else waits for their chunks.
+   * Runs one diff for each day that recently received small puts. Blocks. Large puts are ignored:
+   * they are diffed off the committer's thread, so their cache misses delay no other put.
    */
-  public void keepUp() {
-    latest(run -> run.body() instanceof RunRef.Body.Inline).forEach(this::inTurn);
+  public void refresh() {
+    sampleRows(run -> run.body() instanceof RunRef.Body.Inline).forEach(this::compareOnCommitter);
   }
 
-  /** Each in a turn of its own: once this node leads, puts wait for one at most. */
-  private void inTurn(ObservationBatch rows) {
+  /** Runs one diff as a job of its own, so that after an election puts wait for at most one. */
+  private void compareOnCommitter(ObservationBatch rows) {
     Blocking.await(
         Future.fromCompletionStage(committer.exclusively(() -> compare(rows))),
-        TURN_MS,
+        COMMITTER_TIMEOUT_MS,
         "the committer");
   }
 
   private long compare(ObservationBatch rows) {
     try (Pins.Pinned pinned = pins.pin(catalogue)) {
-      return drafter.compare(pinned.state(), rows);
+      return preparer.compare(pinned.state(), rows);
     }
   }
 
-  /** Some rows of the newest run of each day, of the runs that count. */
-  private List<ObservationBatch> latest(Predicate<RunRef> counts) {
+  /** Returns the first rows of the newest eligible run of each recently changed day. */
+  private List<ObservationBatch> sampleRows(Predicate<RunRef> eligible) {
     var all = new ArrayList<ObservationBatch>();
     try (Pins.Pinned pinned = pins.pin(catalogue)) {
       List<Map.Entry<Day, DayEntry>> days =
           pinned.state().days().entrySet().stream()
-              .filter(day -> day.getValue().runs().stream().anyMatch(counts))
+              .filter(day -> day.getValue().runs().stream().anyMatch(eligible))
               .sorted(Comparator.comparingLong(day -> -day.getValue().version()))
               .limit(DAYS_MAX)
               .toList();
       for (Map.Entry<Day, DayEntry> day : days) {
-        List<RunRef> runs = day.getValue().runs().stream().filter(counts).toList();
+        List<RunRef> runs = day.getValue().runs().stream().filter(eligible).toList();
         RunRef newest = runs.get(runs.size() - 1);
         try (VersionCursor rows = engine.versions(List.of(newest), day.getKey().range())) {
           VersionBatch first = rows.next();

@@ -15,27 +15,30 @@ import org.slf4j.LoggerFactory;
 final class KeyIndexLoader {
   private static final Logger LOG = LoggerFactory.getLogger(KeyIndexLoader.class);
 
-  /** How much longer than the work before it a rest is. */
-  private static final int REST_TIMES = 9;
+  /** Length of the pause after a load, as a multiple of the load's duration. */
+  private static final int PAUSE_FACTOR = 9;
 
-  private final Consumer<Day> learning;
+  private final Consumer<Day> loader;
   private final LongSupplier nanoTime;
   private boolean busy;
-  private long restedNanos;
+  private long nextStartNanos;
 
   /**
-   * @param learning reads a day; blocks
+   * @param loader loads a day's key index; blocks
    */
-  KeyIndexLoader(Consumer<Day> learning, LongSupplier nanoTime) {
-    this.learning = learning;
+  KeyIndexLoader(Consumer<Day> loader, LongSupplier nanoTime) {
+    this.loader = loader;
     this.nanoTime = nanoTime;
-    this.restedNanos = nanoTime.getAsLong();
+    this.nextStartNanos = nanoTime.getAsLong();
   }
 
-  /** Begins with a day, unless it works or rests: the next put to that day wants it again. */
-  synchronized void want(Day day) {
-    if (!busy && nanoTime.getAsLong() - restedNanos >= 0) {
-      Threads.daemon("mesohub-learn", () -> learn(day)).start();
+  /**
+   * Starts loading a day. Ignored during a load or the pause after it; the next put to that day
+   * repeats the request.
+   */
+  synchronized void request(Day day) {
+    if (!busy && nanoTime.getAsLong() - nextStartNanos >= 0) {
+      Threads.daemon("mesohub-learn", () -> load(day)).start();
       busy = true;
     }
   }
@@ -44,21 +47,21 @@ final class KeyIndexLoader {
     return busy;
   }
 
-  private void learn(Day day) {
+  private void load(Day day) {
     long begin = nanoTime.getAsLong();
     try {
-      learning.accept(day);
+      loader.accept(day);
     } catch (RuntimeException e) {
       LOG.warn(
           "the key index of {} could not be loaded; small puts to that day will be slower", day, e);
     } finally {
-      rest(begin);
+      finishLoad(begin);
     }
   }
 
-  private synchronized void rest(long beginNanos) {
+  private synchronized void finishLoad(long beginNanos) {
     long now = nanoTime.getAsLong();
-    restedNanos = now + REST_TIMES * (now - beginNanos);
+    nextStartNanos = now + PAUSE_FACTOR * (now - beginNanos);
     busy = false;
   }
 }

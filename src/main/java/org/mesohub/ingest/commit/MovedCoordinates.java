@@ -33,7 +33,7 @@ import org.mesohub.store.StoreException;
  * that is put back. That may be intended, so it is not refused. Blocks.
  */
 final class MovedCoordinates {
-  /** In the order of {@link Field}. */
+  /** The coordinate columns, in the order of {@link Field}. */
   private static final List<Column> COLUMNS =
       List.of(
           Column.decimal("latitude", 0, "deg"),
@@ -45,7 +45,7 @@ final class MovedCoordinates {
 
   private MovedCoordinates() {}
 
-  /** Passes on a warning for each such station, with one of its incoming rows. */
+  /** Reports one warning per affected station, with the index of one of its incoming rows. */
   static void find(
       StoredVersions store,
       ObservationBatch rows,
@@ -87,7 +87,7 @@ final class MovedCoordinates {
             .apply(changed);
     var histories = new HashMap<StationKey, RecordHistory>();
     var found = new HashSet<RowKey>();
-    // A download has the current id, so it is new beside the rows of a former one.
+    // A download has the current id, so its rows count as new if they are stored under a former id.
     var byOtherId = new TreeMap<RowKey, RowKey>();
     for (int row : candidates) {
       RowKey key = RowKey.of(changed, row);

@@ -23,7 +23,7 @@ import org.mesohub.segment.VersionCursor;
 import org.mesohub.station.Renames;
 
 /**
- * The stored cells in whose place reads show a later value of another id of their station. A put
+ * Handles stored cells that are hidden by a later value under another id of their station. A put
  * that repeats one under the current id stores it again. Under a former id it gets a warning, so
  * that an old feed does not undo corrections. Blocks.
  */
@@ -31,9 +31,9 @@ final class OverriddenCells {
   private OverriddenCells() {}
 
   /**
-   * The final comparison of some rows.
+   * Returns the diff of some rows, corrected for overridden cells.
    *
-   * @param own their comparison with the rows of their own ids
+   * @param own their diff against the rows stored under the same ids
    * @param putOf per row, the index of its put
    * @param warn receives a warning and the index of its put
    */
@@ -49,7 +49,8 @@ final class OverriddenCells {
         own.counts().stream().anyMatch(put -> put.unchanged() + put.corrected() > 0)
             ? store.renamed()
             : null;
-    VersionBatch all = ids == null || !hasRivals(store, rows) ? null : ids.versions(rows);
+    VersionBatch all =
+        ids == null || !hasRowsUnderOtherIds(store, rows) ? null : ids.versions(rows);
     if (ids == null || all == null) {
       return own;
     }
@@ -75,8 +76,11 @@ final class OverriddenCells {
     return result;
   }
 
-  /** Whether another id of their stations has any of these times. It looks up only those keys. */
-  private static boolean hasRivals(StoredVersions store, ObservationBatch rows) {
+  /**
+   * Whether a row is stored under another id of the same station at any of the rows' times. Looks
+   * up only those keys.
+   */
+  private static boolean hasRowsUnderOtherIds(StoredVersions store, ObservationBatch rows) {
     Renames renames = store.at().edits().ledger().renames();
     var keys = new TreeSet<RowKey>();
     for (int row = 0; row < rows.rows(); row++) {

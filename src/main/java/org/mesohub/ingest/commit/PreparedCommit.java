@@ -21,19 +21,19 @@ import org.mesohub.segment.VersionBatch;
  * A write prepared under optimistic concurrency control, ready to be proposed: rows diffed against
  * a snapshot, encoded, and durable in the store (or small enough for the log entry).
  *
- * @param basis state compared with
+ * @param basis the snapshot that the rows were diffed against
  * @param body where the changed rows are; null when nothing changes, or in a dry run
  * @param days what changes, by day
  * @param networks networks of the changed rows, ascending
- * @param tallies by put
- * @param keys of the rows that were compared; of small puts those that change, as their commit
- *     follows at once
- * @param stations of all rows that were compared; null when they are many or not known
- * @param compared what one put in memory was compared with; null when that is not kept
+ * @param tallies the row counts of each put
+ * @param keys the write set: all diffed keys or, for small puts, which commit immediately, only the
+ *     changed keys
+ * @param stations the stations of all rows that were compared; null when they are many or not known
+ * @param compared the read set of a single in-memory put; null if not retained
  * @param upload holds the leases on the chunks; null in a dry run
  * @param shares see {@link PutShares}
- * @param repeats by put
- * @param conflicts by put
+ * @param repeats the stored cells that each put repeats
+ * @param conflicts the contradictory rows within each put
  */
 public record PreparedCommit(
     CatalogueState basis,
@@ -48,21 +48,27 @@ public record PreparedCommit(
     CommitRecord shares,
     List<RepeatRecorder.Recorded> repeats,
     List<Conflicts> conflicts) {
-  /** The same for a state in which nothing differs that it was compared with. */
+  /** Returns this commit rebased on a state against which it has been validated. */
   PreparedCommit at(CatalogueState state, List<DayDelta> deltas) {
     return new PreparedCommit(
         state, body, deltas, networks, tallies, keys, stations, compared, upload, shares, repeats,
         conflicts);
   }
 
-  /** The same when it was found untrue: the committer is not to compare its rows once more. */
+  /**
+   * Returns this commit without its read set, after failed validation, so that the committer does
+   * not diff its rows again.
+   */
   public PreparedCommit outdated() {
     return new PreparedCommit(
         basis, body, days, networks, tallies, keys, stations, null, upload, shares, repeats,
         conflicts);
   }
 
-  /** The same cells, some of which count otherwise: rows that were new have become corrections. */
+  /**
+   * Returns this commit with updated counts, after concurrent commits turned some of its new rows
+   * into corrections.
+   */
   PreparedCommit recounted(ComparedPut.Recount recount) {
     PutDiff.Result before = recount.before();
     PutDiff.Result after = recount.after();
@@ -91,7 +97,7 @@ public record PreparedCommit(
         conflicts);
   }
 
-  /** Lets go of the chunks: they are named by the catalogue, or wanted no more. */
+  /** Releases the chunk leases. Call it once the commit is applied or abandoned. */
   public void release() {
     if (upload != null) {
       upload.release();

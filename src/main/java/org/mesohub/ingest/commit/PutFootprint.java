@@ -11,7 +11,7 @@ import org.mesohub.observation.StationKey;
 /**
  * The keys that a put may have, as a span of time for each station.
  *
- * @param stationDays at least the distinct pairs of station and day
+ * @param stationDays an upper bound of the distinct pairs of station and day
  */
 public record PutFootprint(Map<StationKey, Span> spans, int stationDays) {
   /**
@@ -23,7 +23,7 @@ public record PutFootprint(Map<StationKey, Span> spans, int stationDays) {
   /** Both ends are inclusive. */
   record Span(long firstMicros, long lastMicros) {}
 
-  /** Null for a put that must have a commit of its own. */
+  /** Returns a put's footprint, or null if the put must have a commit of its own. */
   public static @Nullable PutFootprint of(PutInfo info, PutRows put) {
     long stationDays = Math.min(put.rows(), info.stations() * info.days());
     if (put instanceof PutRows.Spilled

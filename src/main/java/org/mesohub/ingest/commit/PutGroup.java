@@ -116,7 +116,7 @@ public final class PutGroup {
     }
   }
 
-  /** In queue order; includes those that are added later. */
+  /** Returns a live list of the group's puts, in queue order. */
   public List<PutJob> jobs() {
     return jobs;
   }

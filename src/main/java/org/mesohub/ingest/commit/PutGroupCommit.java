@@ -33,19 +33,19 @@ import org.mesohub.store.RejectStore.Rejected;
 import org.mesohub.store.StoreException;
 
 /**
- * Commits a group of puts: replays the outcome of duplicates, prepares and proposes the rest, and
+ * Commits a group of puts: replays the outcome of duplicates, prepares and proposes the others, and
  * retries after a write conflict. Every job's future is completed and its rows are closed when
  * {@link #commit} returns. For the committer's thread.
  */
 public final class PutGroupCommit {
-  /** Longest wait for the store to keep rejects, milliseconds; its own deadline comes first. */
+  /** Longest wait for rejects to be stored; the store's own deadline expires first. */
   private static final long REJECTS_TIMEOUT_MS = 30_000;
 
-  /** Rows that others committed meanwhile and that are looked at on the committer's thread. */
+  /** Most rows of concurrent commits that validation reads on the committer's thread. */
   private static final long REREAD_ROWS_MAX = 1 << 16;
 
   private final CatalogueLog catalogue;
-  private final CommitPreparer drafter;
+  private final CommitPreparer preparer;
   private final Pins pins;
   private final RejectStore rejects;
   private final Space space;
@@ -53,9 +53,13 @@ public final class PutGroupCommit {
   private boolean recordsRepeats;
 
   public PutGroupCommit(
-      CatalogueLog catalogue, CommitPreparer drafter, Pins pins, RejectStore rejects, Space space) {
+      CatalogueLog catalogue,
+      CommitPreparer preparer,
+      Pins pins,
+      RejectStore rejects,
+      Space space) {
     this.catalogue = catalogue;
-    this.drafter = drafter;
+    this.preparer = preparer;
     this.pins = pins;
     this.rejects = rejects;
     this.space = space;
@@ -90,7 +94,10 @@ public final class PutGroupCommit {
     }
   }
 
-  /** Where the puts end that share a commit: their rows are joined over all their columns. */
+  /**
+   * Returns the end index of the puts that fit in one commit, whose batch has the union of their
+   * columns.
+   */
   private static int endOfCommit(List<PutJob> group, int from) {
     if (from == group.size() - 1) {
       return group.size();
@@ -107,25 +114,25 @@ public final class PutGroupCommit {
   }
 
   private void commitTogether(List<PutJob> group) {
-    List<PutJob> open = group;
+    List<PutJob> pending = group;
     try {
-      for (int attempt = 0; attempt < Optimistic.ATTEMPTS_MAX && !open.isEmpty(); attempt++) {
-        open = attempt(open, attempt);
+      for (int attempt = 0; attempt < Optimistic.ATTEMPTS_MAX && !pending.isEmpty(); attempt++) {
+        pending = attempt(pending, attempt);
       }
       fail(
-          open,
+          pending,
           new ApiException(
               ApiException.Reason.OVERLOADED,
               "repeated write conflicts with other commits to the same days; nothing was stored,"
                   + " try again"));
     } catch (RuntimeException e) {
-      if (open.size() > 1 && isLocal(e)) {
-        open.stream().filter(job -> !job.done().isDone()).forEach(job -> commit(List.of(job)));
+      if (pending.size() > 1 && isPutSpecific(e)) {
+        pending.stream().filter(job -> !job.done().isDone()).forEach(job -> commit(List.of(job)));
       } else {
-        fail(open, e);
+        fail(pending, e);
       }
     } catch (Error e) {
-      fail(open, new IllegalStateException("the commit failed: " + e, e));
+      fail(pending, new IllegalStateException("the commit failed: " + e, e));
       throw e;
     } finally {
       group.forEach(job -> job.rows().close());
@@ -133,14 +140,14 @@ public final class PutGroupCommit {
   }
 
   /** Whether only some puts of a group may have caused a failure, by the stored rows they need. */
-  private static boolean isLocal(RuntimeException failure) {
+  private static boolean isPutSpecific(RuntimeException failure) {
     return failure instanceof CellLimitException
         || (failure instanceof StoreException store
             && (store.reason() == StoreException.Reason.NOT_FOUND
                 || store.reason() == StoreException.Reason.CORRUPT));
   }
 
-  /** The refusal of whatever needs room while there is none. */
+  /** Returns the error for a write while storage is full; null if there is capacity. */
   public static @Nullable ApiException shortage(Space space) {
     return space
         .shortage()
@@ -155,11 +162,11 @@ public final class PutGroupCommit {
         .orElse(null);
   }
 
-  /** One try; gives the jobs that are to be tried again. */
+  /** Makes one commit attempt; returns the jobs to retry. */
   private List<PutJob> attempt(List<PutJob> jobs, int attempt) {
     Pins.Pinned pinned = pins.pin(catalogue::state);
     try {
-      List<PutJob> fresh = withoutStopped(pinned.state(), jobs);
+      List<PutJob> fresh = checkTokens(pinned.state(), jobs);
       if (fresh.isEmpty()) {
         jobs.forEach(PutJob::releaseEarly);
         return fresh;
@@ -170,17 +177,17 @@ public final class PutGroupCommit {
         fail(fresh, shortage);
         return List.of();
       }
-      PreparedCommit draft = draft(pinned.state(), fresh, attempt);
-      boolean settled = true;
+      PreparedCommit prepared = prepare(pinned.state(), fresh, attempt);
+      boolean outcomeKnown = true;
       try {
-        return propose(fresh, draft, attempt);
+        return propose(fresh, prepared, attempt);
       } catch (LogException e) {
-        settled = e.reason() != LogException.Reason.INDETERMINATE;
+        outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
         throw e;
       } finally {
-        // An entry that may still be applied keeps its chunks until the node restarts and knows.
-        if (settled) {
-          draft.release();
+        // If the entry may still be applied, its chunks stay leased until the node restarts.
+        if (outcomeKnown) {
+          prepared.release();
         }
       }
     } finally {
@@ -188,25 +195,28 @@ public final class PutGroupCommit {
     }
   }
 
-  private PreparedCommit draft(CatalogueState state, List<PutJob> jobs, int attempt) {
+  private PreparedCommit prepare(CatalogueState state, List<PutJob> jobs, int attempt) {
     PutJob first = jobs.get(0);
     PreparedCommit early = first.early();
     if (early != null) {
-      return current(early, state, jobs, attempt);
+      return validate(early, state, jobs, attempt);
     }
     if (!isSmall(first)) {
-      return drafter.draft(state, first.rows(), first.origin(), isDryRun(jobs));
+      return preparer.prepare(state, first.rows(), first.origin(), isDryRun(jobs));
     }
-    return drafter.draftGroup(state, jobs, true);
+    return preparer.prepareGroup(state, jobs, true);
   }
 
-  /** The draft if it is still true; it was made beside this thread, and is made anew there. */
-  private PreparedCommit current(
+  /**
+   * Validates a commit that was prepared on another thread. Throws WriteConflictException if it is
+   * outdated, so that it is prepared again off this thread.
+   */
+  private PreparedCommit validate(
       PreparedCommit early, CatalogueState state, List<PutJob> jobs, int attempt) {
     PreparedCommit current = null;
     try {
       if (attempt == 0) {
-        current = isDryRun(jobs) ? early : drafter.rebased(early, state, REREAD_ROWS_MAX);
+        current = isDryRun(jobs) ? early : preparer.rebased(early, state, REREAD_ROWS_MAX);
       }
     } finally {
       if (current == null) {
@@ -219,10 +229,10 @@ public final class PutGroupCommit {
     return current;
   }
 
-  private List<PutJob> propose(List<PutJob> jobs, PreparedCommit draft, int attempt) {
-    if (hasRefusal(jobs, draft)) {
+  private List<PutJob> propose(List<PutJob> jobs, PreparedCommit prepared, int attempt) {
+    if (hasRefusal(jobs, prepared)) {
       for (int i = 0; i < jobs.size(); i++) {
-        fail(List.of(jobs.get(i)), refusal(jobs, draft, i));
+        fail(List.of(jobs.get(i)), refusal(jobs, prepared, i));
       }
       List<PutJob> others = jobs.stream().filter(job -> !job.done().isDone()).toList();
       commit(others);
@@ -230,19 +240,20 @@ public final class PutGroupCommit {
     }
     if (isDryRun(jobs)) {
       for (int i = 0; i < jobs.size(); i++) {
-        complete(jobs.get(i), draft, i, 0);
+        complete(jobs.get(i), prepared, i, 0);
       }
       return List.of();
     }
     if (attempt == 0) {
-      keepRejects(jobs);
+      storeRejects(jobs);
     }
-    Applied applied = submit(jobs, draft, recordsRepeats ? repeats.of(jobs, draft) : List.of());
+    Applied applied =
+        submit(jobs, prepared, recordsRepeats ? repeats.of(jobs, prepared) : List.of());
     return switch (applied.getResultCase()) {
       case DONE -> List.of();
       case CONFLICT, REPLAYED -> jobs;
       case REFUSED -> {
-        // Only one of them may be at fault.
+        // Retry the puts separately, since only one may be at fault.
         if (jobs.size() > 1) {
           jobs.forEach(job -> commit(List.of(job)));
           yield List.of();
@@ -256,63 +267,64 @@ public final class PutGroupCommit {
   }
 
   /** Completes the jobs if their entry is applied. */
-  private Applied submit(List<PutJob> jobs, PreparedCommit draft, List<Repeats> repeated) {
-    // A leader that was succeeded unawares may know only what rows were before.
-    Entry.Builder entry = entry(jobs, draft);
+  private Applied submit(List<PutJob> jobs, PreparedCommit prepared, List<Repeats> repeated) {
+    // Even a no-op confirms leadership: a deposed leader may have diffed against stale rows.
+    Entry.Builder entry = entry(jobs, prepared);
     entry.getRecordBuilder().addAllRepeats(repeated);
     Applied applied =
-        isWritten(jobs, draft) || !repeated.isEmpty()
+        needsLogEntry(jobs, prepared) || !repeated.isEmpty()
             ? catalogue.propose(entry)
             : catalogue.check(entry);
     if (applied.hasDone()) {
-      repeats.committed(jobs, draft);
-      drafter.committed(draft, applied.getDone().getCommit());
+      repeats.committed(jobs, prepared);
+      preparer.committed(prepared, applied.getDone().getCommit());
       for (int i = 0; i < jobs.size(); i++) {
-        complete(jobs.get(i), draft, i, applied.getDone().getCommit());
+        complete(jobs.get(i), prepared, i, applied.getDone().getCommit());
       }
     }
     return applied;
   }
 
   /**
-   * Commits the puts of a {@link FileGroup}, all or none, and releases their draft. Needs the
-   * feature level of shared sources.
+   * Commits the puts of a {@link FileGroup}, all or none, and releases their chunk leases. Needs
+   * the feature level of shared sources.
    *
-   * @return false if the draft is outdated, a put is refused, or the entry cannot record as much as
-   *     the puts would alone; the jobs are then left as they were
+   * @return false if there is a write conflict, a put is refused, or the entry cannot record as
+   *     much as the puts would alone; the jobs are then left as they were
    */
   public boolean commitPrepared(List<PutJob> jobs, PreparedCommit early) {
-    boolean settled = true;
+    boolean outcomeKnown = true;
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
-      PreparedCommit draft = drafter.rebased(early, pinned.state(), REREAD_ROWS_MAX);
-      if (draft == null
-          || hasRefusal(jobs, draft)
+      PreparedCommit prepared = preparer.rebased(early, pinned.state(), REREAD_ROWS_MAX);
+      if (prepared == null
+          || hasRefusal(jobs, prepared)
           || shortage(space) != null
           || jobs.stream().anyMatch(job -> hasToken(pinned.state(), job))) {
         return false;
       }
-      List<Repeats> repeated = repeats.of(jobs, draft);
+      List<Repeats> repeated = repeats.of(jobs, prepared);
       if (!RepeatSelection.isComplete(repeated)) {
         return false;
       }
-      keepRejects(jobs);
-      return submit(jobs, draft, repeated).hasDone();
+      storeRejects(jobs);
+      return submit(jobs, prepared, repeated).hasDone();
     } catch (LogException e) {
-      settled = e.reason() != LogException.Reason.INDETERMINATE;
+      outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
       throw e;
     } finally {
-      if (settled) {
+      if (outcomeKnown) {
         early.release();
       }
     }
   }
 
-  private static boolean hasRefusal(List<PutJob> jobs, PreparedCommit draft) {
-    return IntStream.range(0, jobs.size()).anyMatch(put -> refusal(jobs, draft, put) != null);
+  private static boolean hasRefusal(List<PutJob> jobs, PreparedCommit prepared) {
+    return IntStream.range(0, jobs.size()).anyMatch(put -> refusal(jobs, prepared, put) != null);
   }
 
-  private static @Nullable ApiException refusal(List<PutJob> jobs, PreparedCommit draft, int put) {
-    return draft.tallies().get(put).adjusted().refusal(jobs.get(put).info().format());
+  private static @Nullable ApiException refusal(
+      List<PutJob> jobs, PreparedCommit prepared, int put) {
+    return prepared.tallies().get(put).adjusted().refusal(jobs.get(put).info().format());
   }
 
   private static boolean hasToken(CatalogueState state, PutJob job) {
@@ -324,31 +336,35 @@ public final class PutGroupCommit {
     return jobs.get(0).info().options().dryRun();
   }
 
-  /** Whether there is something to commit: rows, or an answer to be kept under its token. */
-  private static boolean isWritten(List<PutJob> jobs, PreparedCommit draft) {
-    return draft.body() != null
+  /**
+   * Whether there is something to commit: rows, or an outcome to record under an idempotency token.
+   */
+  private static boolean needsLogEntry(List<PutJob> jobs, PreparedCommit prepared) {
+    return prepared.body() != null
         || jobs.stream().anyMatch(job -> job.info().options().token() != null);
   }
 
-  private static Entry.Builder entry(List<PutJob> jobs, PreparedCommit draft) {
+  private static Entry.Builder entry(List<PutJob> jobs, PreparedCommit prepared) {
     var command =
         CommitRows.newBuilder()
-            .addAllDays(draft.days())
-            .addAllNetworks(draft.networks())
-            .setCondemnEpoch(draft.basis().condemnEpoch());
-    if (draft.body() != null) {
-      command.setBody(RunBodies.toProto(draft.body()));
+            .addAllDays(prepared.days())
+            .addAllNetworks(prepared.networks())
+            .setCondemnEpoch(prepared.basis().condemnEpoch());
+    if (prepared.body() != null) {
+      command.setBody(RunBodies.toProto(prepared.body()));
     }
     for (int i = 0; i < jobs.size(); i++) {
-      command.addPuts(PutOutcomes.put(jobs.get(i).info(), draft.tallies().get(i)));
+      command.addPuts(PutOutcomes.put(jobs.get(i).info(), prepared.tallies().get(i)));
     }
     return Entry.newBuilder()
         .setCommitRows(command)
-        .setRecord(PutOutcomes.record(jobs, draft.shares()));
+        .setRecord(PutOutcomes.record(jobs, prepared.shares()));
   }
 
-  /** The jobs whose tokens let them run; the others are answered. */
-  private static List<PutJob> withoutStopped(CatalogueState state, List<PutJob> jobs) {
+  /**
+   * Replays or fails jobs according to their idempotency tokens, and returns those that must run.
+   */
+  private static List<PutJob> checkTokens(CatalogueState state, List<PutJob> jobs) {
     List<PutJob> fresh = new ArrayList<>();
     Set<PutOptions.Token> seen = new HashSet<>();
     for (PutJob job : jobs) {
@@ -359,7 +375,7 @@ public final class PutGroupCommit {
       }
       TokenWindow.Verdict verdict =
           state.tokens().check(token.client(), token.sequence(), content(job.info()));
-      // A full window is for the log to tell: only there are tokens that are too old dropped first.
+      // Only the log can refuse for a full window, because it drops expired tokens first.
       ApiException refusal =
           verdict instanceof TokenWindow.Verdict.Full ? null : PutOutcomes.refusal(verdict, token);
       if (verdict instanceof TokenWindow.Verdict.Replay replay) {
@@ -378,8 +394,11 @@ public final class PutGroupCommit {
     return fresh;
   }
 
-  /** The answer that a put's token had before for the same content, if any; for any thread. */
-  public @Nullable PutOutcome answerOf(PutInfo info) {
+  /**
+   * Returns the outcome recorded under a put's idempotency token for the same content, or null.
+   * Thread-safe.
+   */
+  public @Nullable PutOutcome recordedOutcome(PutInfo info) {
     PutOptions.Token token = info.options().token();
     return token != null
             && catalogue.state().tokens().check(token.client(), token.sequence(), content(info))
@@ -392,17 +411,17 @@ public final class PutGroupCommit {
     return Objects.requireNonNull(info.content(), "a put with a token has its bytes hashed");
   }
 
-  private void keepRejects(List<PutJob> jobs) {
+  private void storeRejects(List<PutJob> jobs) {
     List<Rejected> all = jobs.stream().flatMap(job -> job.info().firstRejects().stream()).toList();
     if (!all.isEmpty()) {
       Blocking.await(rejects.add(all), REJECTS_TIMEOUT_MS, "the store");
     }
   }
 
-  private static void complete(PutJob job, PreparedCommit draft, int put, long commit) {
-    PutTally tally = draft.tallies().get(put);
+  private static void complete(PutJob job, PreparedCommit prepared, int put, long commit) {
+    PutTally tally = prepared.tallies().get(put);
     PutOutcome outcome =
-        PutOutcomes.of(job, tally, tally.changes() ? commit : 0, draft.conflicts().get(put));
+        PutOutcomes.of(job, tally, tally.changes() ? commit : 0, prepared.conflicts().get(put));
     job.done().complete(outcome);
   }
 

@@ -14,11 +14,11 @@ import org.mesohub.store.RejectStore.Rejected;
  *
  * @param content hash of the client's bytes; null without a token
  * @param rejected rows that could not be read
- * @param firstRejects the first of them, at most {@code IngestLimits.REJECTS_KEPT_MAX}
- * @param withoutPosition rows that do not tell where they are
+ * @param firstRejects the first rejects, at most {@code IngestLimits.REJECTS_KEPT_MAX}
+ * @param withoutPosition rows without a latitude
  * @param stations distinct stations
  * @param days distinct UTC days
- * @param span first and last of them; null without rows
+ * @param span first and last day; null without rows
  * @param findings rejected cells, and the reader's notes and warnings
  */
 public record PutInfo(
@@ -33,7 +33,7 @@ public record PutInfo(
     long days,
     PutOutcome.@Nullable Span span,
     PutFindings findings) {
-  /** With further findings. */
+  /** Returns a copy with additional notes and warnings. */
   public PutInfo with(List<String> notes, List<String> warnings) {
     var all =
         new PutFindings(

@@ -9,7 +9,7 @@ import org.mesohub.segment.Origin;
 /**
  * A put that waits for its commit.
  *
- * @param early the commit prepared before its turn, for a put that takes long; null otherwise
+ * @param early the commit prepared off the committer's thread, for a large put; null otherwise
  */
 public record PutJob(
     PutInfo info,

@@ -20,7 +20,7 @@ import org.mesohub.segment.Conflicts;
 
 /** Builds the outcome of a put: as a response, as the log's record for retries, or as an error. */
 public final class PutOutcomes {
-  /** Rejects that travel with the answer. */
+  /** Most rejects included in a response. */
   private static final int FIRST_REJECTS_MAX = 20;
 
   private PutOutcomes() {}
@@ -77,15 +77,15 @@ public final class PutOutcomes {
         findings);
   }
 
-  /** Of a put whose rows another cluster has taken. */
-  public static PutOutcome taken(PutInfo info, PutTally tally, PutOutcome there) {
+  /** Returns the outcome of an overflow put, whose rows another cluster has stored. */
+  public static PutOutcome overflowed(PutInfo info, PutTally tally, PutOutcome remote) {
     PutFindings own = info.findings();
     List<String> warnings =
-        Stream.concat(own.warnings().stream(), there.findings().warnings().stream())
+        Stream.concat(own.warnings().stream(), remote.findings().warnings().stream())
             .distinct()
             .toList();
     var findings = new PutFindings(own.rejectedCells(), own.notes(), warnings);
-    return of(info, tally, 0, there.replayed(), there.takenBy(), findings);
+    return of(info, tally, 0, remote.replayed(), remote.takenBy(), findings);
   }
 
   static org.mesohub.proto.internal.v1.PutOutcome toProto(PutInfo info, PutTally tally) {
@@ -124,7 +124,7 @@ public final class PutOutcomes {
     return record.clearSource();
   }
 
-  /** A put as the log remembers it. */
+  /** Returns a put's record in the log: its outcome and idempotency token. */
   public static Put put(PutInfo info, PutTally tally) {
     var put = Put.newBuilder().setOutcome(toProto(info, tally));
     PutOptions.Token token = info.options().token();
@@ -161,7 +161,10 @@ public final class PutOutcomes {
         new PutFindings(first.getRejectedCells(), List.of(), List.of()));
   }
 
-  /** Why a token does not let its put run; null when it does. */
+  /**
+   * Returns the error for a token that is reused with other content, expired or over the limit;
+   * otherwise null.
+   */
   public static @Nullable ApiException refusal(
       TokenWindow.Verdict verdict, PutOptions.Token token) {
     String name = "token (" + token.client() + ", " + token.sequence() + ")";

@@ -25,7 +25,7 @@ public final class PutShares {
   /**
    * @param incoming the rows of all puts, in key order
    * @param written one row for each key that changes, in key order
-   * @param networks those of the written rows, ascending
+   * @param networks the networks of the written rows, ascending
    */
   static CommitRecord of(
       ObservationBatch incoming,
@@ -47,7 +47,7 @@ public final class PutShares {
     return record.build();
   }
 
-  /** For rows with distinct keys that are all written. */
+  /** Assigns rows to their puts when all keys are distinct and all rows are written. */
   private void addAll(ObservationBatch rows, int[] putOf, List<String> networks) {
     for (int from = 0; from < rows.rows(); ) {
       int to = endOfRun(rows, putOf, from);

@@ -41,7 +41,9 @@ public record PutTally(
         remarks);
   }
 
-  /** With a further warning, unless that is empty, known or one too many. */
+  /**
+   * Returns this tally with a further warning, unless that is empty, a duplicate or over the limit.
+   */
   PutTally warned(String text) {
     return text.isEmpty() || remarks.contains(text) || remarks.size() >= REMARKS_MAX
         ? this
@@ -54,7 +56,7 @@ public record PutTally(
             Stream.concat(remarks.stream(), Stream.of(text)).toList());
   }
 
-  /** With some rows counted anew. */
+  /** Returns this tally with the earlier counts of some rows replaced by their new counts. */
   PutTally recounted(PutDiff.Counts before, PutDiff.Counts after) {
     return new PutTally(
         stored - before.stored() + after.stored(),
@@ -65,8 +67,10 @@ public record PutTally(
         remarks);
   }
 
-  /** Notes the puts with rows that count for another station than their id suggests. */
-  static void noteOtherStations(
+  /**
+   * Adds a warning to each put with rows that belong to a different station than their id suggests.
+   */
+  static void warnOfOtherStations(
       Renames renames, ObservationBatch rows, int[] putOf, PutTally[] tallies) {
     var warned = new boolean[tallies.length];
     for (int row = 0; !renames.isEmpty() && row < rows.rows(); row++) {

@@ -10,7 +10,7 @@ import org.mesohub.observation.StationKey;
  * with them, so it is validated without reading their keys day by day. Thread-safe.
  */
 final class RecentStations {
-  /** A commit with more stations is not remembered. */
+  /** Most stations of a commit that is tracked. */
   static final int STATIONS_MAX = 256;
 
   private static final int COMMITS_MAX = 64;

@@ -28,8 +28,9 @@ public final class RepeatRecorder {
   private static final int SPAN_BYTES = 16;
 
   /**
-   * @param keysHash of all keys of the put, in any order
-   * @param repeats without the put's id and source; null if it has only new rows
+   * @param keysHash order-independent hash of the put's keys
+   * @param repeats the repeated cells, without the put's id and source; null if it has only new
+   *     rows
    */
   public record Recorded(long keysHash, @Nullable Repeats repeats) {}
 
@@ -102,7 +103,7 @@ public final class RepeatRecorder {
     }
   }
 
-  /** By put. */
+  /** Returns one record per put. */
   List<Recorded> finish() {
     List<Recorded> all = new ArrayList<>();
     for (int i = 0; i < keysHashes.length; i++) {
@@ -121,7 +122,10 @@ public final class RepeatRecorder {
     private int bytes;
     private boolean incomplete;
 
-    /** The set of the previous row, and its columns as positions in the batch of that row. */
+    /**
+     * The index of the column set of the previous row, and its columns as positions in the batch of
+     * that row.
+     */
     private int set;
 
     private final BitSet present = new BitSet();
@@ -145,7 +149,10 @@ public final class RepeatRecorder {
       bytes += spans.add(time, set) ? SPAN_BYTES : 0;
     }
 
-    /** False for a row without cells, such as a report that lost to another. */
+    /**
+     * Selects the column set of a row. Returns false for a row without cells, such as a report that
+     * lost to another.
+     */
     private boolean findSet(ObservationBatch rows, int row, long[] hashes) {
       boolean same = presentIn == hashes;
       presentIn = hashes;
@@ -195,7 +202,7 @@ public final class RepeatRecorder {
               .setLicence(licence);
     }
 
-    /** Whether the row starts a span. */
+    /** Adds a row; returns whether it starts a new span. */
     boolean add(long time, int ofRow) {
       if (rows > 0 && ofRow == set && time > start && (rows == 1 || time == start + rows * step)) {
         step = (time - start) / rows++;

@@ -9,19 +9,22 @@ import org.mesohub.proto.internal.v1.Repeats;
 /** Chooses the {@link Repeats} that go into a log entry. For the committer's thread. */
 final class RepeatSelection {
   private static final int ENTRY_BYTES_MAX = 128 << 10;
-  private static final int REMEMBERED_MAX = 8_192;
+  private static final int RECENT_PUTS_MAX = 8_192;
 
   /** Hashes of the sources and keys of the latest puts, oldest first. */
-  private final Map<Long, Boolean> remembered = new LinkedHashMap<>();
+  private final Map<Long, Boolean> recentPuts = new LinkedHashMap<>();
 
-  /** Omits a put that changes nothing if its source has recently put the same keys. */
-  List<Repeats> of(List<PutJob> jobs, PreparedCommit draft) {
+  /**
+   * Returns the records for one log entry. Omits a put that changes nothing if its source has
+   * recently put the same keys.
+   */
+  List<Repeats> of(List<PutJob> jobs, PreparedCommit prepared) {
     List<Repeats> chosen = new ArrayList<>();
     int bytes = 0;
     for (int i = 0; i < jobs.size(); i++) {
-      Repeats found = draft.repeats().get(i).repeats();
-      boolean changed = draft.tallies().get(i).changes();
-      if (found == null || (!changed && remembered.containsKey(hash(jobs, draft, i)))) {
+      Repeats found = prepared.repeats().get(i).repeats();
+      boolean changed = prepared.tallies().get(i).changes();
+      if (found == null || (!changed && recentPuts.containsKey(hash(jobs, prepared, i)))) {
         continue;
       }
       PutInfo info = jobs.get(i).info();
@@ -46,16 +49,17 @@ final class RepeatSelection {
     return !chosen.contains(Repeats.getDefaultInstance());
   }
 
-  void committed(List<PutJob> jobs, PreparedCommit draft) {
+  void committed(List<PutJob> jobs, PreparedCommit prepared) {
     for (int i = 0; i < jobs.size(); i++) {
-      remembered.put(hash(jobs, draft, i), true);
-      if (remembered.size() > REMEMBERED_MAX) {
-        remembered.remove(remembered.keySet().iterator().next());
+      recentPuts.put(hash(jobs, prepared, i), true);
+      if (recentPuts.size() > RECENT_PUTS_MAX) {
+        recentPuts.remove(recentPuts.keySet().iterator().next());
       }
     }
   }
 
-  private static long hash(List<PutJob> jobs, PreparedCommit draft, int put) {
-    return draft.repeats().get(put).keysHash() + jobs.get(put).info().options().source().hashCode();
+  private static long hash(List<PutJob> jobs, PreparedCommit prepared, int put) {
+    return prepared.repeats().get(put).keysHash()
+        + jobs.get(put).info().options().source().hashCode();
   }
 }

@@ -46,10 +46,10 @@ import org.mesohub.segment.VersionCursor;
 /**
  * Removes what a source stored and its new input lacks: one commit corrects cells, then a tombstone
  * deletes each range of rows. Every commit is conditional on the days that were examined, and a
- * repetition continues where an earlier one stopped. Blocks.
+ * retry resumes where an earlier attempt stopped. Blocks.
  */
 public final class SourceCleanup {
-  /** Every read checks the tombstones of its days. */
+  /** Most tombstones per replacement, since every read checks the tombstones of its days. */
   private static final int TOMBSTONES_MAX = 1_000;
 
   private static final int SELECTORS_MAX = 50_000;
@@ -57,7 +57,7 @@ public final class SourceCleanup {
   /**
    * What a replacement has to remove.
    *
-   * @param days those with versions of the source
+   * @param days the days with versions of the source
    */
   public record Survey(Set<Day> days, long deletedRows, long correctedRows) {
     public boolean isEmpty() {
@@ -81,7 +81,7 @@ public final class SourceCleanup {
     this.uploads = uploads;
   }
 
-  /** The latest commit, once this node is confirmed to know it. */
+  /** Returns the latest commit, after confirming leadership. */
   public long confirmedCommit() {
     catalogue.check(Entry.newBuilder().setCommitRows(CommitRows.getDefaultInstance()));
     return catalogue.state().commit();
@@ -99,13 +99,13 @@ public final class SourceCleanup {
   }
 
   /**
-   * Removes what versions up to a commit have on the surveyed days.
+   * Removes the source's obsolete values up to a commit from the surveyed days.
    *
    * @return the last commit that it made, 0 for none; null after a write conflict
    */
   public @Nullable Long tryRemove(PutInfo put, long lastCommit, PutRows input, Survey survey) {
     RunUpload upload = uploads.get();
-    boolean settled = true;
+    boolean outcomeKnown = true;
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState basis = pinned.state();
       Plan plan = plan(basis, put.options(), lastCommit, input, survey.days, upload);
@@ -121,11 +121,11 @@ public final class SourceCleanup {
       }
       return commits.last;
     } catch (LogException e) {
-      settled = e.reason() != LogException.Reason.INDETERMINATE;
+      outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
       throw e;
     } finally {
-      // An entry that may still be applied keeps its chunks.
-      if (settled) {
+      // If the entry may still be applied, its chunks stay leased.
+      if (outcomeKnown) {
         upload.release();
       }
     }

@@ -41,7 +41,7 @@ import org.mesohub.store.RejectStore;
  * undated descriptions instead. Blocks.
  */
 public record StationPut(EditWriter writer, RejectStore rejects) {
-  /** Longest wait for the store to keep rejects, milliseconds. */
+  /** Longest wait for rejects to be stored. */
   private static final long REJECTS_TIMEOUT_MS = 30_000;
 
   public PutOutcome commit(PutInfo info, List<Edit> list) {
@@ -49,7 +49,7 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
     return writer.retrying(state -> attempt(state, info, list, rejectsStored));
   }
 
-  /** Null on a conflict. */
+  /** Makes one commit attempt; returns null on a write conflict. */
   private @Nullable PutOutcome attempt(
       CatalogueState state, PutInfo read, List<Edit> list, AtomicBoolean rejectsStored) {
     PutOutcome replayed = replayed(state, read);
@@ -112,7 +112,9 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
     return done == null ? null : PutOutcomes.of(info, tally, done.getCommit());
   }
 
-  /** What older members can store of a list. Throws UNAVAILABLE if it has dates. */
+  /**
+   * Reduces a list to the fields that older members can store. Throws UNAVAILABLE if it has dates.
+   */
   private List<Edit> undated(CatalogueState state, List<Edit> list, List<String> warnings) {
     var plain = new ArrayList<Edit>();
     for (Edit line : list) {

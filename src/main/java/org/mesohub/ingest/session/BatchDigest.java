@@ -14,18 +14,17 @@ import org.mesohub.observation.StationKey;
  * encoding.
  */
 final class BatchDigest {
-  /** Gathered before it is hashed: a call for each number costs more than its hash. */
-  private static final int GATHERED_BYTES = 4 << 10;
+  /** Input is buffered, because one digest call per number costs more than the hashing. */
+  private static final int BUFFER_BYTES = 4 << 10;
 
   private final MessageDigest digest;
-  private final ByteBuffer gathered = ByteBuffer.allocate(GATHERED_BYTES);
+  private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
 
   private BatchDigest(MessageDigest digest) {
     this.digest = digest;
   }
 
-  /** Of nothing so far. */
-  static MessageDigest begin() {
+  static MessageDigest newDigest() {
     return Sha256.newDigest();
   }
 
@@ -48,7 +47,7 @@ final class BatchDigest {
         texts[station] = text;
       }
       bytes(text, text.length);
-      room(Long.BYTES).putLong(batch.timeMicros()[row]);
+      reserve(Long.BYTES).putLong(batch.timeMicros()[row]);
     }
   }
 
@@ -60,9 +59,9 @@ final class BatchDigest {
         continue;
       }
       if (cells instanceof ColumnVector.Decimals decimals) {
-        room(Long.BYTES).putLong(decimals.unscaled()[row]);
+        reserve(Long.BYTES).putLong(decimals.unscaled()[row]);
       } else if (cells instanceof ColumnVector.Floats floats) {
-        room(Float.BYTES).putFloat(floats.values()[row]);
+        reserve(Float.BYTES).putFloat(floats.values()[row]);
       } else if (cells instanceof ColumnVector.Texts texts) {
         text(texts.dictionary()[texts.codes()[row]]);
       }
@@ -72,27 +71,27 @@ final class BatchDigest {
   private void text(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     bytes(bytes, bytes.length);
-    room(1).put((byte) 0);
+    reserve(1).put((byte) 0);
   }
 
   private void bytes(byte[] bytes, int length) {
-    if (length > GATHERED_BYTES) {
+    if (length > BUFFER_BYTES) {
       flush();
       digest.update(bytes, 0, length);
     } else {
-      room(length).put(bytes, 0, length);
+      reserve(length).put(bytes, 0, length);
     }
   }
 
-  private ByteBuffer room(int bytes) {
-    if (gathered.remaining() < bytes) {
+  private ByteBuffer reserve(int bytes) {
+    if (buffer.remaining() < bytes) {
       flush();
     }
-    return gathered;
+    return buffer;
   }
 
   private void flush() {
-    digest.update(gathered.array(), 0, gathered.position());
-    gathered.clear();
+    digest.update(buffer.array(), 0, buffer.position());
+    buffer.clear();
   }
 }

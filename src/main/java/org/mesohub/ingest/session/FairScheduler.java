@@ -14,7 +14,7 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.ingest.Committer;
 
 /**
- * Schedules the parsing or drafting of puts fairly between callers. Callers with work divide the
+ * Schedules the parsing or preparation of puts fairly between callers. Callers with work divide the
  * slots equally and are served round-robin; a caller that is alone has them all. Thread-safe.
  *
  * <p>Scheduling is cooperative. Readers keep their state on the stack, so a task that yields is
@@ -30,7 +30,7 @@ public final class FairScheduler {
 
   // Guarded by this.
   /** The callers with work; the next to be served is first. */
-  private final Map<String, Lane> lanes = new LinkedHashMap<>();
+  private final Map<String, CallerQueue> queues = new LinkedHashMap<>();
 
   private int running;
   private int started;
@@ -40,13 +40,13 @@ public final class FairScheduler {
   private record Waiter(long ticket, Runnable proceed) {}
 
   /** The tasks of one caller. */
-  private static final class Lane {
+  private static final class CallerQueue {
     final String caller;
     final Deque<Waiter> queued = new ArrayDeque<>();
     final Deque<Waiter> suspended = new ArrayDeque<>();
     int running;
 
-    Lane(String caller) {
+    CallerQueue(String caller) {
       this.caller = caller;
     }
 
@@ -75,72 +75,73 @@ public final class FairScheduler {
   }
 
   /**
-   * Runs a task when it is the caller's turn.
+   * Runs a task when the caller is granted a slot.
    *
-   * @param task receives the action that yields its slot and blocks until its next turn
+   * @param task receives the action that yields its slot and blocks until it is granted another
    */
   public <T> CompletableFuture<T> submit(String caller, Function<Runnable, T> task) {
     var result = new CompletableFuture<T>();
     synchronized (this) {
-      Lane lane = lanes.computeIfAbsent(caller, Lane::new);
-      lane.queued.add(new Waiter(tickets++, () -> start(lane, task, result)));
+      CallerQueue queue = queues.computeIfAbsent(caller, CallerQueue::new);
+      queue.queued.add(new Waiter(tickets++, () -> start(queue, task, result)));
       dispatch();
     }
     return result;
   }
 
-  private <T> void start(Lane lane, Function<Runnable, T> task, CompletableFuture<T> result) {
+  private <T> void start(
+      CallerQueue queue, Function<Runnable, T> task, CompletableFuture<T> result) {
     try {
-      threads.execute(() -> run(lane, task, result));
-    } catch (RuntimeException | OutOfMemoryError e) { // shutdown, or no thread to spare
-      retire(lane);
+      threads.execute(() -> run(queue, task, result));
+    } catch (RuntimeException | OutOfMemoryError e) { // shut down, or out of threads
+      retire(queue);
       result.completeExceptionally(
           e instanceof RejectedExecutionException ? Committer.shuttingDown() : e);
     }
   }
 
-  private <T> void run(Lane lane, Function<Runnable, T> task, CompletableFuture<T> result) {
+  private <T> void run(CallerQueue queue, Function<Runnable, T> task, CompletableFuture<T> result) {
     T value;
     try {
-      value = task.apply(() -> suspend(lane));
+      value = task.apply(() -> suspend(queue));
     } catch (Throwable e) { // the put must release what it holds, whatever the failure
-      finish(lane);
+      finish(queue);
       result.completeExceptionally(e);
       return;
     }
-    finish(lane);
+    finish(queue);
     result.complete(value);
   }
 
-  private void suspend(Lane lane) {
+  private void suspend(CallerQueue queue) {
     var resumed = new Semaphore(0);
     synchronized (this) {
-      lane.running--;
+      queue.running--;
       running--;
-      lane.suspended.add(new Waiter(tickets++, resumed::release));
-      moveToBack(lane);
+      queue.suspended.add(new Waiter(tickets++, resumed::release));
+      moveToBack(queue);
       dispatch();
     }
     resumed.acquireUninterruptibly();
   }
 
-  private synchronized void finish(Lane lane) {
-    retire(lane);
+  private synchronized void finish(CallerQueue queue) {
+    retire(queue);
     dispatch();
   }
 
-  private void retire(Lane lane) {
-    lane.running--;
+  private void retire(CallerQueue queue) {
+    queue.running--;
     running--;
     started--;
-    if (lane.started() == 0 && lane.queued.isEmpty()) {
-      lanes.remove(lane.caller);
+    if (queue.started() == 0 && queue.queued.isEmpty()) {
+      queues.remove(queue.caller);
     }
   }
 
-  private void moveToBack(Lane lane) {
-    lanes.remove(lane.caller);
-    lanes.put(lane.caller, lane);
+  private void moveToBack(CallerQueue queue) {
+    queues.remove(queue.caller);
+    queues.put(queue.caller, queue);
   }
 
   private void dispatch() {
@@ -151,38 +152,41 @@ public final class FairScheduler {
 
   /** Assigns a slot to the next task that may have one. */
   private @Nullable Waiter next() {
-    if (running >= 2 * slots || lanes.isEmpty()) {
+    if (running >= 2 * slots || queues.isEmpty()) {
       return null;
     }
-    int share = Math.max(1, slots / lanes.size());
-    for (Lane lane : lanes.values()) {
-      Waiter next = lane.running < share ? next(lane, share) : null;
+    int share = Math.max(1, slots / queues.size());
+    for (CallerQueue queue : queues.values()) {
+      Waiter next = queue.running < share ? next(queue, share) : null;
       if (next != null) {
-        lane.running++;
+        queue.running++;
         running++;
-        moveToBack(lane);
+        moveToBack(queue);
         return next;
       }
     }
     return null;
   }
 
-  private @Nullable Waiter next(Lane lane, int share) {
-    Waiter fresh = lane.queued.peek();
-    Waiter resumed = lane.suspended.peek();
+  private @Nullable Waiter next(CallerQueue queue, int share) {
+    Waiter fresh = queue.queued.peek();
+    Waiter resumed = queue.suspended.peek();
     if (fresh == null
-        || !mayStart(lane, share)
+        || !mayStart(queue, share)
         || (resumed != null && resumed.ticket < fresh.ticket)) {
-      return lane.suspended.poll();
+      return queue.suspended.poll();
     }
     started++;
-    return lane.queued.poll();
+    return queue.queued.poll();
   }
 
-  /** Bounds threads and readers; the last quarter is reserved for callers that have none. */
-  private boolean mayStart(Lane lane, int share) {
-    return lane.started() == 0
+  /**
+   * Whether a new task may start. This bounds threads and readers; the last quarter is reserved for
+   * callers without a started task.
+   */
+  private boolean mayStart(CallerQueue queue, int share) {
+    return queue.started() == 0
         ? started < 4 * slots
-        : started < 3 * slots && lane.started() < Math.max(STARTED_MIN, share);
+        : started < 3 * slots && queue.started() < Math.max(STARTED_MIN, share);
   }
 }

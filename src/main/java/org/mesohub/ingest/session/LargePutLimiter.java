@@ -15,120 +15,124 @@ import org.mesohub.api.PutOptions;
  * the configured number of slots, and a quarter more remain for other callers. Thread-safe.
  */
 public final class LargePutLimiter {
-  private final int placesMax;
-  private final Shares places;
+  private final int slotsMax;
+  private final Shares slots;
 
-  /** As many more may wait for an earlier try of theirs, each with a message that is not read. */
-  private final Shares repeats;
+  /** Limits the retries that wait for an earlier attempt, since each holds an unread message. */
+  private final Shares waitingRetries;
 
-  /** By token the last put with a place whose input is all there; completes when it has left. */
+  /** By token, the release of the slot of the latest put whose input is fully received. */
   private final Map<PutOptions.Token, CompletableFuture<Void>> committing =
       new ConcurrentHashMap<>();
 
-  private final RetryReservations line = new RetryReservations(System::nanoTime);
+  private final RetryReservations reservations = new RetryReservations(System::nanoTime);
 
-  public LargePutLimiter(int placesMax) {
-    this.placesMax = placesMax;
-    this.places = Shares.allowingOne(placesMax);
-    this.repeats = Shares.allowingOne(placesMax);
+  public LargePutLimiter(int slotsMax) {
+    this.slotsMax = slotsMax;
+    this.slots = Shares.allowingOne(slotsMax);
+    this.waitingRetries = Shares.allowingOne(slotsMax);
   }
 
-  /** The large puts in progress, and the retries that wait for them. */
-  public long taken() {
-    return places.taken() + repeats.taken();
+  /** Counts the large puts in progress, and the retries that wait for them. */
+  public long inUse() {
+    return slots.taken() + waitingRetries.taken();
   }
 
   public boolean isEmpty() {
-    return places.taken() == 0;
+    return slots.taken() == 0;
   }
 
-  /** For one put, which has none yet. */
-  public Place place(String caller, PutOptions.@Nullable Token token) {
-    return new Place(caller, token);
+  /** Returns a put's handle to a slot, not yet acquired. */
+  public Slot newSlot(String caller, PutOptions.@Nullable Token token) {
+    return new Slot(caller, token);
   }
 
   /**
-   * A put without a token cannot be recognized when it is retried, and takes any free slot. The
-   * reservations of a caller that holds more slots do not count, or its retries would take them
-   * all.
+   * Tries to acquire a slot. A put without a token cannot be recognized when it is retried, and
+   * takes any free slot. The reservations of a caller that holds more slots do not count, or its
+   * retries would take them all.
    */
-  private synchronized boolean acquire(String caller, PutOptions.@Nullable Token token) {
-    long held = places.heldBy(caller);
+  private synchronized boolean tryAcquire(String caller, PutOptions.@Nullable Token token) {
+    long held = slots.heldBy(caller);
     return (token == null
-            || line.admits(
+            || reservations.admits(
                 token,
                 caller,
-                places.availableTo(caller),
-                other -> other.equals(caller) || places.heldBy(other) <= held))
-        && places.tryTake(caller, 1);
+                slots.availableTo(caller),
+                other -> other.equals(caller) || slots.heldBy(other) <= held))
+        && slots.tryTake(caller, 1);
   }
 
-  /** What one put has of the places. One thread at a time. */
-  public final class Place {
+  /** One put's claim to a slot. Not thread-safe. */
+  public final class Slot {
     private final String caller;
     private final PutOptions.@Nullable Token token;
-    private final CompletableFuture<Void> left = new CompletableFuture<>();
-    private boolean taken;
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+    private boolean acquired;
 
-    private Place(String caller, PutOptions.@Nullable Token token) {
+    private Slot(String caller, PutOptions.@Nullable Token token) {
       this.caller = caller;
       this.token = token;
     }
 
-    boolean isTaken() {
-      return taken;
+    boolean isHeld() {
+      return acquired;
     }
 
     /**
-     * Takes a place, unless it has one.
+     * Acquires a slot, unless this put holds one.
      *
-     * @throws ApiException OVERLOADED when there is none
+     * @throws ApiException OVERLOADED if none is available
      */
-    public void take() {
-      if (left.isDone()) {
+    public void acquire() {
+      if (released.isDone()) {
         throw StreamingPutSession.ended();
       }
-      if (!taken && !acquire(caller, token)) {
+      if (!acquired && !tryAcquire(caller, token)) {
         throw new ApiException(
             ApiException.Reason.OVERLOADED,
             ("%d large puts are in progress or queued, %d of them from this client"
                     + " (limits.putsMax is %d); nothing was stored, try again when one has finished")
-                .formatted(places.taken(), places.heldBy(caller), placesMax));
+                .formatted(slots.taken(), slots.heldBy(caller), slotsMax));
       }
-      taken = true;
+      acquired = true;
     }
 
     /**
-     * Completes when a place is worth taking: once an earlier try of the put is over, or this one.
-     * Clients repeat what takes long, and give up most repetitions: read at once, these would fill
-     * places and heap just when both are short.
+     * Completes when an earlier attempt with the same token, or this one, has ended; immediately if
+     * too many retries wait. Clients retry slow puts and abandon most retries, which would
+     * otherwise use slots and heap just when both are scarce.
      */
-    Future<Void> turn(Context context) {
-      CompletableFuture<Void> earlier = token == null || taken ? null : committing.get(token);
-      if (earlier == null || !repeats.tryTake(caller, 1)) {
+    Future<Void> awaitEarlierAttempt(Context context) {
+      CompletableFuture<Void> earlier = token == null || acquired ? null : committing.get(token);
+      if (earlier == null || !waitingRetries.tryTake(caller, 1)) {
         return Future.succeededFuture();
       }
       return Future.fromCompletionStage(
-          CompletableFuture.anyOf(earlier, left).thenRun(() -> repeats.give(caller, 1)), context);
+          CompletableFuture.anyOf(earlier, released).thenRun(() -> waitingRetries.give(caller, 1)),
+          context);
     }
 
-    /** Has repetitions wait from now on: until then the put may hang on a dead connection. */
+    /**
+     * Marks the input as complete, so that retries wait for this put. Before that, it may be
+     * stalled on a dead connection.
+     */
     void received() {
-      if (taken && token != null) {
-        committing.put(token, left);
+      if (acquired && token != null) {
+        committing.put(token, released);
       }
     }
 
-    /** For good; idempotent. */
-    public void leave() {
-      if (taken) {
-        taken = false;
-        places.give(caller, 1);
+    /** Releases the slot permanently; idempotent. */
+    public void release() {
+      if (acquired) {
+        acquired = false;
+        slots.give(caller, 1);
         if (token != null) {
-          committing.remove(token, left);
+          committing.remove(token, released);
         }
       }
-      left.complete(null);
+      released.complete(null);
     }
   }
 }

@@ -33,43 +33,43 @@ import org.mesohub.store.StoreException;
  * puts' idempotency keys: the log has space for that when the store has none. Thread-safe.
  */
 public final class OverflowPut {
-  /** Longest wait for the store to keep rejects, milliseconds. */
+  /** Longest wait for rejects to be stored. */
   private static final long REJECTS_TIMEOUT_MS = 30_000;
 
-  /** Puts that other clusters take at once; more of them wait. */
-  private static final int PASSING_MAX = 16;
+  /** Most overflow puts in flight; further ones are queued. */
+  private static final int IN_FLIGHT_MAX = 16;
 
-  /** A long put may take so long until another cluster has it; Vert.x warns after that. */
-  private static final long PASSING_WARN_MINUTES = 30;
+  /** Duration of an overflow put after which Vert.x warns of a blocked worker. */
+  private static final long BLOCKED_WARNING_MINUTES = 30;
 
   private final WorkerExecutor workers;
   private final int pendingMax;
   private final AtomicInteger pending = new AtomicInteger();
   private final CatalogueLog catalogue;
   private final RejectStore rejects;
-  private volatile Overflow others = Overflow.NONE;
+  private volatile Overflow targets = Overflow.NONE;
 
   public OverflowPut(Vertx vertx, CatalogueLog catalogue, RejectStore rejects, int pendingMax) {
     this.workers =
         WorkerPools.closedWith(
             vertx,
             vertx.createSharedWorkerExecutor(
-                "mesohub-overflow", PASSING_MAX, PASSING_WARN_MINUTES, TimeUnit.MINUTES));
+                "mesohub-overflow", IN_FLIGHT_MAX, BLOCKED_WARNING_MINUTES, TimeUnit.MINUTES));
     this.pendingMax = pendingMax;
     this.catalogue = catalogue;
     this.rejects = rejects;
   }
 
-  public void to(Overflow clusters) {
-    others = clusters;
+  public void setTargets(Overflow clusters) {
+    targets = clusters;
   }
 
-  /** Whether a put may go elsewhere if there is no room here. */
-  public boolean mayTake(PutOptions options) {
-    return !options.dryRun() && !options.passedOn() && others.isOpen();
+  /** Whether a put may be redirected to another cluster if this one is full. */
+  public boolean canRedirect(PutOptions options) {
+    return !options.dryRun() && !options.passedOn() && targets.isOpen();
   }
 
-  /** Whether a put failed for lack of room, and for nothing else. */
+  /** Whether a put failed because storage is full. */
   static boolean isShortage(@Nullable Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof StoreException store) {
@@ -80,11 +80,11 @@ public final class OverflowPut {
   }
 
   /**
-   * Has another cluster store a put.
+   * Sends a put to another cluster.
    *
-   * @param shortage why it is not stored here
+   * @param shortage the failure of the local attempt
    */
-  Future<PutOutcome> pass(PutInfo info, PutRows rows, Throwable shortage) {
+  Future<PutOutcome> redirect(PutInfo info, PutRows rows, Throwable shortage) {
     if (pending.incrementAndGet() > pendingMax) {
       pending.decrementAndGet();
       return Future.failedFuture(
@@ -99,10 +99,10 @@ public final class OverflowPut {
   }
 
   private PutOutcome send(PutInfo info, PutRows rows, Throwable shortage) {
-    PutOutcome there;
+    PutOutcome remote;
     try {
-      there =
-          others.put(
+      remote =
+          targets.put(
               new Overflow.Surplus(
                   info.options(),
                   new TreeSet<>(rows.networks()),
@@ -113,15 +113,16 @@ public final class OverflowPut {
           ? new ApiException(e.reason(), shortage.getMessage() + "; " + e.getMessage(), shortage)
           : e;
     }
-    keepRejects(info);
-    var tally = new PutTally(there.stored(), there.unchanged(), there.corrected(), there.future());
-    PutOutcome done = PutOutcomes.taken(info, tally, there);
+    storeRejects(info);
+    var tally =
+        new PutTally(remote.stored(), remote.unchanged(), remote.corrected(), remote.future());
+    PutOutcome done = PutOutcomes.overflowed(info, tally, remote);
     PutOptions.Token token = info.options().token();
-    return token == null ? done : remembered(info, token, tally, done);
+    return token == null ? done : recordOutcome(info, token, tally, done);
   }
 
-  /** They are few, and whoever puts is told the first of them anyway. */
-  private void keepRejects(PutInfo info) {
+  /** Stores the rejects unless the store is full; the response includes the first ones anyway. */
+  private void storeRejects(PutInfo info) {
     if (!info.firstRejects().isEmpty()) {
       try {
         Blocking.await(rejects.add(info.firstRejects()), REJECTS_TIMEOUT_MS, "the store");
@@ -134,11 +135,11 @@ public final class OverflowPut {
   }
 
   /**
-   * A repetition finds the answer here, whether there is room again or not. If that cannot be
-   * noted, it finds it at the cluster that has the rows. Was the put repeated meanwhile, and that
-   * one answered first, then its answer counts.
+   * Records the outcome under the put's token, so that a retry replays it even if this cluster has
+   * capacity again. If recording fails, a retry finds it at the cluster that stored the rows. If a
+   * concurrent retry was recorded first, returns that outcome.
    */
-  private PutOutcome remembered(
+  private PutOutcome recordOutcome(
       PutInfo info, PutOptions.Token token, PutTally tally, PutOutcome done) {
     var put = PutOutcomes.put(info, tally).toBuilder();
     put.getOutcomeBuilder().setTakenBy(done.takenBy());
@@ -147,27 +148,27 @@ public final class OverflowPut {
       applied =
           catalogue.propose(Entry.newBuilder().setCommitRows(CommitRows.newBuilder().addPuts(put)));
     } catch (LogException e) {
-      throw notNoted(done, e);
+      throw notRecorded(done, e);
     }
     if (applied.hasDone()) {
       return done;
     }
-    TokenWindow.Verdict known =
+    TokenWindow.Verdict verdict =
         catalogue
             .state()
             .tokens()
             .check(token.client(), token.sequence(), Objects.requireNonNull(info.content()));
-    if (known instanceof TokenWindow.Verdict.Replay replay) {
+    if (verdict instanceof TokenWindow.Verdict.Replay replay) {
       return PutOutcomes.replayed(replay.record());
     }
-    throw notNoted(done, PutOutcomes.refusal(known, token));
+    throw notRecorded(done, PutOutcomes.refusal(verdict, token));
   }
 
-  private static ApiException notNoted(PutOutcome done, @Nullable Throwable why) {
+  private static ApiException notRecorded(PutOutcome done, @Nullable Throwable cause) {
     return new ApiException(
         ApiException.Reason.INDETERMINATE,
         done.takenBy()
             + " stored the rows, but this cluster could not record that: repeat with the same token",
-        why);
+        cause);
   }
 }

@@ -13,23 +13,27 @@ import org.mesohub.format.RowSink;
 
 /**
  * The sink that a put gives to its reader. At every call it may end the reader's time slice, or
- * abort the put: if its client has gone, or if the work since the last rows is out of proportion to
- * the input. Work is unpacked bytes and thread CPU time, so a busy node refuses nothing more than
- * an idle one. Rejected rows are not progress. One thread at a time, except for cancellation.
+ * abort the put: if its client has disconnected, or if the work since the last rows is out of
+ * proportion to the input. Work is decompressed bytes and thread CPU time, so a busy node refuses
+ * nothing more than an idle one. Rejected rows are not progress. One thread at a time, except for
+ * cancellation.
  */
 final class ParseGuard extends MeteredSink {
   static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** Unpacked bytes allowed between rows. Readers report rows by the batch, of up to 65,000. */
-  static final long BARREN_BYTES = 256L << 20;
+  /** Decompressed bytes allowed between rows. Readers report rows by the batch, of up to 65,000. */
+  static final long NO_PROGRESS_BYTES = 256L << 20;
 
-  /** Added for each byte received: a workbook's shared strings, say, precede all its rows. */
-  static final int BARREN_BYTES_PER_BYTE = 100;
+  /**
+   * Extra allowance per byte received: for example, a workbook's shared strings precede all its
+   * rows.
+   */
+  static final int NO_PROGRESS_BYTES_PER_BYTE = 100;
 
   /** CPU time allowed between rows. */
-  static final long BARREN_NANOS = TimeUnit.SECONDS.toNanos(10);
+  static final long NO_PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  static final int BARREN_NANOS_PER_BYTE = 20_000;
+  static final int NO_PROGRESS_NANOS_PER_BYTE = 20_000;
 
   /** CPU time left to a complete input without a client, which need not await its response. */
   static final long ABANDONED_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -37,13 +41,13 @@ final class ParseGuard extends MeteredSink {
   /** Replaces {@link #ABANDONED_NANOS} for a small input; it covers class loading in a cold JVM. */
   static final long ABANDONED_SMALL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** Most bytes of a small input, received and unpacked together. */
+  /** Most bytes of a small input, received and decompressed together. */
   static final long SMALL_BYTES = 4 << 20;
 
-  /** Reading the CPU clock is a system call, made once for this many unpacked bytes. */
+  /** Reading the CPU clock is a system call, made once for this many decompressed bytes. */
   private static final int CLOCK_BYTES = 32 << 10;
 
-  /** What a call counts towards {@link #CLOCK_BYTES} at least. */
+  /** The minimum that each checkpoint counts towards {@link #CLOCK_BYTES}. */
   private static final int CALL_BYTES = 512;
 
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -55,9 +59,9 @@ final class ParseGuard extends MeteredSink {
 
   private @Nullable ApiException failure;
   private long received;
-  private long unpacked;
-  private long barrenBytes;
-  private long barrenNanos;
+  private long decompressed;
+  private long bytesSinceRows;
+  private long nanosSinceRows;
   private long sliceNanos;
   private long abandonedNanos;
   private long unclockedBytes;
@@ -88,7 +92,7 @@ final class ParseGuard extends MeteredSink {
     return !cancelled && !abandoned;
   }
 
-  /** Counts input as it was sent. */
+  /** Counts input bytes before decompression. */
   void received(int bytes) {
     received += bytes;
   }
@@ -125,28 +129,28 @@ final class ParseGuard extends MeteredSink {
   }
 
   @Override
-  public void checkpoint(long unpackedBytes) {
-    unpacked += unpackedBytes;
-    barrenBytes += unpackedBytes;
-    if (barrenBytes > BARREN_BYTES + BARREN_BYTES_PER_BYTE * received) {
-      abort("expanded to %,d MiB".formatted(barrenBytes >> 20));
+  public void checkpoint(long decompressedBytes) {
+    decompressed += decompressedBytes;
+    bytesSinceRows += decompressedBytes;
+    if (bytesSinceRows > NO_PROGRESS_BYTES + NO_PROGRESS_BYTES_PER_BYTE * received) {
+      abort("expanded to %,d MiB".formatted(bytesSinceRows >> 20));
     }
-    unclockedBytes += Math.max(CALL_BYTES, unpackedBytes);
+    unclockedBytes += Math.max(CALL_BYTES, decompressedBytes);
     if (unclockedBytes >= CLOCK_BYTES) {
-      clock(false);
+      chargeCpu(false);
     }
     requireAlive();
   }
 
   @Override
   protected void progress() {
-    barrenBytes = 0;
-    clock(true);
+    bytesSinceRows = 0;
+    chargeCpu(true);
     requireAlive();
   }
 
   /** Charges the CPU time since the last call, and yields at the end of a slice. */
-  private void clock(boolean progressed) {
+  private void chargeCpu(boolean progressed) {
     unclockedBytes = 0;
     Runnable endSlice = yielding;
     if (endSlice == null) {
@@ -155,13 +159,13 @@ final class ParseGuard extends MeteredSink {
     long spent = cpuNanos.getAsLong() - clockNanos;
     clockNanos += spent;
     sliceNanos += spent;
-    barrenNanos = progressed ? 0 : barrenNanos + spent;
+    nanosSinceRows = progressed ? 0 : nanosSinceRows + spent;
     abandonedNanos += abandoned ? spent : 0;
-    long grace = received + unpacked <= SMALL_BYTES ? ABANDONED_SMALL_NANOS : ABANDONED_NANOS;
+    long grace = received + decompressed <= SMALL_BYTES ? ABANDONED_SMALL_NANOS : ABANDONED_NANOS;
     if (abandonedNanos > grace) {
       cancel();
-    } else if (barrenNanos > BARREN_NANOS + BARREN_NANOS_PER_BYTE * received) {
-      abort("took %d s of CPU time".formatted(TimeUnit.NANOSECONDS.toSeconds(barrenNanos)));
+    } else if (nanosSinceRows > NO_PROGRESS_NANOS + NO_PROGRESS_NANOS_PER_BYTE * received) {
+      abort("took %d s of CPU time".formatted(TimeUnit.NANOSECONDS.toSeconds(nanosSinceRows)));
     } else if (sliceNanos >= SLICE_NANOS) {
       sliceNanos = 0;
       endSlice.run();

@@ -24,10 +24,10 @@ public final class PutIds {
       id[i] = ALPHABET[(int) (millis & 31)];
       millis >>>= 5;
     }
-    var drawn = new byte[16];
-    random.nextBytes(drawn);
+    var randomBytes = new byte[16];
+    random.nextBytes(randomBytes);
     for (int i = 10; i < 26; i++) {
-      id[i] = ALPHABET[drawn[i - 10] & 31];
+      id[i] = ALPHABET[randomBytes[i - 10] & 31];
     }
     return new String(id);
   }

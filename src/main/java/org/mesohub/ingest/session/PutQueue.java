@@ -27,51 +27,61 @@ import org.mesohub.retrieval.IdleThreads;
  * those threads fairly.
  */
 public final class PutQueue implements AutoCloseable {
-  /** Times a put is drafted here; after that the committer does it, and nothing comes between. */
-  private static final int DRAFTS_MAX = 3;
+  /**
+   * Most optimistic attempts; after them the committer prepares the put, which excludes conflicts.
+   */
+  private static final int ATTEMPTS_MAX = 3;
 
-  /** The same where another draft reads little, and costs less than holding up all other puts. */
-  private static final int CHEAP_DRAFTS_MAX = 10;
+  /**
+   * Most optimistic attempts if the read set is retained, so that a retry costs less than blocking
+   * all other puts.
+   */
+  private static final int CHEAP_ATTEMPTS_MAX = 10;
 
   private static final int CORES = Runtime.getRuntime().availableProcessors();
 
   /**
-   * For puts in memory: few at a time, as each reads what is stored of its days; two at least, as
-   * each waits for replicas.
+   * Concurrent preparations of in-memory puts: few, since each reads the stored rows of its days,
+   * but at least two, since each waits for replicas.
    */
-  private static final int DRAFT_SLOTS = Math.max(2, CORES / 2);
+  private static final int IN_MEMORY_SLOTS = Math.max(2, CORES / 2);
 
-  /** Threads that drafts of puts on disk may occupy; a lone caller gets half of them. */
-  public static final int LONG_DRAFT_THREADS = 4 * CORES;
+  /** Most threads that prepare spilled puts; a lone caller gets half of them. */
+  public static final int SPILLED_THREADS = 4 * CORES;
 
   private final Committer committer;
-  private final BiFunction<PutInfo, PutRows, @Nullable PreparedCommit> drafter;
+  private final BiFunction<PutInfo, PutRows, @Nullable PreparedCommit> preparer;
 
-  private final ExecutorService draftThreads = IdleThreads.pool(2 * DRAFT_SLOTS, "mesohub-draft");
-  private final FairScheduler drafts = new FairScheduler(DRAFT_SLOTS, draftThreads);
+  private final ExecutorService inMemoryThreads =
+      IdleThreads.pool(2 * IN_MEMORY_SLOTS, "mesohub-draft");
+  private final FairScheduler inMemoryPreparers =
+      new FairScheduler(IN_MEMORY_SLOTS, inMemoryThreads);
 
   private final int waitingMax;
   private final AtomicInteger waiting = new AtomicInteger();
 
-  /** By token the put that came last of those that are not answered yet. */
-  private final Map<PutOptions.Token, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
-
-  /** For puts on disk, which may take minutes and hold up no others. */
-  private final FairScheduler longDrafts;
+  /** By token, the outcome of the latest unfinished put. */
+  private final Map<PutOptions.Token, CompletableFuture<?>> inFlight = new ConcurrentHashMap<>();
 
   /**
-   * @param drafter makes a draft of rows; gives null when the committer is to see to them
-   * @param longDrafts threads for puts on disk
-   * @param waitingMax puts that may be drafted and wait for it at once
+   * Schedules spilled puts separately, since they may take minutes and must not delay other puts.
+   */
+  private final FairScheduler spilledPreparers;
+
+  /**
+   * @param preparer prepares a commit, or returns null to leave the put to the committer
+   * @param spilledPreparers threads that prepare spilled puts
+   * @param waitingMax most puts, other than small ones, that are queued, being prepared or awaiting
+   *     their commit
    */
   public PutQueue(
       Committer committer,
-      BiFunction<PutInfo, PutRows, @Nullable PreparedCommit> drafter,
-      Executor longDrafts,
+      BiFunction<PutInfo, PutRows, @Nullable PreparedCommit> preparer,
+      Executor spilledPreparers,
       int waitingMax) {
     this.committer = committer;
-    this.drafter = drafter;
-    this.longDrafts = new FairScheduler(LONG_DRAFT_THREADS / 2, longDrafts);
+    this.preparer = preparer;
+    this.spilledPreparers = new FairScheduler(SPILLED_THREADS / 2, spilledPreparers);
     this.waitingMax = waitingMax;
   }
 
@@ -89,67 +99,74 @@ public final class PutQueue implements AutoCloseable {
       rows.close();
       return CompletableFuture.failedFuture(Committer.tooMany());
     }
-    inTurn(info, rows, done);
+    prepareAfterDuplicates(info, rows, done);
     return done.whenComplete((outcome, failure) -> waiting.decrementAndGet());
   }
 
-  /** Drafts files of one caller together, in that caller's turn. */
-  public <T> CompletableFuture<T> draft(List<PutJob> files, Supplier<T> draft) {
-    return drafts.submit(
-        FairScheduler.callerOf(files.get(0).info().options()), yielding -> draft.get());
+  /** Runs the preparation of one caller's group of files in that caller's fair share. */
+  public <T> CompletableFuture<T> prepare(List<PutJob> files, Supplier<T> task) {
+    return inMemoryPreparers.submit(
+        FairScheduler.callerOf(files.get(0).info().options()), yielding -> task.get());
   }
 
-  /** Number of puts that are drafted or wait for it or for their commit after it. */
+  /**
+   * Returns the number of puts, other than small ones, that are queued, being prepared or awaiting
+   * their commit.
+   */
   public int waiting() {
     return waiting.get();
   }
 
   /**
-   * Drafts a put once those with its token are over. Clients repeat what takes long: if each try
-   * was drafted, it would take longer with each.
+   * Prepares a put after earlier puts with its token have ended. Clients retry slow puts, and
+   * preparing each retry would slow them further.
    */
-  private void inTurn(PutInfo info, PutRows rows, CompletableFuture<PutOutcome> done) {
+  private void prepareAfterDuplicates(
+      PutInfo info, PutRows rows, CompletableFuture<PutOutcome> done) {
     PutOptions.Token token = info.options().token();
-    CompletableFuture<?> before = null;
+    CompletableFuture<?> earlier = null;
     if (token != null) {
-      before = underWay.put(token, done);
-      done.whenComplete((outcome, failure) -> underWay.remove(token, done));
+      earlier = inFlight.put(token, done);
+      done.whenComplete((outcome, failure) -> inFlight.remove(token, done));
     }
-    if (before == null) {
-      draft(info, rows, 0, done);
+    if (earlier == null) {
+      prepare(info, rows, 0, done);
       return;
     }
-    // On another thread: thousands that are turned away one by the other would fill a stack.
-    before.whenCompleteAsync(
+    // Asynchronous, because a chain of thousands of rejections would overflow the stack.
+    earlier.whenCompleteAsync(
         (outcome, failure) -> {
           if (!replay(info, rows, done)) {
-            draft(info, rows, 0, done);
+            prepare(info, rows, 0, done);
           }
         });
   }
 
   /**
-   * Answers a put that is committed already, and tells so. Not in the committer's turn: clients
-   * repeat when that is long, and each would part the small puts before it from those behind.
+   * Replays the outcome of a put that is already committed; returns whether it did. This bypasses
+   * the commit queue: clients retry when it is long, and each retry in it would split a group of
+   * small puts.
    */
   private boolean replay(PutInfo info, PutRows rows, CompletableFuture<PutOutcome> done) {
-    PutOutcome before = committer.answerOf(info);
-    // Rows on disk are left to threads that may delete files.
-    if (before == null || rows instanceof PutRows.Spilled) {
+    PutOutcome earlier = committer.answerOf(info);
+    // Closing spilled rows deletes a file, which this thread must not block for.
+    if (earlier == null || rows instanceof PutRows.Spilled) {
       return false;
     }
     rows.close();
-    done.complete(before);
+    done.complete(earlier);
     return true;
   }
 
-  private void draft(PutInfo info, PutRows rows, int drafted, CompletableFuture<PutOutcome> done) {
-    (rows instanceof PutRows.Spilled ? longDrafts : drafts)
+  private void prepare(
+      PutInfo info, PutRows rows, int attempts, CompletableFuture<PutOutcome> done) {
+    (rows instanceof PutRows.Spilled ? spilledPreparers : inMemoryPreparers)
         .submit(
             FairScheduler.callerOf(info.options()),
             yielding -> {
-              PreparedCommit draft = drafted >= draftsMax(rows) ? null : drafter.apply(info, rows);
-              commit(info, rows, draft, drafted, done);
+              PreparedCommit prepared =
+                  attempts >= attemptsMax(rows) ? null : preparer.apply(info, rows);
+              commit(info, rows, prepared, attempts, done);
               return done;
             })
         .whenComplete(
@@ -161,23 +178,23 @@ public final class PutQueue implements AutoCloseable {
             });
   }
 
-  private static int draftsMax(PutRows rows) {
+  private static int attemptsMax(PutRows rows) {
     return rows instanceof PutRows.Sorted sorted && sorted.found().isKnown()
-        ? CHEAP_DRAFTS_MAX
-        : DRAFTS_MAX;
+        ? CHEAP_ATTEMPTS_MAX
+        : ATTEMPTS_MAX;
   }
 
   private void commit(
       PutInfo info,
       PutRows rows,
-      @Nullable PreparedCommit draft,
-      int drafted,
+      @Nullable PreparedCommit prepared,
+      int attempts,
       CompletableFuture<PutOutcome> done) {
-    CompletableFuture<PutOutcome> committed = committer.put(info, rows.lend(), draft);
+    CompletableFuture<PutOutcome> committed = committer.put(info, rows.borrow(), prepared);
     committed.whenComplete(
         (outcome, failure) -> {
           if (failure instanceof WriteConflictException) {
-            draft(info, rows, drafted + 1, done);
+            prepare(info, rows, attempts + 1, done);
             return;
           }
           rows.close();
@@ -189,9 +206,9 @@ public final class PutQueue implements AutoCloseable {
         });
   }
 
-  /** Lets drafts end that were begun; the committer turns them away once it is closed. */
+  /** Lets running preparations finish; a closed committer rejects their results. */
   @Override
   public void close() {
-    draftThreads.shutdown();
+    inMemoryThreads.shutdown();
   }
 }

@@ -32,7 +32,10 @@ public final class PutSeries {
     /** Whether a put needs nothing that only the ordinary path does. */
     boolean mayShare(PutInfo info, PutRows rows);
 
-    /** Completes the jobs and gives true, or stores nothing. Only the log's failure is in doubt. */
+    /**
+     * Commits the jobs, completes them and returns true, or else stores nothing. Only a failure of
+     * the log leaves the outcome unknown.
+     */
     CompletableFuture<Boolean> commitTogether(List<PutJob> jobs);
 
     /** Whether all puts together hold so many rows that none should wait for more. */
@@ -46,22 +49,22 @@ public final class PutSeries {
   private final int readersMax;
   private final long groupWeightMax;
 
-  /** In order of opening, until they are committed or have failed. */
-  private final List<Turn> turns = new ArrayList<>();
+  /** The puts that are neither committed nor failed, in order of opening. */
+  private final List<Ticket> tickets = new ArrayList<>();
 
-  /** The first {@link #grouped} turns, while they wait for more. */
+  /** The open group of the first {@link #grouped} puts; null if there is none. */
   private @Nullable FileGroup group;
 
   private int grouped;
   private long groups;
 
-  /** Leading turns that are being committed. */
+  /** Number of leading puts that are being committed. */
   private int committing;
 
-  /** Admitted turns that are being parsed, or lie spilled. */
+  /** Number of admitted puts that are being parsed or have spilled. */
   private int readers;
 
-  /** Of the turns that are parsed and not being committed. */
+  /** Rows of the puts that are parsed but not yet being committed. */
   private long waitingRows;
 
   private int groupPutsMax = GROUP_PUTS_MAX;
@@ -69,7 +72,7 @@ public final class PutSeries {
   private boolean stopped;
 
   /**
-   * @param readersMax files that are parsed or lie spilled at once
+   * @param readersMax most files that are being parsed or have spilled at once
    * @param groupWeightMax rows of a group, as {@link IngestLimits#weight}; as many more may wait
    */
   public PutSeries(Target target, int readersMax, long groupWeightMax) {
@@ -78,29 +81,29 @@ public final class PutSeries {
     this.groupWeightMax = groupWeightMax;
   }
 
-  /** Appends a put, which must {@link Turn#leave} in the end. */
-  public synchronized Turn join() {
-    var turn = new Turn();
+  /** Appends a put, which must eventually call {@link Ticket#leave}. */
+  public synchronized Ticket join() {
+    var ticket = new Ticket();
     if (stopped) {
-      turn.stop();
+      ticket.stop();
     } else {
-      turns.add(turn);
+      tickets.add(ticket);
       advance();
     }
-    return turn;
+    return ticket;
   }
 
-  /** The position of one put. */
-  public final class Turn {
+  /** The position of one put in the series. */
+  public final class Ticket {
     private final CompletableFuture<Void> admitted = new CompletableFuture<>();
     private final CompletableFuture<Optional<PutOutcome>> result = new CompletableFuture<>();
     private @Nullable PutJob job;
     private @Nullable PutFootprint footprint;
 
-    /** Parsed rows and kept rejects. */
+    /** Number of parsed rows and retained rejects. */
     private long rows;
 
-    /** Completes when there is room to parse the put. */
+    /** Completes when the put may be parsed. */
     CompletableFuture<Void> admitted() {
       return admitted;
     }
@@ -127,7 +130,7 @@ public final class PutSeries {
     /** Ends the put; unless it has succeeded, all later ones fail. Idempotent. */
     void leave(boolean succeeded) {
       synchronized (PutSeries.this) {
-        int index = turns.indexOf(this);
+        int index = tickets.indexOf(this);
         if (index < 0) {
           return;
         }
@@ -135,7 +138,7 @@ public final class PutSeries {
           committing = 0;
         }
         if (succeeded) {
-          turns.remove(index);
+          tickets.remove(index);
           readers -= job != null && job.rows() instanceof PutRows.Spilled ? 1 : 0;
         } else {
           stopFrom(index);
@@ -147,7 +150,7 @@ public final class PutSeries {
     /** Fails this put and the later ones, except those that are being committed. */
     void abandon() {
       synchronized (PutSeries.this) {
-        int index = turns.indexOf(this);
+        int index = tickets.indexOf(this);
         if (index >= 0) {
           stopFrom(Math.max(index, committing));
           advance();
@@ -171,32 +174,32 @@ public final class PutSeries {
       group = null;
       grouped = 0;
     }
-    List<Turn> rest = turns.subList(index, turns.size());
-    List<Turn> failed = List.copyOf(rest);
-    rest.clear();
-    failed.forEach(Turn::stop);
+    List<Ticket> tail = tickets.subList(index, tickets.size());
+    List<Ticket> failed = List.copyOf(tail);
+    tail.clear();
+    failed.forEach(Ticket::stop);
   }
 
   private void advance() {
-    if (committing == 0 && !turns.isEmpty()) {
+    if (committing == 0 && !tickets.isEmpty()) {
       commitIfDue();
     }
     admit();
   }
 
-  /** Admits turns in order, while those before them leave room. */
+  /** Admits puts in order while there is capacity; the first is always admitted. */
   private void admit() {
-    int next = turns.size();
-    while (next > 0 && !turns.get(next - 1).admitted.isDone()) {
+    int next = tickets.size();
+    while (next > 0 && !tickets.get(next - 1).admitted.isDone()) {
       next--;
     }
-    for (; next < turns.size() && (next == 0 || hasRoomFor(next)); next++) {
+    for (; next < tickets.size() && (next == 0 || canAdmit(next)); next++) {
       readers++;
-      turns.get(next).admitted.complete(null);
+      tickets.get(next).admitted.complete(null);
     }
   }
 
-  private boolean hasRoomFor(int index) {
+  private boolean canAdmit(int index) {
     return readers < readersMax
         && waitingRows < groupWeightMax
         && index - committing < GROUP_PUTS_MAX
@@ -204,7 +207,7 @@ public final class PutSeries {
   }
 
   private long rowsOfFirst(int count) {
-    return turns.subList(0, count).stream().mapToLong(turn -> turn.rows).sum();
+    return tickets.subList(0, count).stream().mapToLong(ticket -> ticket.rows).sum();
   }
 
   private void commitIfDue() {
@@ -212,7 +215,7 @@ public final class PutSeries {
     if (mayGrow) {
       admit();
     }
-    if (mayGrow && (grouped == 0 || (!overdue && turns.get(grouped).admitted.isDone()))) {
+    if (mayGrow && (grouped == 0 || (!overdue && tickets.get(grouped).admitted.isDone()))) {
       return;
     }
     committing = Math.max(1, grouped);
@@ -222,20 +225,20 @@ public final class PutSeries {
     overdue = false;
     if (committing == 1) {
       groupPutsMax = Math.max(2, groupPutsMax);
-      turns.get(0).result.complete(Optional.empty());
+      tickets.get(0).result.complete(Optional.empty());
       return;
     }
     List<PutJob> jobs =
-        turns.subList(0, committing).stream().map(t -> Objects.requireNonNull(t.job)).toList();
-    target.commitTogether(jobs).whenComplete((done, failure) -> settle(jobs, done, failure));
+        tickets.subList(0, committing).stream().map(t -> Objects.requireNonNull(t.job)).toList();
+    target.commitTogether(jobs).whenComplete((done, failure) -> finishGroup(jobs, done, failure));
   }
 
   /** Adds parsed puts to the group; true if the next one, which is not parsed yet, might join. */
   private boolean grow() {
-    for (; grouped < Math.min(turns.size(), groupPutsMax); grouped++) {
-      Turn turn = turns.get(grouped);
-      PutJob job = turn.job;
-      PutFootprint footprint = turn.footprint;
+    for (; grouped < Math.min(tickets.size(), groupPutsMax); grouped++) {
+      Ticket ticket = tickets.get(grouped);
+      PutJob job = ticket.job;
+      PutFootprint footprint = ticket.footprint;
       if (job == null) {
         return true;
       }
@@ -266,19 +269,19 @@ public final class PutSeries {
     }
   }
 
-  private synchronized void settle(
+  private synchronized void finishGroup(
       List<PutJob> jobs, @Nullable Boolean done, @Nullable Throwable failure) {
     committing = 0;
-    List<Turn> own = turns.subList(0, jobs.size());
+    List<Ticket> members = tickets.subList(0, jobs.size());
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (Boolean.TRUE.equals(done)) {
       for (int i = 0; i < jobs.size(); i++) {
-        own.get(i).result.complete(Optional.of(jobs.get(i).done().join()));
+        members.get(i).result.complete(Optional.of(jobs.get(i).done().join()));
       }
-      own.clear();
+      members.clear();
       groupPutsMax = Math.min(GROUP_PUTS_MAX, groupPutsMax + 1 + groupPutsMax / 8);
     } else if (cause instanceof LogException e && e.reason() == LogException.Reason.INDETERMINATE) {
-      own.forEach(turn -> turn.result.completeExceptionally(e));
+      members.forEach(ticket -> ticket.result.completeExceptionally(e));
       stopFrom(0);
     } else {
       waitingRows += rowsOfFirst(jobs.size());

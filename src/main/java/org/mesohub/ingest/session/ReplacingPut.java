@@ -21,12 +21,12 @@ import org.mesohub.ingest.commit.SourceCleanup.Survey;
 
 /**
  * A put that replaces what its source stored before. It is not one commit: the rows are stored
- * first and the rest is removed afterwards, so no right value is ever absent, and repeating an
- * interrupted put completes it.
+ * first and obsolete values are removed afterwards, so no correct value is ever absent, and
+ * repeating an interrupted put completes it.
  */
 public final class ReplacingPut {
-  /** Attempts beside other commits, before one that holds them up. */
-  private static final int ATTEMPTS_BESIDE = 3;
+  /** Attempts that run concurrently with other commits, before falling back to excluding them. */
+  private static final int CONCURRENT_ATTEMPTS = 3;
 
   private final BiFunction<PutInfo, PutRows, CompletableFuture<PutOutcome>> puts;
   private final SourceCleanup cleanup;
@@ -48,7 +48,7 @@ public final class ReplacingPut {
     this.workers = workers;
   }
 
-  /** Closes the rows. */
+  /** Stores the rows, removes the source's obsolete values and closes the rows. */
   public CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows) {
     return CompletableFuture.completedFuture(info)
         .thenComposeAsync(ignored -> surveyAndPut(info, rows), workers)
@@ -60,7 +60,7 @@ public final class ReplacingPut {
     PutOptions options = info.options();
     long before = cleanup.confirmedCommit();
     Survey survey = cleanup.survey(options, rows);
-    return puts.apply(info, rows.lend())
+    return puts.apply(info, rows.borrow())
         .thenComposeAsync(
             stored -> {
               if (options.dryRun() || survey.isEmpty()) {
@@ -96,11 +96,11 @@ public final class ReplacingPut {
   private CompletableFuture<Long> remove(
       PutInfo info, long lastCommit, PutRows rows, Survey survey) {
     return CompletableFuture.completedFuture(survey)
-        .thenApply(days -> attempt(ATTEMPTS_BESIDE, info, lastCommit, rows, survey))
+        .thenApply(days -> attempt(CONCURRENT_ATTEMPTS, info, lastCommit, rows, survey))
         .thenCompose(
-            beside ->
-                beside.isPresent()
-                    ? CompletableFuture.completedFuture(beside)
+            result ->
+                result.isPresent()
+                    ? CompletableFuture.completedFuture(result)
                     : committer.exclusively(
                         () -> attempt(Optimistic.ATTEMPTS_MAX, info, lastCommit, rows, survey)))
         .handle(

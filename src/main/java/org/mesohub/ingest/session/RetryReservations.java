@@ -10,24 +10,31 @@ import org.mesohub.api.PutOptions.Token;
 /**
  * Reserves slots for rejected puts, in the order of their first rejection. Nothing blocks here:
  * clients retry, and slots are held for those that have retried longest. Otherwise a slot would go
- * to whoever retries at the right moment, and some would starve for minutes. One thread at a time.
+ * to whichever client retries at the right moment, and some would starve for minutes. One thread at
+ * a time.
  */
 final class RetryReservations {
   static final int LENGTH_MAX = 1_024;
 
-  /** So long after a refusal a place is kept: clients are told to come in 0.5 to 1.5 s. */
-  static final long EXPECTED_NANOS = 2_000_000_000L;
-
-  /** So long after it has last asked a put keeps its position, also for repetitions. */
-  static final long REMEMBERED_NANOS = 60_000_000_000L;
+  /**
+   * How long a slot stays reserved after a rejection; clients are advised to retry in 0.5 to 1.5 s.
+   */
+  static final long RESERVATION_NANOS = 2_000_000_000L;
 
   /**
-   * @param returns whether it was refused last time, and has asked before: clients that do not
-   *     repeat must not have places kept
+   * How long a put retains its queue position after its last attempt, even one that was admitted.
    */
-  private record Asked(String caller, long nanos, boolean returns) {}
+  static final long POSITION_TTL_NANOS = 60_000_000_000L;
 
-  private final Map<Token, Asked> line = new LinkedHashMap<>();
+  /**
+   * The latest attempt of a put.
+   *
+   * @param retryExpected whether it was a rejected retry; no slot is reserved for a client that has
+   *     never retried
+   */
+  private record Attempt(String caller, long nanos, boolean retryExpected) {}
+
+  private final Map<Token, Attempt> queue = new LinkedHashMap<>();
   private final LongSupplier clockNanos;
 
   RetryReservations(LongSupplier clockNanos) {
@@ -41,33 +48,33 @@ final class RetryReservations {
    */
   boolean admits(Token token, String caller, long free, Predicate<String> precedes) {
     long now = clockNanos.getAsLong();
-    line.values().removeIf(asked -> now - asked.nanos > REMEMBERED_NANOS);
+    queue.values().removeIf(attempt -> now - attempt.nanos > POSITION_TTL_NANOS);
     long ahead =
-        line.entrySet().stream()
+        queue.entrySet().stream()
             .takeWhile(other -> !other.getKey().equals(token))
             .filter(other -> isExpected(other.getValue(), now))
             .filter(other -> precedes.test(other.getValue().caller))
             .count();
     boolean admitted = free > ahead;
-    if (line.containsKey(token)) {
-      line.put(token, new Asked(caller, now, !admitted));
-    } else if (!admitted && makeRoom()) {
-      line.put(token, new Asked(caller, now, false));
+    if (queue.containsKey(token)) {
+      queue.put(token, new Attempt(caller, now, !admitted));
+    } else if (!admitted && evictIfFull()) {
+      queue.put(token, new Attempt(caller, now, false));
     }
     return admitted;
   }
 
-  private static boolean isExpected(Asked asked, long now) {
-    return asked.returns && now - asked.nanos <= EXPECTED_NANOS;
+  private static boolean isExpected(Attempt attempt, long now) {
+    return attempt.retryExpected && now - attempt.nanos <= RESERVATION_NANOS;
   }
 
-  private boolean makeRoom() {
-    Iterator<Asked> first = line.values().iterator();
-    while (line.size() >= LENGTH_MAX && first.hasNext()) {
-      if (!first.next().returns) {
-        first.remove();
+  private boolean evictIfFull() {
+    Iterator<Attempt> oldest = queue.values().iterator();
+    while (queue.size() >= LENGTH_MAX && oldest.hasNext()) {
+      if (!oldest.next().retryExpected) {
+        oldest.remove();
       }
     }
-    return line.size() < LENGTH_MAX;
+    return queue.size() < LENGTH_MAX;
   }
 }

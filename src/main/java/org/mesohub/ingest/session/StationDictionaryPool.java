@@ -11,59 +11,59 @@ import org.mesohub.format.KnownStations;
  * Thread-safe.
  */
 public final class StationDictionaryPool {
-  /** Kept at most: as many puts are read at once by the usual client, and room. */
-  private static final int KEPT_MAX = 4;
+  /** Most idle dictionaries: the concurrent puts of a typical client, plus a margin. */
+  private static final int POOLED_MAX = 4;
 
-  /** More spellings than this are not kept: about 10 MB. */
+  /** Most spellings in a dictionary that returns to the pool: about 10 MB. */
   private static final int SPELLINGS_MAX = 1 << 16;
 
   private static final long IDLE_MS = 20_000;
 
   private final Vertx vertx;
   private final Deque<KnownStations> free = new ArrayDeque<>();
-  private boolean timed;
+  private boolean timerSet;
   private boolean used;
 
   public StationDictionaryPool(Vertx vertx) {
     this.vertx = vertx;
   }
 
-  /** For one put with this default network, until it is given back or forgotten. */
-  synchronized KnownStations take(String defaultNetwork) {
+  /** Returns a dictionary for the exclusive use of one put; releasing it is optional. */
+  synchronized KnownStations acquire(String defaultNetwork) {
     used = true;
-    for (KnownStations known : free) {
-      if (known.defaultNetwork().equals(defaultNetwork)) {
-        free.remove(known);
-        return known;
+    for (KnownStations dictionary : free) {
+      if (dictionary.defaultNetwork().equals(defaultNetwork)) {
+        free.remove(dictionary);
+        return dictionary;
       }
     }
     return KnownStations.lasting(defaultNetwork);
   }
 
-  /** Takes back what no reader uses any more. */
-  synchronized void giveBack(KnownStations known) {
+  /** Returns a dictionary to the pool; no reader may still use it. */
+  synchronized void release(KnownStations dictionary) {
     used = true;
-    if (known.size() > SPELLINGS_MAX) {
+    if (dictionary.size() > SPELLINGS_MAX) {
       return;
     }
-    free.addFirst(known);
-    if (free.size() > KEPT_MAX) {
+    free.addFirst(dictionary);
+    if (free.size() > POOLED_MAX) {
       free.removeLast();
     }
-    if (!timed) {
-      timed = true;
-      vertx.setTimer(IDLE_MS, timer -> look());
+    if (!timerSet) {
+      timerSet = true;
+      vertx.setTimer(IDLE_MS, timer -> clearIfIdle());
     }
   }
 
-  private synchronized void look() {
+  private synchronized void clearIfIdle() {
     if (!used) {
       free.clear();
     }
     used = false;
-    timed = !free.isEmpty();
-    if (timed) {
-      vertx.setTimer(IDLE_MS, timer -> look());
+    timerSet = !free.isEmpty();
+    if (timerSet) {
+      vertx.setTimer(IDLE_MS, timer -> clearIfIdle());
     }
   }
 }

@@ -38,7 +38,7 @@ import org.mesohub.segment.Origin;
  * and bounds the input that a put holds in memory.
  */
 public final class StreamingPutSession implements PutSession {
-  /** Input gathered before a worker reads it, bytes. */
+  /** Input that is buffered before a worker parses it. */
   private static final int PIECE_BYTES = 256 << 10;
 
   /**
@@ -47,19 +47,19 @@ public final class StreamingPutSession implements PutSession {
    */
   private static final int SERIES_PIECE_BYTES = 1 << 20;
 
-  /** A put up to this size is read where it arrives: a change of threads costs more, bytes. */
+  /** Largest put that is parsed on the receiving thread, since a thread switch would cost more. */
   private static final int SMALL_BYTES = 16 << 10;
 
-  /** Station and time of a row that comes in a batch, bytes. */
+  /** Estimated size of the station and time of a row in a batch. */
   private static final int ROW_KEY_BYTES = 12;
 
-  /** Cell of a row that comes in a batch, bytes. */
+  /** Estimated size of a cell in a batch. */
   private static final int CELL_BYTES = 9;
 
   /**
-   * What all puts of a node share.
+   * The services that all puts of a node share.
    *
-   * @param workers delete files
+   * @param workers threads that delete spill files
    * @param overflow takes the puts that {@code target} has no space for
    */
   public record Shared(
@@ -77,29 +77,29 @@ public final class StreamingPutSession implements PutSession {
   private final String putId;
   private final PutCollector collector;
   private final ParseGuard guard;
-  private final LargePutLimiter.Place place;
+  private final LargePutLimiter.Slot slot;
   private final @Nullable MessageDigest digest;
   private final ReaderOptions readerOptions;
   private final @Nullable PreviewCollector preview;
 
   /** Null unless the put belongs to a series. */
-  private final PutSeries.@Nullable Turn turn;
+  private final PutSeries.@Nullable Ticket ticket;
 
-  /** Why the input of a preview cannot be read; the rest of it is then skipped. */
+  /** Why the input of a preview cannot be read; the remaining input is then skipped. */
   private @Nullable FormatException refusal;
 
   private @Nullable KnownStations stations;
   private @Nullable FormatReader reader;
   private @Nullable ContractText contract;
   private String format = "";
-  private List<Piece> gathered = new ArrayList<>();
-  private int gatheredBytes;
+  private List<Piece> buffered = new ArrayList<>();
+  private int bufferedBytes;
   private Future<Void> running = Future.succeededFuture();
   private long bytes;
-  private boolean over;
+  private boolean inputClosed;
 
-  /** Whether all pieces so far were small batches. */
-  private boolean plain = true;
+  /** Whether the input so far has only messages and small batches, whose parsed size is bounded. */
+  private boolean parsableInline = true;
 
   public StreamingPutSession(
       Shared shared,
@@ -107,8 +107,8 @@ public final class StreamingPutSession implements PutSession {
       ReaderOptions readerOptions,
       String putId,
       PutCollector collector,
-      PutSeries.@Nullable Turn turn) {
-    this.turn = turn;
+      PutSeries.@Nullable Ticket ticket) {
+    this.ticket = ticket;
     this.shared = shared;
     this.options = options;
     this.putId = putId;
@@ -120,52 +120,55 @@ public final class StreamingPutSession implements PutSession {
     if (replaces()) {
       collector.replaceSource();
     }
-    this.place = shared.largePuts.place(caller, options.token());
-    this.digest = options.token() == null ? null : BatchDigest.begin();
+    this.slot = shared.largePuts.newSlot(caller, options.token());
+    this.digest = options.token() == null ? null : BatchDigest.newDigest();
     this.readerOptions = readerOptions;
     this.preview = options.preview() && options.dryRun() ? collector.startPreview() : null;
   }
 
   @Override
   public Future<Void> bytes(byte[] data, int from, int length) {
-    plain = false; // it may be packed, and then there is no telling how much comes of it
-    return gather(new Piece.Bytes(data, from, length), length, length);
+    parsableInline = false; // compressed input may expand to any size
+    return buffer(new Piece.Bytes(data, from, length), length, length);
   }
 
   @Override
   public Future<Void> message(byte[] data) {
-    return gather(new Piece.Message(data), data.length, data.length);
+    return buffer(new Piece.Message(data), data.length, data.length);
   }
 
   @Override
   public Future<Void> announce(int more) {
-    if (turn != null) {
-      return later(turn.admitted());
+    if (ticket != null) {
+      return onContext(ticket.admitted());
     }
-    return over || bytes + more < PIECE_BYTES
+    return inputClosed || bytes + more < PIECE_BYTES
         ? Future.succeededFuture()
-        : place.turn(context()).compose(turn -> enter());
+        : slot.awaitEarlierAttempt(context()).compose(ignored -> acquireSlot());
   }
 
-  private Future<Void> enter() {
+  private Future<Void> acquireSlot() {
     try {
-      place.take();
+      slot.acquire();
       return Future.succeededFuture();
     } catch (ApiException e) {
-      return broken(e);
+      return fail(e);
     }
   }
 
   @Override
   public Future<Void> batch(ObservationBatch rows) {
     long size = (long) rows.rows() * (ROW_KEY_BYTES + (long) CELL_BYTES * rows.columns().size());
-    boolean small = size <= SMALL_BYTES && isPlain(rows);
-    plain &= small;
-    return gather(new Piece.Rows(rows), small ? (int) size : PIECE_BYTES, size);
+    boolean small = size <= SMALL_BYTES && hasBoundedSize(rows);
+    parsableInline &= small;
+    return buffer(new Piece.Rows(rows), small ? (int) size : PIECE_BYTES, size);
   }
 
-  /** Whether a batch takes no more room than its size tells: dictionaries may be of any length. */
-  private static boolean isPlain(ObservationBatch rows) {
+  /**
+   * Whether a batch's rows and columns bound its memory, which text or oversized station
+   * dictionaries do not.
+   */
+  private static boolean hasBoundedSize(ObservationBatch rows) {
     return rows.rows() > 0
         && rows.stations().size() <= rows.rows()
         && rows.columns().stream().noneMatch(ColumnVector.Texts.class::isInstance);
@@ -175,61 +178,63 @@ public final class StreamingPutSession implements PutSession {
     return new ApiException(ApiException.Reason.INVALID, "the put has ended already");
   }
 
-  /** Fails the put for good: {@link #finish} stores nothing. */
-  private Future<Void> broken(ApiException failure) {
+  /** Fails the put permanently: {@link #finish} stores nothing. */
+  private Future<Void> fail(ApiException failure) {
     running = running.compose(ignored -> Future.failedFuture(failure));
     return Future.failedFuture(failure);
   }
 
   /**
-   * @param bytes what the piece adds to a worker's while
-   * @param size what it adds to the length of the put, bytes
+   * Buffers a piece, and schedules parsing once enough is buffered.
+   *
+   * @param workBytes the piece's weight towards that threshold
+   * @param size the piece's bytes towards the size limit of the put
    */
-  private Future<Void> gather(Piece piece, int bytes, long size) {
-    if (over) {
+  private Future<Void> buffer(Piece piece, int workBytes, long size) {
+    if (inputClosed) {
       return Future.failedFuture(ended());
     }
     this.bytes += size;
     if (this.bytes > readerOptions.unpackedBytesMax()) {
-      return broken(
+      return fail(
           new ApiException(
               ApiException.Reason.INVALID,
               "the put is longer than "
                   + readerOptions.unpackedBytesMax()
                   + " bytes (limits.putBytesMax); nothing was stored, put it in parts"));
     }
-    Future<Void> entered = this.bytes < PIECE_BYTES ? Future.succeededFuture() : enter();
-    if (entered.failed()) {
-      return entered;
+    Future<Void> acquired = this.bytes < PIECE_BYTES ? Future.succeededFuture() : acquireSlot();
+    if (acquired.failed()) {
+      return acquired;
     }
-    gathered.add(piece);
-    gatheredBytes += bytes;
-    if (gatheredBytes < (turn == null ? PIECE_BYTES : SERIES_PIECE_BYTES)) {
+    buffered.add(piece);
+    bufferedBytes += workBytes;
+    if (bufferedBytes < (ticket == null ? PIECE_BYTES : SERIES_PIECE_BYTES)) {
       return running.failed() ? running : Future.succeededFuture();
     }
     if (!options.dryRun()) {
       try {
         shared.target.requireSpace(options);
       } catch (ApiException e) {
-        return broken(e);
+        return fail(e);
       }
     }
     if (running.isComplete()) {
       if (running.failed()) {
         return running;
       }
-      readGathered();
+      parseBuffered();
       return Future.succeededFuture();
     }
     Future<Void> before = running;
-    readGathered();
+    parseBuffered();
     return before;
   }
 
-  private void readGathered() {
-    List<Piece> pieces = gathered;
-    gathered = new ArrayList<>();
-    gatheredBytes = 0;
+  private void parseBuffered() {
+    List<Piece> pieces = buffered;
+    buffered = new ArrayList<>();
+    bufferedBytes = 0;
     running =
         schedule(
                 () -> {
@@ -239,7 +244,7 @@ public final class StreamingPutSession implements PutSession {
             .mapEmpty();
   }
 
-  /** Runs a task on a parser thread, after the previous one and in the caller's turn. */
+  /** Runs a task on a parser thread, after the previous one and in the caller's fair share. */
   private <T> Future<T> schedule(Supplier<T> task) {
     Context context = context();
     return running.compose(
@@ -265,44 +270,46 @@ public final class StreamingPutSession implements PutSession {
   }
 
   private Future<PutOutcome> commit() {
-    if (over) {
+    if (inputClosed) {
       return Future.failedFuture(ended());
     }
-    over = true;
-    place.received();
-    List<Piece> rest = gathered;
-    gathered = new ArrayList<>();
-    boolean small = plain && bytes <= SMALL_BYTES && running.succeeded();
-    return (small ? prepareHere(rest) : schedule(() -> prepare(rest)))
+    inputClosed = true;
+    slot.received();
+    List<Piece> remaining = buffered;
+    buffered = new ArrayList<>();
+    boolean small = parsableInline && bytes <= SMALL_BYTES && running.succeeded();
+    return (small ? prepareInline(remaining) : schedule(() -> prepare(remaining)))
         .onFailure(failure -> discard())
-        .compose(prepared -> turn == null ? alone(prepared) : inTurn(turn, prepared))
+        .compose(
+            prepared -> ticket == null ? commitAlone(prepared) : commitInSeries(ticket, prepared))
         .onComplete(
             outcome -> {
               collector.end();
-              place.leave();
-              if (turn != null) {
-                turn.leave(outcome.succeeded());
+              slot.release();
+              if (ticket != null) {
+                ticket.leave(outcome.succeeded());
               }
             });
   }
 
-  private Future<PutOutcome> alone(Prepared prepared) {
-    return shared.overflow.mayTake(options) && !replaces()
-        ? hereOrElsewhere(prepared)
-        : here(prepared);
+  private Future<PutOutcome> commitAlone(Prepared prepared) {
+    return shared.overflow.canRedirect(options) && !replaces()
+        ? commitOrOverflow(prepared)
+        : commitLocally(prepared);
   }
 
-  private Future<PutOutcome> inTurn(PutSeries.Turn own, Prepared prepared) {
+  private Future<PutOutcome> commitInSeries(PutSeries.Ticket position, Prepared prepared) {
     if (!(prepared.rows instanceof PutRows.Spilled)) {
-      place.leave(); // the series bounds the rows that wait in memory
+      slot.release(); // the series bounds the rows that wait in memory
     }
-    return later(own.offer(prepared.info, prepared.rows, prepared.footprint))
+    return onContext(position.offer(prepared.info, prepared.rows, prepared.footprint))
         .onFailure(failure -> close(prepared.rows))
-        .compose(outcome -> outcome.map(Future::succeededFuture).orElseGet(() -> alone(prepared)));
+        .compose(
+            outcome -> outcome.map(Future::succeededFuture).orElseGet(() -> commitAlone(prepared)));
   }
 
-  /** A result of the series, delivered outside of its lock. */
-  private <T> Future<T> later(CompletableFuture<T> result) {
+  /** Delivers a result of the series on the caller's context, outside the series' lock. */
+  private <T> Future<T> onContext(CompletableFuture<T> result) {
     if (result.isDone() && !result.isCompletedExceptionally()) {
       return Future.succeededFuture(result.join());
     }
@@ -313,18 +320,18 @@ public final class StreamingPutSession implements PutSession {
     return promise.future();
   }
 
-  private Future<Prepared> prepareHere(List<Piece> rest) {
-    collector.keepInMemory();
+  private Future<Prepared> prepareInline(List<Piece> remaining) {
+    collector.disableSpilling();
     try {
-      return Future.succeededFuture(prepare(rest));
+      return Future.succeededFuture(prepare(remaining));
     } catch (RuntimeException e) {
       return Future.failedFuture(e);
     }
   }
 
-  private Future<PutOutcome> here(Prepared prepared) {
+  private Future<PutOutcome> commitLocally(Prepared prepared) {
     return Future.fromCompletionStage(
-        shared.target.commit(prepared.info, prepared.rows, collector.described()), context());
+        shared.target.commit(prepared.info, prepared.rows, collector.stationEdits()), context());
   }
 
   private boolean replaces() {
@@ -336,19 +343,22 @@ public final class StreamingPutSession implements PutSession {
     return current == null ? shared.vertx.getOrCreateContext() : current;
   }
 
-  /** Elsewhere only if there is no room here: what is known by its token is answered here. */
-  private Future<PutOutcome> hereOrElsewhere(Prepared prepared) {
+  /**
+   * Tries the local commit first, which replays a recorded outcome, and redirects the put only if
+   * storage is full.
+   */
+  private Future<PutOutcome> commitOrOverflow(Prepared prepared) {
     PutRows rows = prepared.rows;
-    return here(new Prepared(prepared.info, rows.lend(), null))
+    return commitLocally(new Prepared(prepared.info, rows.borrow(), null))
         .recover(
             failure ->
                 OverflowPut.isShortage(failure) && rows.rows() > 0
-                    ? shared.overflow.pass(prepared.info, rows, failure)
+                    ? shared.overflow.redirect(prepared.info, rows, failure)
                     : Future.failedFuture(failure))
         .onComplete(done -> close(rows));
   }
 
-  /** Where files may be deleted; rows in memory need no thread for that. */
+  /** Deletes a spill file on a worker thread; in-memory rows need no closing. */
   private void close(PutRows rows) {
     if (rows instanceof PutRows.Spilled) {
       shared.workers.executeBlocking(
@@ -362,27 +372,27 @@ public final class StreamingPutSession implements PutSession {
 
   @Override
   public void cancel() {
-    if (over) {
+    if (inputClosed) {
       guard.abandon();
-      if (turn != null) {
-        turn.abandon();
+      if (ticket != null) {
+        ticket.abandon();
       }
     } else {
       guard.cancel();
-      over = true;
-      if (turn != null) {
-        turn.leave(false);
+      inputClosed = true;
+      if (ticket != null) {
+        ticket.leave(false);
       }
-      gathered = new ArrayList<>();
+      buffered = new ArrayList<>();
       running.onComplete(
           ignored -> {
             discard();
-            place.leave();
+            slot.release();
           });
     }
   }
 
-  /** Only when no worker is reading. */
+  /** Releases the reader and the rows. Must not be called while a worker is parsing. */
   private void discard() {
     if (reader != null) {
       reader.close();
@@ -394,8 +404,8 @@ public final class StreamingPutSession implements PutSession {
 
   private record Prepared(PutInfo info, PutRows rows, @Nullable PutFootprint footprint) {}
 
-  private Prepared prepare(List<Piece> rest) {
-    read(rest);
+  private Prepared prepare(List<Piece> remaining) {
+    read(remaining);
     if (reader != null) {
       parse(reader::finish);
       if (refusal != null) {
@@ -419,7 +429,7 @@ public final class StreamingPutSession implements PutSession {
     KnownStations known = stations;
     if (known != null) {
       stations = null;
-      shared.stations.giveBack(known);
+      shared.stations.release(known);
     }
     PutRows rows = collector.rowsReady(Origin.local(options.source(), options.licence()));
     var info =
@@ -435,13 +445,13 @@ public final class StreamingPutSession implements PutSession {
             collector.days(),
             collector.span(),
             collector.findings());
-    return new Prepared(info, rows, turn == null ? null : PutFootprint.of(info, rows));
+    return new Prepared(info, rows, ticket == null ? null : PutFootprint.of(info, rows));
   }
 
   private void read(List<Piece> pieces) {
     PutOptions.Token token = options.token();
     if (!guard.hasClient() && token != null && shared.target.hasOutcome(token)) {
-      throw ended(); // a repetition, which is read for its answer alone
+      throw ended(); // a retry whose client no longer awaits the recorded outcome
     }
     for (Piece piece : pieces) {
       if (piece instanceof Piece.Bytes bytes) {
@@ -494,12 +504,15 @@ public final class StreamingPutSession implements PutSession {
     }
   }
 
-  /** Of a large put: small ones know their few stations sooner than they could look them up. */
+  /**
+   * Returns the reader's options, with a pooled station dictionary for a large put. A small put
+   * builds its few stations faster than it would look them up.
+   */
   private ReaderOptions readerOptions() {
-    if (!place.isTaken()) {
+    if (!slot.isHeld()) {
       return readerOptions;
     }
-    KnownStations known = shared.stations.take(readerOptions.defaultNetwork());
+    KnownStations known = shared.stations.acquire(readerOptions.defaultNetwork());
     stations = known;
     return readerOptions.withKnown(known);
   }

@@ -53,7 +53,7 @@ public record EditCopies(EditWriter writer) {
         && (edits.isEmpty() || writer.retrying(state -> attempt(state, edits, from)));
   }
 
-  /** Null on a conflict. */
+  /** Makes one commit attempt; returns null on a write conflict. */
   private @Nullable Boolean attempt(CatalogueState state, List<Edit> edits, String from) {
     DescribedStations described = writer.described(state);
     Set<String> batches =
@@ -66,7 +66,7 @@ public record EditCopies(EditWriter writer) {
     if (added.isEmpty()) {
       return true;
     }
-    requireRoom(described, added, from);
+    requireWithinStationLimit(described, added, from);
     var record =
         CommitRecord.newBuilder()
             .setKind(CommitRecord.Kind.COPY)
@@ -86,7 +86,8 @@ public record EditCopies(EditWriter writer) {
     return true;
   }
 
-  private static void requireRoom(DescribedStations described, List<Edit> added, String from) {
+  private static void requireWithinStationLimit(
+      DescribedStations described, List<Edit> added, String from) {
     long more =
         added.stream()
             .filter(edit -> edit.change() instanceof Change.Entry)

@@ -28,7 +28,7 @@ import org.mesohub.station.Stamp;
 
 /** Reverts station lists and commands by withdrawing their batches. Blocks. */
 public record EditReverts(EditWriter writer) {
-  /** Null if the request names no edits. */
+  /** Reverts the edits that a request names; returns null if it names none. */
   public Commits.@Nullable Reverted revert(Commits.Revert request) {
     Set<Stamp> stamps = targets(writer.catalogue().confirmed(), request);
     return stamps.isEmpty() ? null : writer.retrying(state -> attempt(state, request, stamps));
@@ -130,7 +130,7 @@ public record EditReverts(EditWriter writer) {
         inForce.size());
   }
 
-  /** Whether batches are station lists, or reverts of such, or reverts of those. */
+  /** Whether the batches are all station lists, or direct or indirect reverts of station lists. */
   private static boolean concernOnlyLists(CatalogueState state, Set<Stamp> stamps) {
     Set<String> ids =
         stamps.stream().map(Stamp::batch).collect(Collectors.toCollection(HashSet::new));
@@ -150,7 +150,7 @@ public record EditReverts(EditWriter writer) {
                         .allMatch(edit -> edit.change() instanceof Change.Withdraw));
   }
 
-  /** By commit, the commit of the withdrawal that undoes its batch now. */
+  /** Maps each reverted batch's commit to the commit of the withdrawal in force. */
   public static Map<Long, Long> revertedBy(Edits edits) {
     Ledger ledger = edits.ledger();
     var byBatch = new HashMap<String, Long>();

@@ -89,7 +89,10 @@ public record EditService(
             vertx.getOrCreateContext()));
   }
 
-  /** The joins are committed by now, so a failure is a warning. */
+  /**
+   * Reranks restored values for each join. The joins are committed by now, so a failure is a
+   * warning.
+   */
   private Outcome reranked(Outcome done, String principal) {
     var warnings = new ArrayList<>(done.warnings());
     for (Edit edit : done.edits()) {

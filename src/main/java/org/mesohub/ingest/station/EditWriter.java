@@ -44,10 +44,9 @@ import org.mesohub.station.Stamp;
 import org.mesohub.store.ChunkStore;
 
 /**
- * Writes what describes stations, by compare-and-set on the state that it was compared with.
- * Blocks.
+ * Writes station edits, by compare-and-set on the state that they were compared with. Blocks.
  *
- * @param featureLevel what every voter can read of the catalogue
+ * @param featureLevel the lowest catalogue feature level of the voters
  */
 public record EditWriter(
     CatalogueLog catalogue,
@@ -56,21 +55,24 @@ public record EditWriter(
     Leases leases,
     Pins pins,
     IntSupplier featureLevel) {
-  /** More networks might not fit into a log entry. */
+  /** Most networks in a journal record; more might not fit in a log entry. */
   private static final int RECORDED_NETWORKS_MAX = 4_096;
 
-  /** Longer entries of a batch are stored in pages. */
+  /** Size above which the entries of a batch are stored in pages. */
   private static final int INLINE_BYTES_MAX = 16 << 10;
 
-  /** Without vowels and look-alikes, so that an id is neither a word nor misread. */
+  /**
+   * The alphabet of batch ids, without vowels and look-alikes, so that an id is neither a word nor
+   * misread.
+   */
   private static final String ID_CHARS = "23456789bcdfghjkmnpqrstvwxz";
 
   private static final int ID_LENGTH = 11;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /**
-   * Runs attempts on the current state until one does not return null for a conflict. Writers take
-   * turns, so that a series of flags cannot starve a long list.
+   * Runs an attempt on the current state, retrying while it returns null for a write conflict.
+   * Writers are serialized, so that a series of flags cannot starve a long list.
    */
   public synchronized <T> T retrying(Function<CatalogueState, @Nullable T> attempt) {
     return Optimistic.<T>retry(
@@ -131,7 +133,7 @@ public record EditWriter(
     }
   }
 
-  /** Makes edits a new batch. */
+  /** Stamps edits as a new batch with a random id. */
   public static List<Edit> batch(List<Edit> edits, String author, String source) {
     var id = new StringBuilder();
     RANDOM.ints(ID_LENGTH, 0, ID_CHARS.length()).forEach(i -> id.append(ID_CHARS.charAt(i)));
@@ -147,7 +149,7 @@ public record EditWriter(
    *
    * @param edits at least one, with their stamps
    * @param shortened by stamp, what remains of earlier batches
-   * @param command with the put that the commit reports
+   * @param command holds the put that the commit reports
    * @return null on a conflict
    */
   public @Nullable Done commit(
@@ -204,7 +206,7 @@ public record EditWriter(
   /** Proposes an entry once the pages that it has added are durable; null on a conflict. */
   public @Nullable Done propose(Function<RunUpload, Entry.Builder> entry) {
     var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
-    boolean settled = true;
+    boolean outcomeKnown = true;
     try {
       Entry.Builder proposal = entry.apply(upload);
       upload.settle();
@@ -215,11 +217,11 @@ public record EditWriter(
       }
       return applied.hasDone() ? applied.getDone() : null;
     } catch (LogException e) {
-      settled = e.reason() != LogException.Reason.INDETERMINATE;
+      outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
       throw e;
     } finally {
-      // An entry that may still be applied keeps its pages until the node restarts and knows.
-      if (settled) {
+      // If the entry may still be applied, its pages stay leased until the node restarts.
+      if (outcomeKnown) {
         upload.release();
       }
     }

@@ -60,7 +60,7 @@ final class Editor {
     this.request = request;
   }
 
-  /** Null on a conflict. */
+  /** Runs the attempt; returns null on a write conflict. */
   @Nullable Outcome run() {
     writer.requireSupport(state);
     request.edits().forEach(edit -> pending.merge(content(edit), 1, Integer::sum));
@@ -94,7 +94,7 @@ final class Editor {
             .toList());
   }
 
-  /** Withdrawing an adjustment changes no value to which a repetition of it applies. */
+  /** Warns of duplicates of a withdrawn adjustment, which leave its values adjusted. */
   private void warnOfRepeats(Edit undone) {
     var station = new StationSelector(undone.station().network(), undone.station().station());
     for (Edit other :
@@ -112,7 +112,10 @@ final class Editor {
     return new Edit(station, edit.period(), edit.change(), "");
   }
 
-  /** Entries that override each other change something one by one, also when they are repeated. */
+  /**
+   * Drops entries that together leave a history unchanged. Entries that override each other each
+   * look like a change, even in a repeated request.
+   */
   private void dropEntriesWithoutEffect() {
     var same = new HashSet<StationKey>();
     histories.forEach(
@@ -123,7 +126,7 @@ final class Editor {
           }
         });
     for (Edit edit : added) {
-      // These change something that a history does not show.
+      // Removals and renames change something that a history does not show.
       if (edit.change() instanceof Change.Remove || edit.change() instanceof Change.Rename) {
         same.remove(edit.station());
       }
@@ -222,12 +225,12 @@ final class Editor {
     }
   }
 
-  private boolean add(Edit asked) {
-    StationKey station = state.edits().ledger().renames().current(checked(asked).station());
-    Edit edit = asked.of(station);
+  private boolean add(Edit requested) {
+    StationKey station = state.edits().ledger().renames().current(checked(requested).station());
+    Edit edit = requested.of(station);
     boolean changes;
     if (edit.change() instanceof Change.Rename rename) {
-      if (rename.join() != null && amend(asked)) {
+      if (rename.join() != null && amend(requested)) {
         return true;
       }
       // A join of two former ids of one station is a repetition, and must not rename it back.
@@ -240,12 +243,16 @@ final class Editor {
               .contains(new StationKey(station.network(), rename.id()));
       changes =
           !rename.id().equals(station.station())
-              && !(isOwn && rename.join() != null && !asked.station().equals(station));
+              && !(isOwn && rename.join() != null && !requested.station().equals(station));
       edit = isOwn ? edit.with(new Change.Rename(rename.id(), null)) : edit;
     } else if (edit.change() instanceof Change.Release release) {
-      edit = asked;
+      edit = requested;
       changes =
-          !state.edits().ledger().renames().isReleasedFrom(asked.station(), release.fromMicros());
+          !state
+              .edits()
+              .ledger()
+              .renames()
+              .isReleasedFrom(requested.station(), release.fromMicros());
     } else if (edit.change() instanceof Change.Rule rule) {
       changes = isNewRule(edit, rule);
       if (changes) {
@@ -270,8 +277,8 @@ final class Editor {
   }
 
   /** Adds the join to the stored rename that a request repeats; true if that is in force. */
-  private boolean amend(Edit asked) {
-    Edit stored = unmarked.amended(asked);
+  private boolean amend(Edit requested) {
+    Edit stored = unmarked.amended(requested);
     if (stored == null) {
       return false;
     }
@@ -283,8 +290,8 @@ final class Editor {
   }
 
   /**
-   * A repeated rule is new only if it is a flag that a later one contradicts, which the request
-   * does not repeat afterwards.
+   * Whether a rule has an effect. A repeated rule is new only if it is a flag that a later one
+   * contradicts, which the request does not repeat afterwards.
    */
   private boolean isNewRule(Edit edit, Change.Rule rule) {
     var station = new StationSelector(edit.station().network(), edit.station().station());

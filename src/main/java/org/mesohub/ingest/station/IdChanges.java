@@ -16,7 +16,10 @@ import org.mesohub.station.Ledger;
 
 /** Checks what some new edits do to the ids of stations, before they are committed. Blocks. */
 final class IdChanges {
-  /** Of one station and those that it was renamed from or to. A read scans each id separately. */
+  /**
+   * Most ids of a station, including all that it was renamed from or to, since a read scans each
+   * separately.
+   */
   static final int IDS_MAX = 1_000;
 
   private final Ledger before;
@@ -41,7 +44,7 @@ final class IdChanges {
             .toList();
   }
 
-  /** Throws INVALID for a change that would join stations unasked, and returns warnings. */
+  /** Throws INVALID for a change that would join stations implicitly, and returns warnings. */
   static List<String> check(EditWriter writer, CatalogueState state, List<Edit> added) {
     if (added.stream()
         .map(Edit::change)
@@ -85,7 +88,10 @@ final class IdChanges {
             .formatted(edit.station());
   }
 
-  /** The edits of a station that began with a release would pass to the earlier station. */
+  /**
+   * Refuses to withdraw a release if the edits of the station that it created would pass to the
+   * earlier station.
+   */
   private void refuseOrphans(Ledger withPages) {
     for (Edit edit : withPages.inForce()) {
       if (after.withdrawalOf(edit) == null
@@ -111,7 +117,8 @@ final class IdChanges {
   }
 
   /**
-   * Names the rules that a join limits to some rows, or that a withdrawal leaves at two stations.
+   * Warns of the rules that a join limits to some rows, or that a withdrawal leaves at two
+   * stations.
    */
   private void addWarnings(List<String> warnings) {
     for (Edit edit : changed.isEmpty() ? List.<Edit>of() : after.inForce()) {

@@ -26,15 +26,18 @@ import org.mesohub.station.Stamp;
 
 /** Compares a station list with the stored histories. */
 public final class ListDiff {
-  /** Edits beyond two a station, above which superseded lines are dropped. */
+  /** Number of edits beyond two per station above which superseded lines are dropped. */
   public static final int SURPLUS_MAX = 100_000;
 
-  /** Of lists in the catalogue, and of their pages; above either, superseded lines are dropped. */
+  /**
+   * Limits of the lists' bytes in the catalogue and of their pages; above either, superseded lines
+   * are dropped.
+   */
   private static final int LIST_BYTES_MAX = 2 << 20;
 
   private static final int PAGES_MAX = 512;
 
-  /** What remains of so many batches fits into one log entry. */
+  /** Most batches shortened per commit, so that their remainders fit in one log entry. */
   static final int SHORTENED_MAX = 32;
 
   private static final int NAMED_MAX = 5;
@@ -161,12 +164,15 @@ public final class ListDiff {
     return !(change instanceof Change.Sensor sensor) || period.sensors().contains(sensor);
   }
 
-  /** Also those of unchanged lines, which then stay if an earlier list is reverted. */
+  /**
+   * Returns the edits to store. They include unchanged lines, which thus survive the revert of an
+   * earlier list.
+   */
   public List<Edit> edits() {
     return edits;
   }
 
-  /** The number of described stations afterwards. */
+  /** Returns the number of described stations once the list is stored. */
   public long stations() {
     return described.keys().size() + newStations;
   }
@@ -207,16 +213,17 @@ public final class ListDiff {
   }
 
   /**
-   * Bounds the edits of lists that are put again and again: what remains of the oldest batches that
-   * have {@link SupersededLines} of this list's stations, or of any station if it is empty.
+   * Bounds the edits of lists that are put repeatedly. Returns the remaining edits of the oldest
+   * batches that have {@link SupersededLines} of this list's stations, or of any station if it is
+   * empty.
    *
-   * @param surplusMax the result is empty up to so many edits beyond the lines that are kept of
-   *     every station; negative for no such allowance
+   * @param surplusMax edits tolerated beyond the retained lines of every station before any are
+   *     dropped; negative for no such allowance
    */
   public Map<Stamp, List<Edit>> shortened(int surplusMax) {
     List<Edit> all = described.ledger().all();
-    long kept = (long) SupersededLines.LISTS_KEPT * described.keys().size();
-    if (surplusMax >= 0 && all.size() <= kept + surplusMax) {
+    long retained = (long) SupersededLines.LISTS_RETAINED * described.keys().size();
+    if (surplusMax >= 0 && all.size() <= retained + surplusMax) {
       return Map.of();
     }
     Collection<StationKey> stations = named.isEmpty() ? described.keys() : named;

@@ -17,12 +17,12 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
 
 /**
- * Finds the lines of a station's earlier lists without which its history is the same: now, after a
- * revert of its last list, after one of all its commands, and after one of its renames.
+ * Finds the lines of a station's earlier lists that do not affect its history: neither now, nor
+ * after reverting its last list, all its commands or its renames.
  */
 final class SupersededLines {
-  /** The latest lists of a station, which keep their lines. */
-  static final int LISTS_KEPT = 2;
+  /** Number of a station's latest lists whose lines are never dropped. */
+  static final int LISTS_RETAINED = 2;
 
   private final DescribedStations described;
   private final StationKey key;
@@ -56,7 +56,7 @@ final class SupersededLines {
                 .filter(edit -> edit.stamp().isOfList() && edit.station().equals(key))
                 .collect(groupingBy(SupersededLines::batch, LinkedHashMap::new, toList()))
                 .values());
-    if (lists.size() <= LISTS_KEPT) {
+    if (lists.size() <= LISTS_RETAINED) {
       return;
     }
     String last = batch(lists.get(lists.size() - 1).get(0));
@@ -66,18 +66,21 @@ final class SupersededLines {
             edit -> !batch(edit).equals(last),
             edit -> edit.stamp().isOfList(),
             edit -> edit.station().equals(key))) {
-      List<Edit> rest = entries.stream().filter(stays).toList();
-      if (rest.size() < entries.size()) {
-        expected.put(rest, history(rest));
+      List<Edit> remaining = entries.stream().filter(stays).toList();
+      if (remaining.size() < entries.size()) {
+        expected.put(remaining, history(remaining));
       }
     }
     bisect(
-        lists.subList(0, lists.size() - LISTS_KEPT).stream()
+        lists.subList(0, lists.size() - LISTS_RETAINED).stream()
             .filter(lines -> batches.test(batch(lines.get(0))))
             .toList());
   }
 
-  /** Few lists are needed, such as the last one before a move, or the only one with a field. */
+  /**
+   * Finds the droppable lists by bisection. Few lists are needed, such as the last one before a
+   * move, or the only one with a field.
+   */
   private void bisect(List<List<Edit>> lists) {
     lists.forEach(found::addAll);
     if (lists.isEmpty()

@@ -32,7 +32,10 @@ import org.mesohub.station.StoredId;
  * rows that were committed before them. Blocks.
  */
 record UnmarkedJoins(StoredVersions stored) {
-  /** For each such rename of some stations that is in force, the command that amends it. */
+  /**
+   * Returns a warning, with the command that amends it, for each unmarked join in force among the
+   * stations.
+   */
   Map<Edit, String> warnings(Predicate<StationKey> stations) {
     List<Edit> renames =
         ledger().inForce().stream()
@@ -60,14 +63,14 @@ record UnmarkedJoins(StoredVersions stored) {
    * The stored rename that a requested join repeats, with its join; null for none, or if its new id
    * had no rows here.
    */
-  @Nullable Edit amended(Edit asked) {
+  @Nullable Edit amended(Edit requested) {
     Edit last =
-        ledger().renames().events(asked.station()).stream()
+        ledger().renames().events(requested.station()).stream()
             .filter(
                 edit ->
                     edit.change() instanceof Change.Rename
-                        && edit.station().equals(asked.station())
-                        && target(edit).equals(target(asked)))
+                        && edit.station().equals(requested.station())
+                        && target(edit).equals(target(requested)))
             .reduce((earlier, later) -> later)
             .orElse(null);
     if (last == null || !isPlain(last) || !isAmendable(last)) {
@@ -102,7 +105,7 @@ record UnmarkedJoins(StoredVersions stored) {
             .toList());
   }
 
-  /** Whether its ids were of two stations, and neither has been released since. */
+  /** Whether a rename's ids belonged to two stations, and neither has been released since. */
   private boolean isAmendable(Edit rename) {
     Renames then = before(rename);
     return !then.idsOf(rename.station()).contains(target(rename))

@@ -19,7 +19,7 @@ import org.mesohub.retrieval.ApiErrors;
  * Implements {@link Commits} on the leader.
  *
  * @param reverts runs one revert at a time, which may take minutes
- * @param featureLevel what every voter can read of the catalogue
+ * @param featureLevel the lowest catalogue feature level of the voters
  */
 public record CommitService(
     Vertx vertx,
@@ -61,7 +61,8 @@ public record CommitService(
     if (lists == null) {
       return reverter.revert(request);
     }
-    // A source with both takes two commits. The response names that of the rows.
+    // A source with both rows and station lists needs two commits. The response names the rows'
+    // commit.
     Reverted rows = revertRowsIfAny(request);
     Reverted withdrawn =
         request.dryRun() ? lists : Objects.requireNonNullElse(edits.revert(request), lists);

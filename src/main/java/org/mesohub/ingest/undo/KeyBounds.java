@@ -11,7 +11,9 @@ import org.mesohub.observation.TimeRange;
 
 /** The times, networks and stations of some rows, in bounded memory. */
 final class KeyBounds {
-  /** Readers compare each station with every selector of a tombstone. */
+  /**
+   * Most stations listed, since readers compare each station with every selector of a tombstone.
+   */
   private static final int STATIONS_MAX = 64;
 
   private final Set<String> networks = new HashSet<>();
@@ -36,7 +38,7 @@ final class KeyBounds {
     return Set.copyOf(networks);
   }
 
-  /** Empty if there are too many to name. */
+  /** Returns a selector per station; empty if there are too many. */
   List<StationSelector> stations() {
     return stations.size() > STATIONS_MAX ? List.of() : selectors(stations);
   }

@@ -33,33 +33,33 @@ import org.mesohub.segment.RowKey;
 
 /** The puts that repeated stored cells, as one revert sees them. For one thread. */
 final class LaterPuts {
-  /** Of the records that a revert carries in its log entry. */
-  private static final int KEPT_BYTES_MAX = 256 << 10;
+  /** Most bytes of repeat records that a revert carries in its log entry. */
+  private static final int RETAINED_BYTES_MAX = 256 << 10;
 
   private static final int NAMES_MAX = 1_000;
 
   private final class Put {
     final Repeats record;
-    final boolean before;
-    final boolean after;
+    final boolean inEffectBefore;
+    final boolean inEffectAfter;
     boolean carriedEarlier;
-    boolean kept;
+    boolean retained;
     boolean refused;
 
     Put(Repeats record) {
       this.record = record;
-      this.before = isInEffect(activeBefore, record);
-      this.after = isInEffect(activeAfter, record);
+      this.inEffectBefore = isInEffect(activeBefore, record);
+      this.inEffectAfter = isInEffect(activeAfter, record);
     }
 
-    boolean keep() {
-      if (!kept && !refused) {
+    boolean retain() {
+      if (!retained && !refused) {
         int size = carriedEarlier ? 0 : record.getSerializedSize();
-        refused = keptBytes + size > KEPT_BYTES_MAX;
-        kept = !refused;
-        keptBytes += kept ? size : 0;
+        refused = retainedBytes + size > RETAINED_BYTES_MAX;
+        retained = !refused;
+        retainedBytes += retained ? size : 0;
       }
-      return kept;
+      return retained;
     }
   }
 
@@ -71,7 +71,7 @@ final class LaterPuts {
   private final List<Put> puts = new ArrayList<>();
   private final Map<StationKey, List<Station>> stations = new HashMap<>();
   private final Map<Column, Long> hashes = new HashMap<>();
-  private int keptBytes;
+  private int retainedBytes;
 
   /** The start of the day of the last lookup, and the puts of that station and day. */
   private @Nullable RowKey cachedDay;
@@ -103,7 +103,10 @@ final class LaterPuts {
     }
   }
 
-  /** A put that changed nothing has no commit, and is reverted only with its source. */
+  /**
+   * Whether no active revert undoes a put. A put that changed nothing has no commit, and is
+   * reverted only with its source.
+   */
   private static boolean isInEffect(List<Reversal> active, Repeats put) {
     return active.stream()
         .noneMatch(
@@ -114,10 +117,10 @@ final class LaterPuts {
                         && put.getSource().equals(revert.getTarget().getSource()));
   }
 
-  /** The records of the puts that the revert undoes or brings back. */
+  /** The records of the puts that the revert undoes or reinstates. */
   List<Repeats> toggled() {
     return puts.stream()
-        .filter(put -> put.before != put.after && put.record.getStationsCount() > 0)
+        .filter(put -> put.inEffectBefore != put.inEffectAfter && put.record.getStationsCount() > 0)
         .map(put -> put.record)
         .toList();
   }
@@ -155,9 +158,9 @@ final class LaterPuts {
                   long hash = hashes.computeIfAbsent(column, RepeatRecorder::hash);
                   return set.stream().anyMatch(c -> put.getColumns(c) == hash);
                 },
-                one.put.before,
-                one.put.after,
-                one.put::keep));
+                one.put.inEffectBefore,
+                one.put.inEffectAfter,
+                one.put::retain));
       }
     }
     return found;
@@ -183,11 +186,11 @@ final class LaterPuts {
 
   /** The records that the revert depends on. */
   List<Repeats> carried() {
-    return puts.stream().filter(p -> p.kept && !p.carriedEarlier).map(p -> p.record).toList();
+    return puts.stream().filter(p -> p.retained && !p.carriedEarlier).map(p -> p.record).toList();
   }
 
   /**
-   * Names the puts that may have repeated cells which are not kept.
+   * Reports the puts that may have repeated cells which are not retained.
    *
    * @param oldest the first commit that is reverted
    * @param range bounds the rows that change
@@ -195,47 +198,50 @@ final class LaterPuts {
    * @param allowed the networks whose puts the caller may know of
    */
   Commits.Repeated report(
-      long keptRows,
-      Set<String> keptSources,
+      long retainedRows,
+      Set<String> retainedSources,
       long oldest,
       TimeRange range,
       Set<String> reverted,
       Predicate<String> allowed) {
     Journal journal = state.retention().journal();
-    boolean known = journal.get(oldest) != null;
+    boolean complete = journal.get(oldest) != null;
     Set<Repeats> refused =
         puts.stream().filter(put -> put.refused).map(put -> put.record).collect(Collectors.toSet());
-    Set<String> again = new LinkedHashSet<>();
+    Set<String> sourcesToRepeat = new LinkedHashSet<>();
     Iterable<CommitRecord> later = journal.all().filter(r -> r.getCommit() >= oldest)::iterator;
     for (CommitRecord commit : later) {
       for (Repeats put : withUnrecorded(commit)) {
         if (put.getPutId().isEmpty()) {
-          known = false;
+          complete = false;
         } else if ((refused.contains(put) || (put.getIncomplete() && overlaps(put, range)))
             && isInEffect(activeAfter, put)
             && (put.getChanged() || !reverted.contains(put.getSource()))) {
           if ((!put.getChanged() || commit.getNetworksList().stream().allMatch(allowed))
               && put.getStationsList().stream().allMatch(s -> allowed.test(s.getNetwork()))) {
-            again.remove(put.getSource());
-            again.add(put.getSource());
+            sourcesToRepeat.remove(put.getSource());
+            sourcesToRepeat.add(put.getSource());
           } else {
-            known = false;
+            complete = false;
           }
         }
       }
     }
     return new Commits.Repeated(
-        keptRows,
-        first(new TreeSet<>(keptSources)),
-        first(again),
-        known && again.size() <= NAMES_MAX);
+        retainedRows,
+        first(new TreeSet<>(retainedSources)),
+        first(sourcesToRepeat),
+        complete && sourcesToRepeat.size() <= NAMES_MAX);
   }
 
   private static List<String> first(Collection<String> names) {
     return names.stream().limit(NAMES_MAX).toList();
   }
 
-  /** The records of a commit, after incomplete ones for its puts that lack theirs. */
+  /**
+   * Returns a commit's repeat records, preceded by an incomplete placeholder for each put that
+   * lacks one.
+   */
   private static List<Repeats> withUnrecorded(CommitRecord commit) {
     Set<String> recorded =
         commit.getRepeatsList().stream().map(Repeats::getPutId).collect(Collectors.toSet());

@@ -6,7 +6,7 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Commits;
 import org.mesohub.catalog.CatalogueState;
 
-/** Why a revert is refused. */
+/** Builds the errors that refuse a revert. */
 record Refusals(Commits.Revert request) {
   ApiException because(Reason reason, String why) {
     return new ApiException(reason, "cannot revert " + request.target() + ": " + why);
@@ -27,7 +27,10 @@ record Refusals(Commits.Revert request) {
     }
   }
 
-  /** Does not name the network, which the caller may not be allowed to know of. */
+  /**
+   * Throws FORBIDDEN unless the caller may change all the networks. The error does not name the
+   * network, which the caller may not be allowed to know of.
+   */
   void requireAllowed(Collection<String> networks) {
     if (!networks.stream().allMatch(request.networks())) {
       throw because(

@@ -39,8 +39,8 @@ final class RevertDraft {
   private final Consumer<VersionBatch> output;
   private final DayTally written = new DayTally();
   private final List<RevertedDay> days = new ArrayList<>();
-  private final Set<String> keptSources = new HashSet<>();
-  private long keptRows;
+  private final Set<String> retainedSources = new HashSet<>();
+  private long retainedRows;
   private RevertDiff.Counts counts = RevertDiff.Counts.NONE;
 
   RevertDraft(StoredVersions stored, RevertSurvey survey, Consumer<VersionBatch> output) {
@@ -65,7 +65,7 @@ final class RevertDraft {
         day,
         networks,
         batch -> {
-          RevertDiff.Result result = survey.diff().apply(batch, tombstones, this::kept);
+          RevertDiff.Result result = survey.diff().apply(batch, tombstones, this::countRetained);
           VersionBatch restored = result.written();
           if (restored != null) {
             written.changed(restored.rows(), new boolean[restored.rows().rows()]);
@@ -89,13 +89,13 @@ final class RevertDraft {
             .build());
   }
 
-  private void kept(Set<String> sources) {
-    keptRows++;
-    keptSources.addAll(sources);
+  private void countRetained(Set<String> sources) {
+    retainedRows++;
+    retainedSources.addAll(sources);
   }
 
   Commits.Repeated repeated() {
-    return survey.repeated(keptRows, keptSources);
+    return survey.repeated(retainedRows, retainedSources);
   }
 
   RevertDiff.Counts counts() {

@@ -36,10 +36,10 @@ final class RevertSurvey {
   private final Commits.Revert request;
   private final LaterPuts later;
 
-  /** The puts that are undone or brought back and that repeated stored cells. */
+  /** The puts that are undone or reinstated and that repeated stored cells. */
   private final List<Repeats> toggled;
 
-  /** Of the versions that the target wrote. */
+  /** The sources of the versions that the target wrote. */
   private final Set<String> sources = new HashSet<>();
 
   private final Set<Long> reverts = new HashSet<>();
@@ -47,10 +47,13 @@ final class RevertSurvey {
   /** The tombstones of the target itself. */
   private final List<Tombstone> deletions;
 
-  /** These hide what is already reverted, or was deleted before the floor. */
-  private final List<Tombstone> settled;
+  /**
+   * The tombstones of versions that are already reverted, or were deleted at or below the low
+   * watermark.
+   */
+  private final List<Tombstone> alreadyHidden;
 
-  private final KeyBounds concerned = new KeyBounds();
+  private final KeyBounds affected = new KeyBounds();
   private final KeyBounds obsolete = new KeyBounds();
   private final Set<Long> obsoleteReverts = new HashSet<>();
   private final Set<Day> found = new HashSet<>();
@@ -82,7 +85,7 @@ final class RevertSurvey {
             stored.renamed());
     List<Long> commits = target.versions().commits();
     this.deletions = all.stream().filter(t -> target.versions().has(t.commit(), "")).toList();
-    this.settled =
+    this.alreadyHidden =
         earlier.logicalView(all.stream().filter(t -> t.commit() <= state.floor()).toList());
     this.oldest = commits.isEmpty() ? Long.MAX_VALUE : commits.get(0);
     this.pending =
@@ -120,7 +123,7 @@ final class RevertSurvey {
     for (Day day : days) {
       stored.forEachWithDeleted(day, target.networks(), batch -> add(day, batch));
     }
-    refuse.requireAllowed(concerned.networks());
+    refuse.requireAllowed(affected.networks());
     if (target.isEmpty()) {
       oldest = obsoleteReverts.stream().reduce(oldest, Math::min);
       return !obsoleteReverts.isEmpty();
@@ -159,10 +162,12 @@ final class RevertSurvey {
     return !request.source().isEmpty() && later.hasUnchanged(request.source());
   }
 
-  /** Adds the puts whose repeated cells may be lost to those whose cells are kept. */
-  Commits.Repeated repeated(long keptRows, Set<String> keptSources) {
+  /**
+   * Reports the later puts whose repeated cells are retained, and the puts whose cells may be lost.
+   */
+  Commits.Repeated repeated(long retainedRows, Set<String> retainedSources) {
     return later.report(
-        keptRows, keptSources, oldest, concerned.range(), sources, request.networks());
+        retainedRows, retainedSources, oldest, affected.range(), sources, request.networks());
   }
 
   private void add(Day day, VersionBatch batch) {
@@ -171,9 +176,9 @@ final class RevertSurvey {
       found.add(day);
     }
     // Versions that are already reverted count too: that revert may be reverted before this one.
-    written.stream().forEach(row -> concerned.add(batch.rows(), row));
+    written.stream().forEach(row -> affected.add(batch.rows(), row));
     written.stream().forEach(row -> sources.add(batch.origins().get(batch.origin()[row]).source()));
-    written.and(RevertDiff.visible(batch, settled));
+    written.and(RevertDiff.visible(batch, alreadyHidden));
     for (int row : written.stream().toArray()) {
       Origin origin = batch.origins().get(batch.origin()[row]);
       if (!origin.cluster().isEmpty()) {
@@ -182,7 +187,7 @@ final class RevertSurvey {
       pending = true;
       oldest = Math.min(oldest, origin.commit());
     }
-    diff.affected(batch).stream().forEach(row -> concerned.add(batch.rows(), row));
+    diff.affected(batch).stream().forEach(row -> affected.add(batch.rows(), row));
     for (int row : diff.obsolete(batch).stream().toArray()) {
       Origin origin = batch.origins().get(batch.origin()[row]);
       obsolete.add(batch.rows(), row);
@@ -193,7 +198,7 @@ final class RevertSurvey {
     }
   }
 
-  /** What the journal names as reverted. */
+  /** Returns the journal's description of the reverted target. */
   String undone() {
     return (target.isEmpty() ? "the precedence of restored values in the join of " : "")
         + request.target();
@@ -205,23 +210,23 @@ final class RevertSurvey {
 
   /** Bounds of the rows concerned. */
   Selection rows() {
-    return new Selection(concerned.range(), List.of(), concerned.networks(), null, List.of());
+    return new Selection(affected.range(), List.of(), affected.networks(), null, List.of());
   }
 
   int droppedDays() {
     return Math.max(0, target.days() - found.size());
   }
 
-  /** What the catalogue keeps of the revert. */
+  /** Returns the catalogue's record of the revert. */
   Reversal reversal() {
-    TimeRange range = target.onlyPuts() ? concerned.range() : target.range();
+    TimeRange range = target.onlyPuts() ? affected.range() : target.range();
     return reversal
         .clone()
         .setOldest(oldest)
         .addAllRepeats(later.carried())
         .setFromUs(range.fromMicros())
         .setToUs(range.toMicros())
-        .addAllNetworks(new TreeSet<>(target.onlyPuts() ? concerned.networks() : target.networks()))
+        .addAllNetworks(new TreeSet<>(target.onlyPuts() ? affected.networks() : target.networks()))
         .build();
   }
 

@@ -14,10 +14,10 @@ import org.mesohub.segment.Tombstone;
 /**
  * What a revert undoes, and where to look for it.
  *
- * @param versions the commits or the source; of one put of a shared commit, that commit
+ * @param versions the commits or the source; for one put of a shared commit, that commit
  * @param putRows selectors of that put's rows; otherwise empty
  * @param range includes every row concerned
- * @param networks likewise; empty for all
+ * @param networks includes every network concerned; empty for all
  * @param onlyPuts whether it has no deletion or revert, which concern versions of other commits
  * @param days how many days it changed; 0 if that is not known
  */
@@ -28,22 +28,24 @@ record RevertTarget(
     Set<String> networks,
     boolean onlyPuts,
     int days) {
-  /** Whether it undoes no commit; see {@link Reverter#rerank}. */
+  /** Whether this target undoes no commit; see {@link Reverter#rerank}. */
   boolean isEmpty() {
     return versions.commits().isEmpty() && versions.source().isEmpty();
   }
 
-  /** Tombstones that match the versions which it wrote. */
+  /** Tombstones that match the versions that this target wrote. */
   List<Tombstone> written() {
     return putRows.isEmpty() ? List.of(versions.everywhere()) : putRows;
   }
 
-  /** The part of it that needs no selectors. */
+  /**
+   * Returns the commits or source that are reverted entirely; empty for one put of a shared commit.
+   */
   Retraction whole() {
     return putRows.isEmpty() ? versions : Retraction.of(List.of());
   }
 
-  /** Also bounds the rows that some puts repeated. */
+  /** Returns this target with its bounds widened to the rows that some puts repeated. */
   RevertTarget including(List<Repeats> puts) {
     long from = range.fromMicros();
     long to = range.toMicros();

@@ -37,10 +37,10 @@ public record Reverter(
     Supplier<RunUpload> uploads,
     Committer committer,
     Space space) {
-  /** Attempts beside other commits, before one that holds them up. */
-  private static final int ATTEMPTS_BESIDE = 2;
+  /** Attempts that run concurrently with other commits, before falling back to excluding them. */
+  private static final int CONCURRENT_ATTEMPTS = 2;
 
-  /** Not for the committer's thread. */
+  /** Runs a revert. Must not be called on the committer's thread, which it may wait for. */
   Commits.Reverted revert(Commits.Revert request) {
     catalogue.confirmed();
     RevertTarget target;
@@ -83,7 +83,7 @@ public record Reverter(
     IntFunction<Optional<Commits.Reverted>> attempts =
         count -> Optimistic.retry(count, number -> attempt(request, target, days));
     return attempts
-        .apply(ATTEMPTS_BESIDE)
+        .apply(CONCURRENT_ATTEMPTS)
         .or(() -> committer.exclusively(() -> attempts.apply(Optimistic.ATTEMPTS_MAX)).join())
         .orElseThrow(
             () ->
@@ -93,11 +93,11 @@ public record Reverter(
                         "repeated write conflicts with other commits; nothing was changed, try again"));
   }
 
-  /** Null on a conflict. */
+  /** Makes one commit attempt; returns null on a write conflict. */
   private Commits.@Nullable Reverted attempt(
       Commits.Revert request, RevertTarget target, List<Day> days) {
     RunUpload upload = uploads.get();
-    boolean settled = true;
+    boolean outcomeKnown = true;
     try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
       var stored = new StoredVersions(engine, pinned.state());
       long basis = pinned.state().commit();
@@ -107,14 +107,14 @@ public record Reverter(
         return new Commits.Reverted(
             0, basis, true, RevertDiff.Counts.NONE, 0, survey.rows(), List.of());
       }
-      var draft =
+      var prepared =
           new RevertDraft(
               stored, survey, request.dryRun() ? rows -> {} : rows -> write(upload, rows));
       all.addAll(survey.daysOfEarlierReverts());
-      all.forEach(draft::add);
+      all.forEach(prepared::add);
       long commit = 0;
       if (!request.dryRun()) {
-        Applied applied = catalogue.propose(draft.entry(request, upload.finish(0)));
+        Applied applied = catalogue.propose(prepared.entry(request, upload.finish(0)));
         if (!applied.hasDone()) {
           return null;
         }
@@ -124,24 +124,27 @@ public record Reverter(
           commit,
           basis,
           false,
-          draft.counts(),
+          prepared.counts(),
           survey.droppedDays(),
           survey.rows(),
           List.of(),
-          draft.repeated(),
+          prepared.repeated(),
           0);
     } catch (LogException e) {
-      settled = e.reason() != LogException.Reason.INDETERMINATE;
+      outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
       throw e;
     } finally {
-      // An entry that may still be applied keeps its chunks.
-      if (settled) {
+      // If the entry may still be applied, its chunks stay leased.
+      if (outcomeKnown) {
         upload.release();
       }
     }
   }
 
-  /** A full cluster can still revert a put that only added rows. */
+  /**
+   * Uploads restored rows. Capacity is checked only here, so a full cluster can still revert a put
+   * that only added rows.
+   */
   private void write(RunUpload upload, VersionBatch rows) {
     ApiException shortage = PutGroupCommit.shortage(space);
     if (shortage != null) {

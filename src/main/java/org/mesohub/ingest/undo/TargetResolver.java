@@ -26,7 +26,7 @@ import org.mesohub.segment.RevertDiff;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
 
-/** Finds what a request names, from the journal where that has it. Blocks. */
+/** Resolves a revert request to its target, using the journal's record if there is one. Blocks. */
 final class TargetResolver {
   private final StoredVersions stored;
   private final CatalogueState state;

@@ -29,7 +29,7 @@ class FastFailoverTest {
   private static final long TERM = 7;
 
   /** A voter that follows {@link #LEADER}; its questions to others are answered in this thread. */
-  private final class Voter implements PeerCalls, FastFailover.Seat {
+  private final class Voter implements PeerCalls, FastFailover.LocalVoter {
     final String id;
     final List<String> stood = new CopyOnWriteArrayList<>();
     final CompletableFuture<String> standsFirst = new CompletableFuture<>();
@@ -84,12 +84,12 @@ class FastFailoverTest {
     }
 
     @Override
-    public CandidateRank standing() {
+    public CandidateRank rank() {
       return standing;
     }
 
     @Override
-    public void stand(String ended) {
+    public void startElection(String ended) {
       stood.add(ended);
       leader = "";
       standsFirst.complete(ended);
@@ -250,7 +250,8 @@ class FastFailoverTest {
         question ->
             CompletableFuture.supplyAsync(
                 () -> gone(late.standing),
-                CompletableFuture.delayedExecutor(2 * FastFailover.WAIT_MS, TimeUnit.MILLISECONDS));
+                CompletableFuture.delayedExecutor(
+                    2 * FastFailover.STRAGGLER_WAIT_MS, TimeUnit.MILLISECONDS));
     end("n3");
     assertThat(voters.get("n3").standsFirst.orTimeout(1, TimeUnit.MINUTES).join())
         .isEqualTo(LEADER);
@@ -296,14 +297,14 @@ class FastFailoverTest {
 
   @Test
   void bothSidesOfAChangeOfVotersMustAgree() {
-    var answers = new FastFailover.Answers(List.of(Set.of("a", "b", "c"), Set.of("a", "d", "e")));
+    var answers = new FastFailover.Tally(List.of(Set.of("a", "b", "c"), Set.of("a", "d", "e")));
     var mine = new CandidateRank(3, 9, 1, 0, "a");
     answers.add("b", gone(new CandidateRank(3, 8, 1, 0, "b")));
-    assertThat(answers.elect(mine)).isFalse();
+    assertThat(answers.wouldElect(mine)).isFalse();
     answers.add("d", gone(new CandidateRank(3, 9, 0, 0, "d")));
-    assertThat(answers.elect(mine)).isTrue();
+    assertThat(answers.wouldElect(mine)).isTrue();
     answers.add("e", gone(new CandidateRank(4, 1, 0, 0, "e")));
-    assertThat(answers.elect(mine)).as("another has a later entry").isFalse();
+    assertThat(answers.wouldElect(mine)).as("another has a later entry").isFalse();
   }
 
   private static byte[] gone(CandidateRank standing) {

@@ -25,15 +25,15 @@ class JoinTallyTest {
   }
 
   private boolean isGone() {
-    return new JoinTally("me", answers).isGone();
+    return new JoinTally("me", answers).isConfirmedNonVoter();
   }
 
   @Test
   void aMajorityOfAnyOldElectorateHasOneOfThoseWhoMustAgree() {
     for (int n = 2; n <= 9; n++) {
       int quorum = n / 2 + 1;
-      assertThat(JoinTally.needed(n) + quorum).as("voters %d", n).isGreaterThan(n);
-      assertThat(JoinTally.needed(n)).as("voters %d", n).isLessThan(n);
+      assertThat(JoinTally.confirmationsNeeded(n) + quorum).as("voters %d", n).isGreaterThan(n);
+      assertThat(JoinTally.confirmationsNeeded(n)).as("voters %d", n).isLessThan(n);
     }
   }
 

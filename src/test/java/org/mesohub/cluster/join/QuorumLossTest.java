@@ -22,25 +22,25 @@ class QuorumLossTest {
 
   @Test
   void membersThatAreMerelyDownMayComeBack() {
-    assertThat(loss.isFinal(silence(), 3, 0)).isFalse();
-    assertThat(loss.isFinal(round(Standing.MEMBER), 3, 100 * TIMEOUT_NANOS)).isFalse();
+    assertThat(loss.isPermanent(silence(), 3, 0)).isFalse();
+    assertThat(loss.isPermanent(round(Standing.MEMBER), 3, 100 * TIMEOUT_NANOS)).isFalse();
   }
 
   @Test
   void twoOfThreeWithoutALogAreFinalEvenWhenTheOtherHasExited() {
-    assertThat(loss.isFinal(round(Standing.JOINING), 3, 0)).isFalse();
-    assertThat(loss.isFinal(silence(), 3, TIMEOUT_NANOS)).isTrue();
+    assertThat(loss.isPermanent(round(Standing.JOINING), 3, 0)).isFalse();
+    assertThat(loss.isPermanent(silence(), 3, TIMEOUT_NANOS)).isTrue();
   }
 
   @Test
   void twoOfFiveWithoutALogAreNot() {
-    loss.isFinal(round(Standing.NEW), 5, 0);
-    assertThat(loss.isFinal(round(Standing.NEW), 5, TIMEOUT_NANOS)).isFalse();
+    loss.isPermanent(round(Standing.NEW), 5, 0);
+    assertThat(loss.isPermanent(round(Standing.NEW), 5, TIMEOUT_NANOS)).isFalse();
   }
 
   @Test
   void aMemberThatRegainsItsVoteEndsTheWait() {
-    loss.isFinal(round(Standing.JOINING), 3, 0);
-    assertThat(loss.isFinal(round(Standing.MEMBER), 3, TIMEOUT_NANOS)).isFalse();
+    loss.isPermanent(round(Standing.JOINING), 3, 0);
+    assertThat(loss.isPermanent(round(Standing.MEMBER), 3, TIMEOUT_NANOS)).isFalse();
   }
 }

@@ -24,7 +24,7 @@ class FramesTest {
 
       assertThat(batch.timeMicros()).as("seed %d", seed).isEqualTo(time);
       assertThat(batch.entries()).as("seed %d", seed).containsExactlyElementsOf(items);
-      assertThat(answers.answers()).as("seed %d", seed).containsExactlyElementsOf(items);
+      assertThat(answers.results()).as("seed %d", seed).containsExactlyElementsOf(items);
     }
   }
 

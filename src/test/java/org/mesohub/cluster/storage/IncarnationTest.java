@@ -26,7 +26,7 @@ class IncarnationTest {
     assertThat(made.standing()).isEqualTo(Standing.NEW);
     assertThat(Incarnation.of(folder, group)).isEqualTo(made);
     Files.createDirectory(group);
-    Incarnation member = made.become(folder, Standing.MEMBER, 3);
+    Incarnation member = made.transition(folder, Standing.MEMBER, 3);
     assertThat(Incarnation.of(folder, group)).isEqualTo(member);
     assertThat(member.id()).isEqualTo(made.id());
   }
@@ -39,22 +39,22 @@ class IncarnationTest {
 
   @Test
   void one_that_was_left_while_it_joined_is_another_without_log_and_roll() throws Exception {
-    Incarnation joining = Incarnation.of(folder, group).become(folder, Standing.JOINING, 2);
+    Incarnation joining = Incarnation.of(folder, group).transition(folder, Standing.JOINING, 2);
     Files.createDirectories(group.resolve("current"));
     Files.writeString(group.resolve("current/log"), "entries");
     Files.writeString(folder.resolve("identity"), "of this log");
-    new PeerIncarnations(folder).meet("n2", UUID.randomUUID(), 1);
+    new PeerIncarnations(folder).put("n2", UUID.randomUUID(), 1);
     Incarnation anew = Incarnation.of(folder, group);
     assertThat(anew.standing()).isEqualTo(Standing.NEW);
     assertThat(anew.id()).isNotEqualTo(joining.id());
     assertThat(group).doesNotExist();
     assertThat(folder.resolve("identity")).doesNotExist();
-    assertThat(new PeerIncarnations(folder).met("n2")).isEmpty();
+    assertThat(new PeerIncarnations(folder).lastSeen("n2")).isEmpty();
   }
 
   @Test
   void a_member_whose_log_is_gone_is_another() throws Exception {
-    Incarnation member = Incarnation.of(folder, group).become(folder, Standing.MEMBER, 3);
+    Incarnation member = Incarnation.of(folder, group).transition(folder, Standing.MEMBER, 3);
     Files.writeString(folder.resolve("identity"), "of a log that was");
     Incarnation anew = Incarnation.of(folder, group);
     assertThat(anew.standing()).isEqualTo(Standing.NEW);
@@ -74,13 +74,14 @@ class IncarnationTest {
     var roll = new PeerIncarnations(folder);
     UUID first = UUID.randomUUID();
     UUID second = UUID.randomUUID();
-    roll.meet("n1", first, 1);
-    roll.meet("n2", first, 1);
-    roll.meet("n1", second, 2);
-    assertThat(new PeerIncarnations(folder).met("n1"))
-        .contains(new PeerIncarnations.Met(second, 2));
-    assertThat(new PeerIncarnations(folder).met("n2")).contains(new PeerIncarnations.Met(first, 1));
-    assertThat(new PeerIncarnations(folder).met("n3")).isEmpty();
+    roll.put("n1", first, 1);
+    roll.put("n2", first, 1);
+    roll.put("n1", second, 2);
+    assertThat(new PeerIncarnations(folder).lastSeen("n1"))
+        .contains(new PeerIncarnations.Seen(second, 2));
+    assertThat(new PeerIncarnations(folder).lastSeen("n2"))
+        .contains(new PeerIncarnations.Seen(first, 1));
+    assertThat(new PeerIncarnations(folder).lastSeen("n3")).isEmpty();
   }
 
   @Test
@@ -88,13 +89,14 @@ class IncarnationTest {
     var roll = new PeerIncarnations(folder);
     UUID first = UUID.randomUUID();
     UUID second = UUID.randomUUID();
-    roll.meet("n1", first, 2);
-    roll.meet("n1", second, 0);
-    assertThat(roll.met("n1")).contains(new PeerIncarnations.Met(second, 2));
-    roll.meetLater("n1", first, 2);
-    assertThat(roll.met("n1")).contains(new PeerIncarnations.Met(second, 2));
-    roll.meetLater("n1", first, 3);
-    assertThat(new PeerIncarnations(folder).met("n1")).contains(new PeerIncarnations.Met(first, 3));
+    roll.put("n1", first, 2);
+    roll.put("n1", second, 0);
+    assertThat(roll.lastSeen("n1")).contains(new PeerIncarnations.Seen(second, 2));
+    roll.putIfNewer("n1", first, 2);
+    assertThat(roll.lastSeen("n1")).contains(new PeerIncarnations.Seen(second, 2));
+    roll.putIfNewer("n1", first, 3);
+    assertThat(new PeerIncarnations(folder).lastSeen("n1"))
+        .contains(new PeerIncarnations.Seen(first, 3));
   }
 
   @Test
@@ -104,18 +106,19 @@ class IncarnationTest {
     Files.writeString(folder.resolve("roll"), "n2 " + id + "\n");
     Files.createDirectory(group);
     assertThat(Incarnation.of(folder, group)).isEqualTo(new Incarnation(id, Standing.MEMBER, 1));
-    assertThat(new PeerIncarnations(folder).met("n2")).contains(new PeerIncarnations.Met(id, 1));
+    assertThat(new PeerIncarnations(folder).lastSeen("n2"))
+        .contains(new PeerIncarnations.Seen(id, 1));
   }
 
   @Test
   void a_member_that_ended_before_its_log_was_made_goes_on() throws Exception {
-    Incarnation member = Incarnation.of(folder, group).become(folder, Standing.MEMBER, 1);
+    Incarnation member = Incarnation.of(folder, group).transition(folder, Standing.MEMBER, 1);
     assertThat(Incarnation.of(folder, group)).isEqualTo(member);
   }
 
   @Test
   void one_that_was_added_and_never_voted_goes_on_with_its_log() throws Exception {
-    Incarnation added = Incarnation.of(folder, group).become(folder, Standing.ADDED, 1);
+    Incarnation added = Incarnation.of(folder, group).transition(folder, Standing.ADDED, 1);
     assertThat(Incarnation.of(folder, group)).isEqualTo(added);
     Files.createDirectory(group);
     assertThat(Incarnation.of(folder, group)).isEqualTo(added);

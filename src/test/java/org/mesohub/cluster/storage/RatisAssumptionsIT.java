@@ -117,7 +117,7 @@ class RatisAssumptionsIT {
   @Test
   void aRewrittenHardStateIsHonoured() throws Exception {
     new BareFollower(VOTERS).close();
-    HardStateRecovery.voteLater(config().groupFolder(), "n1", 7, 0);
+    HardStateRecovery.resumeInLaterTerm(config().groupFolder(), "n1", 7, 0);
     long term = HardStateRecovery.term(config().groupFolder()).orElseThrow();
 
     try (var follower = new BareFollower(VOTERS)) {

@@ -244,12 +244,13 @@ class LeaderProxyIT {
     assertThat(grant.replaceFirst("credential=[0-9a-f]{16}$", "credential").split(","))
         .containsExactlyInAnyOrder(
             "read", "put", "delete", "peer", "admin", "curate", "credential");
-    assertThat(headers.get(0).get(ProxyHeaders.RELAYED)).isEqualTo("n2");
+    assertThat(headers.get(0).get(ProxyHeaders.PROXIED_BY)).isEqualTo("n2");
   }
 
   @Test
   void aForgedPrincipalIsRefused() throws Exception {
-    for (String name : List.of(ProxyHeaders.PRINCIPAL, ProxyHeaders.RIGHTS, ProxyHeaders.RELAYED)) {
+    for (String name :
+        List.of(ProxyHeaders.PRINCIPAL, ProxyHeaders.RIGHTS, ProxyHeaders.PROXIED_BY)) {
       for (PublicPort called : List.of(port, PublicPort.open())) {
         GrpcClientRequest<CompactRequest, CompactResponse> request =
             called.request(ObservationServiceGrpcClient.Compact);
@@ -588,7 +589,7 @@ class LeaderProxyIT {
     heartbeatsArrive();
     blockingLeader(
         request -> {
-          block(KeepAlive.SILENCE_MS + 1_000);
+          block(KeepAlive.TIMEOUT_MS + 1_000);
           RawStatus.end(request, GrpcStatus.NOT_FOUND, "from the leader", Map.of());
         });
     assertThat(compact().status()).isEqualTo(GrpcStatus.NOT_FOUND);

@@ -370,7 +370,7 @@ class CallTranscoderIT {
       var forged =
           request(port, SERVICE + "Days")
               .header("content-type", "application/json")
-              .header(ProxyHeaders.RELAYED, "n1")
+              .header(ProxyHeaders.PROXIED_BY, "n1")
               .POST(HttpRequest.BodyPublishers.ofString("{}"))
               .build();
       assertThat(CLIENT.send(forged, HttpResponse.BodyHandlers.ofString()).statusCode())

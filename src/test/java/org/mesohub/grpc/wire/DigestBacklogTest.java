@@ -72,13 +72,13 @@ class DigestBacklogTest {
     now.forEach(
         (subject, digest) -> {
           if (subject.equals(HUB)) {
-            sign.setVersion(digest.version()).setLate(backlog.isLate(subject));
+            sign.setVersion(digest.version()).setLate(backlog.isStale(subject));
           } else {
             sign.addReachable(
                 Reachable.newBuilder()
                     .setCluster(subject.cluster())
                     .setVersion(digest.version())
-                    .setLate(backlog.isLate(subject)));
+                    .setLate(backlog.isStale(subject)));
           }
         });
     return sign.build();
@@ -109,9 +109,9 @@ class DigestBacklogTest {
         if (random.nextInt(20) == 0) { // the call is lost, and made anew
           backlog = new DigestBacklog(known(heard));
         }
-        backlog.now(new LinkedHashMap<>(now));
+        backlog.update(new LinkedHashMap<>(now));
         if (random.nextInt(10) == 0) {
-          backlog.compare();
+          backlog.scheduleVerification();
         }
         for (int i = random.nextInt(4); i > 0; i--) {
           DigestPiece piece = backlog.next();
@@ -175,22 +175,22 @@ class DigestBacklogTest {
     }
     var heard = new HeardDigests("hub");
     var backlog = new DigestBacklog(Map.of());
-    backlog.now(Map.of(HUB, hub.digest()));
+    backlog.update(Map.of(HUB, hub.digest()));
     assertThat(tellAll(backlog, heard)).isGreaterThan(1 << 20);
     hub.keeper.set(3_650, new TreeSet<>(List.of("network7")));
     Digest next = hub.digest();
-    backlog.now(Map.of(HUB, next));
+    backlog.update(Map.of(HUB, next));
     assertThat(tellAll(backlog, heard)).isLessThan(200);
     Digest told = heard.take(sign(backlog, Map.of(HUB, next))).digest();
     assertThat(told.mayHold(3_650, "network7")).isTrue();
     assertThat(told.sum()).isEqualTo(next.sum());
     // Compared each minute, and when the call is made anew.
-    backlog.compare();
+    backlog.scheduleVerification();
     assertThat(tellAll(backlog, heard)).isLessThan(200);
     var again = new DigestBacklog(known(heard));
-    again.now(Map.of(HUB, next));
+    again.update(Map.of(HUB, next));
     assertThat(tellAll(again, heard)).isZero();
-    assertThat(again.isLate(HUB)).isFalse();
+    assertThat(again.isStale(HUB)).isFalse();
   }
 
   @Test
@@ -199,13 +199,13 @@ class DigestBacklogTest {
     hub.change(new Random(1));
     var heard = new HeardDigests("hub");
     var backlog = new DigestBacklog(Map.of());
-    backlog.now(Map.of(HUB, heard.take(whole(hub)).digest()));
+    backlog.update(Map.of(HUB, heard.take(whole(hub)).digest()));
     tellAll(backlog, new HeardDigests("hub"));
-    backlog.now(Map.of(HUB, heard.take(whole(hub)).digest()));
-    assertThat(backlog.isLate(HUB)).isFalse();
+    backlog.update(Map.of(HUB, heard.take(whole(hub)).digest()));
+    assertThat(backlog.isStale(HUB)).isFalse();
     hub.keeper.set(1_000, new TreeSet<>(List.of("another")));
-    backlog.now(Map.of(HUB, heard.take(whole(hub)).digest()));
-    assertThat(backlog.isLate(HUB)).isTrue();
+    backlog.update(Map.of(HUB, heard.take(whole(hub)).digest()));
+    assertThat(backlog.isStale(HUB)).isTrue();
   }
 
   private static DigestUpdate whole(Cluster cluster) {
@@ -223,7 +223,7 @@ class DigestBacklogTest {
     var hub = new Cluster("hub");
     hub.change(new Random(1));
     var backlog = new DigestBacklog(Map.of());
-    backlog.now(Map.of(HUB, hub.digest()));
+    backlog.update(Map.of(HUB, hub.digest()));
     DigestPiece piece = backlog.next();
     for (DigestPiece.Builder wrong :
         List.of(
@@ -237,7 +237,7 @@ class DigestBacklogTest {
     var heard = new HeardDigests("hub");
     heard.take(piece);
     hub.change(new Random(2));
-    backlog.now(Map.of(HUB, hub.digest()));
+    backlog.update(Map.of(HUB, hub.digest()));
     DigestPiece added = backlog.next();
     assertThatThrownBy(() -> new HeardDigests("hub").take(added))
         .hasMessageContaining("no base digest was received for hub");

@@ -37,7 +37,7 @@ class GrpcDeframerTest {
       }
 
       assertThat(got).as("seed " + seed).isEqualTo(sent);
-      assertThat(cutter.held()).as("seed " + seed).isEqualTo(tail);
+      assertThat(cutter.bufferedBytes()).as("seed " + seed).isEqualTo(tail);
     }
   }
 
@@ -50,7 +50,7 @@ class GrpcDeframerTest {
       cutter.feed(bytes.getBuffer(0, cut), whole -> got.add(hex(whole)));
       cutter.feed(bytes.getBuffer(cut, bytes.length()), whole -> got.add(hex(whole)));
       assertThat(got).as("cut at " + cut).containsExactly(hex(bytes.getBuffer(0, 5)));
-      assertThat(cutter.held()).as("cut at " + cut).isZero();
+      assertThat(cutter.bufferedBytes()).as("cut at " + cut).isZero();
     }
   }
 
@@ -58,11 +58,11 @@ class GrpcDeframerTest {
   void a_closed_cutter_holds_and_gives_nothing() {
     var cutter = new GrpcDeframer(MAX);
     cutter.feed(message(9, new byte[3]), whole -> {});
-    assertThat(cutter.held()).isEqualTo(8);
+    assertThat(cutter.bufferedBytes()).isEqualTo(8);
     cutter.close();
     List<Buffer> got = new ArrayList<>();
     cutter.feed(message(1, new byte[1]), got::add);
-    assertThat(cutter.held()).isZero();
+    assertThat(cutter.bufferedBytes()).isZero();
     assertThat(got).isEmpty();
   }
 
@@ -73,10 +73,10 @@ class GrpcDeframerTest {
     Buffer bytes = message(1 << 20, new byte[1 << 20]);
     for (int at = 0; at < bytes.length(); at += 1_000) {
       cutter.feed(bytes.getBuffer(at, Math.min(bytes.length(), at + 1_000)), got::add);
-      assertThat(cutter.room()).isLessThanOrEqualTo(4 * Math.max(16, cutter.held()));
+      assertThat(cutter.capacity()).isLessThanOrEqualTo(4 * Math.max(16, cutter.bufferedBytes()));
     }
     assertThat(got).hasSize(1);
-    assertThat(cutter.room()).isZero();
+    assertThat(cutter.capacity()).isZero();
   }
 
   private static Buffer message(int length, byte[] payload) {

@@ -105,7 +105,7 @@ class PassedBatchTest {
       WireBatch wire =
           WireBatch.withoutColumns(MessageBytes.of(BatchCodec.encode(batch)), columns.size());
       for (int i = 0; i < columns.size(); i++) {
-        assertThat(PassThroughCheck.is(wire.cells.get(i), columns.get(i), 500))
+        assertThat(PassThroughCheck.canForward(wire.cells.get(i), columns.get(i), 500))
             .as("seed %d, %s", seed, columns.get(i))
             .isEqualTo(columns.get(i).kind() == ValueKind.DECIMAL);
       }

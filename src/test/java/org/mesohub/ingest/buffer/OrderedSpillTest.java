@@ -118,10 +118,10 @@ class OrderedSpillTest {
               input == Input.LICENSED_NETWORK ? Map.of("1", "CC0") : Map.of(),
               () -> IngestWorld.NOON);
 
-      PreparedCommit actual = preparer.draft(world.state(), spilled, ORIGIN, false);
+      PreparedCommit actual = preparer.prepare(world.state(), spilled, ORIGIN, false);
       var uploaded = Map.copyOf(world.stored);
       PreparedCommit expected =
-          preparer.draft(world.state(), new PutRows.Sorted(sorted(rows)), ORIGIN, false);
+          preparer.prepare(world.state(), new PutRows.Sorted(sorted(rows)), ORIGIN, false);
 
       assertThat(actual.body()).isEqualTo(expected.body());
       assertThat(actual.days()).isEqualTo(expected.days());

@@ -30,33 +30,33 @@ class CacheWarmerScheduleTest {
 
   @Test
   void plays_only_while_another_leads() {
-    standby.look(false);
+    standby.runIfDue(false);
     assertThat(rounds).isZero();
-    standby.look(true);
+    standby.runIfDue(true);
     assertThat(rounds).isOne();
   }
 
   @Test
   void leaves_an_idle_node_alone() {
-    standby.look(true);
+    standby.runIfDue(true);
     now += 1_000 * ROUND_NANOS;
-    standby.look(true);
+    standby.runIfDue(true);
     assertThat(rounds).isOne();
     commit++;
-    standby.look(true);
+    standby.runIfDue(true);
     assertThat(rounds).isEqualTo(2);
   }
 
   @Test
   void works_a_twentieth_of_the_time_also_when_rounds_fail() {
     fails = true;
-    standby.look(true);
+    standby.runIfDue(true);
     commit++;
     now = 20 * ROUND_NANOS - 1;
-    standby.look(true);
+    standby.runIfDue(true);
     assertThat(rounds).isOne();
     now++;
-    standby.look(true);
+    standby.runIfDue(true);
     assertThat(rounds).isEqualTo(2);
   }
 }

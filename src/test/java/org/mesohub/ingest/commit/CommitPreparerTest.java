@@ -40,7 +40,7 @@ class CommitPreparerTest {
               Map.of("1", "CC-BY-4.0"),
               () -> 0);
       PreparedCommit draft =
-          preparer.draftGroup(
+          preparer.prepareGroup(
               world.state(),
               List.of(
                   batch(new Row("A", 2, 1)), batch(new Row("A", 1, 1)), batch(new Row("A", 0, 1))),
@@ -72,7 +72,7 @@ class CommitPreparerTest {
           puts.add(batch(rows));
           expected.add(tally(values, rows));
         }
-        PreparedCommit draft = world.drafter.draftGroup(world.state(), puts, ORIGIN);
+        PreparedCommit draft = world.drafter.prepareGroup(world.state(), puts, ORIGIN);
         assertThat(draft.tallies()).as("seed " + seed).isEqualTo(expected);
         draft.release();
       }
@@ -94,7 +94,7 @@ class CommitPreparerTest {
   void a_dry_run_stores_and_holds_nothing() {
     try (var world = new IngestWorld()) {
       PreparedCommit draft =
-          world.drafter.draft(
+          world.drafter.prepare(
               world.state(), new PutRows.Few(batch(new Row("A", 0, 1))), ORIGIN, true);
       assertThat(draft.body()).isNull();
       assertThat(draft.tallies()).containsExactly(new PutTally(1, 0, 0, 0));
@@ -106,7 +106,7 @@ class CommitPreparerTest {
   void conflicts_are_counted_within_each_put_of_a_group() {
     try (var world = new IngestWorld()) {
       PreparedCommit draft =
-          world.drafter.draftGroup(
+          world.drafter.prepareGroup(
               world.state(),
               List.of(
                   batch(new Row("A", 0, 1), new Row("A", 0, 1)),

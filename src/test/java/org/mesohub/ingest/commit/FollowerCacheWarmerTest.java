@@ -32,7 +32,7 @@ class FollowerCacheWarmerTest {
       assertThat(world.stored).hasSizeGreaterThanOrEqualTo(2 * DAYS);
       int entries = world.entries.size();
       var chunks = Map.copyOf(world.stored);
-      understudy(world).play(DAYS, PLAY_MS);
+      understudy(world).warmUp(DAYS, PLAY_MS);
       assertThat(world.entries).as("entries in the log").hasSize(entries);
       assertThat(world.stored).as("chunks").isEqualTo(chunks);
 
@@ -51,7 +51,7 @@ class FollowerCacheWarmerTest {
       // Within the log, but past the keys that are kept for small puts: as another leader's.
       ObservationBatch late = IngestWorld.batch(new Row("LATE", 500, 1));
       put(world, new PutRows.Sorted(Sorter.sort(late, ORIGIN).batch())).get(60, TimeUnit.SECONDS);
-      understudy(world).keepUp();
+      understudy(world).refresh();
 
       world.stored.clear();
       assertThat(put(world, few("NEW", 0)).get(60, TimeUnit.SECONDS).stored()).isOne();
@@ -63,7 +63,7 @@ class FollowerCacheWarmerTest {
   @Test
   void nothing_stored_is_no_trouble() {
     try (var world = new IngestWorld()) {
-      understudy(world).play(DAYS, PLAY_MS);
+      understudy(world).warmUp(DAYS, PLAY_MS);
       assertThat(world.entries).isEmpty();
     }
   }

@@ -33,13 +33,13 @@ class KeyIndexLoaderTest {
 
   @Test
   void takes_no_day_while_it_works_nor_for_nine_times_as_long_after_that() throws Exception {
-    learner.want(new Day(1));
-    learner.want(new Day(2));
+    learner.request(new Day(1));
+    learner.request(new Day(2));
     finish();
     nanos.set(999);
-    learner.want(new Day(3));
+    learner.request(new Day(3));
     nanos.set(1_000);
-    learner.want(new Day(4));
+    learner.request(new Day(4));
     finish();
 
     assertThat(learned).containsExactly(1, 4);

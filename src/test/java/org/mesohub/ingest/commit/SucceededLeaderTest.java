@@ -82,7 +82,7 @@ class SucceededLeaderTest {
     try (var puts =
         new PutQueue(
             world.committer,
-            (info, rows) -> world.drafter.draft(world.state(), rows, ORIGIN, false),
+            (info, rows) -> world.drafter.prepare(world.state(), rows, ORIGIN, false),
             Runnable::run,
             1)) {
       var rows = new PutRows.Sorted(Sorter.sort(IngestWorld.batch(FIFTY), ORIGIN).batch());

@@ -29,7 +29,7 @@ class LargePutLimiterTest {
     long admitted = 0;
     for (int sequence = from; sequence < to; sequence++) {
       try {
-        limiter.place(caller, new Token(caller, sequence)).take();
+        limiter.newSlot(caller, new Token(caller, sequence)).acquire();
         admitted++;
       } catch (ApiException e) {
         assertThat(e.reason()).isEqualTo(ApiException.Reason.OVERLOADED);

@@ -44,7 +44,7 @@ class ParseGuardTest {
     read(
         () -> {
           for (int batch = 0; batch < 100; batch++) {
-            work(ParseGuard.BARREN_NANOS, ParseGuard.BARREN_BYTES);
+            work(ParseGuard.NO_PROGRESS_NANOS, ParseGuard.NO_PROGRESS_BYTES);
             guard.batch(ROW);
           }
         });
@@ -99,7 +99,7 @@ class ParseGuardTest {
                 read(
                     () -> {
                       try {
-                        work(0, ParseGuard.BARREN_BYTES + 1);
+                        work(0, ParseGuard.NO_PROGRESS_BYTES + 1);
                       } catch (RuntimeException e) {
                         if (replaces) {
                           throw new FormatException("the file is damaged", 0);

@@ -155,7 +155,7 @@ class PutQueueTest {
   @Test
   void the_drafts_of_one_caller_do_not_delay_those_of_another() {
     var go = new CountDownLatch(1);
-    int backlog = 2 * PutQueue.LONG_DRAFT_THREADS;
+    int backlog = 2 * PutQueue.SPILLED_THREADS;
     try (var world = new IngestWorld();
         var puts =
             new PutQueue(
@@ -494,7 +494,7 @@ class PutQueueTest {
   }
 
   private static PreparedCommit draft(IngestWorld world, PutRows rows) {
-    return world.drafter.draft(world.state(), rows, ORIGIN, false);
+    return world.drafter.prepare(world.state(), rows, ORIGIN, false);
   }
 
   private static void commit(IngestWorld world, Row... rows) {

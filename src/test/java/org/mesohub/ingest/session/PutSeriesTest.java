@@ -58,13 +58,13 @@ class PutSeriesTest {
     }
 
     void open(int file) {
-      PutSeries.Turn turn = series.join();
+      PutSeries.Ticket turn = series.join();
       opened++;
       turn.admitted()
           .whenComplete((room, failure) -> steps.add(() -> receive(file, turn, failure)));
     }
 
-    void receive(int file, PutSeries.Turn turn, Throwable refusal) {
+    void receive(int file, PutSeries.Ticket turn, Throwable refusal) {
       if (refusal != null) {
         answer(turn, false);
         return;
@@ -76,7 +76,7 @@ class PutSeriesTest {
       steps.add(() -> parse(file, turn));
     }
 
-    void parse(int file, PutSeries.Turn turn) {
+    void parse(int file, PutSeries.Ticket turn) {
       reading--;
       if (file == failing) {
         answer(turn, false);
@@ -99,7 +99,7 @@ class PutSeriesTest {
                       }));
     }
 
-    void answer(PutSeries.Turn turn, boolean stored) {
+    void answer(PutSeries.Ticket turn, boolean stored) {
       answered++;
       turn.leave(stored);
     }
@@ -179,10 +179,10 @@ class PutSeriesTest {
   void an_abandoned_series_completes_only_the_commit_in_progress() {
     for (int parsed : List.of(5, 25)) {
       var world = new Simulation(1, false);
-      List<PutSeries.Turn> turns = Stream.generate(world.series::join).limit(parsed + 1).toList();
+      List<PutSeries.Ticket> turns = Stream.generate(world.series::join).limit(parsed + 1).toList();
       IntStream.range(0, parsed).forEach(file -> world.parse(file, turns.get(file)));
 
-      turns.forEach(PutSeries.Turn::abandon);
+      turns.forEach(PutSeries.Ticket::abandon);
       world.timers.forEach(Runnable::run);
       world.run();
 
@@ -195,7 +195,7 @@ class PutSeriesTest {
   @Test
   void a_group_stops_waiting_for_a_slow_file() {
     var world = new Simulation(1, false);
-    PutSeries.Turn first = world.series.join();
+    PutSeries.Ticket first = world.series.join();
     world.series.join();
     world.parse(0, first);
     world.run();

@@ -35,12 +35,12 @@ class RetryReservationsTest {
   @Test
   void who_stays_away_has_no_place_kept_but_its_position_for_a_while() {
     refuseTwice(FIRST);
-    now += RetryReservations.EXPECTED_NANOS + 1;
+    now += RetryReservations.RESERVATION_NANOS + 1;
     assertThat(admits(SECOND, 1)).isTrue();
     refuseTwice(SECOND);
     assertThat(admits(FIRST, 1)).isTrue();
 
-    now += RetryReservations.REMEMBERED_NANOS + 1;
+    now += RetryReservations.POSITION_TTL_NANOS + 1;
     refuseTwice(SECOND);
     assertThat(admits(FIRST, 1)).isFalse();
   }
@@ -62,7 +62,7 @@ class RetryReservationsTest {
       assertThat(served - servedAt[client]).isLessThanOrEqualTo(clients);
       servedAt[client] = served;
       sequence[client]++;
-      now += RetryReservations.EXPECTED_NANOS / 2;
+      now += RetryReservations.RESERVATION_NANOS / 2;
     }
   }
 

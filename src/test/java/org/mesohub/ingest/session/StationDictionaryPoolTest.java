@@ -20,24 +20,24 @@ class StationDictionaryPoolTest {
 
   @Test
   void a_put_gets_what_the_one_before_gave_back_and_nobody_else_has_it_meanwhile() {
-    KnownStations first = lent.take("a");
-    assertThat(lent.take("a")).isNotSameAs(first);
-    lent.giveBack(first);
-    assertThat(lent.take("b")).isNotSameAs(first);
-    assertThat(lent.take("a")).isSameAs(first);
-    assertThat(lent.take("a")).isNotSameAs(first);
+    KnownStations first = lent.acquire("a");
+    assertThat(lent.acquire("a")).isNotSameAs(first);
+    lent.release(first);
+    assertThat(lent.acquire("b")).isNotSameAs(first);
+    assertThat(lent.acquire("a")).isSameAs(first);
+    assertThat(lent.acquire("a")).isNotSameAs(first);
   }
 
   @Test
   void keeps_a_few_of_those_given_back_last() {
     List<KnownStations> taken = new ArrayList<>();
     for (int i = 0; i < 9; i++) {
-      taken.add(lent.take("a"));
+      taken.add(lent.acquire("a"));
     }
-    taken.forEach(lent::giveBack);
+    taken.forEach(lent::release);
     for (int i = 8; i >= 5; i--) {
-      assertThat(lent.take("a")).isSameAs(taken.get(i));
+      assertThat(lent.acquire("a")).isSameAs(taken.get(i));
     }
-    assertThat(taken).doesNotContain(lent.take("a"));
+    assertThat(taken).doesNotContain(lent.acquire("a"));
   }
 }
