@@ -108,7 +108,7 @@ public record Reverter(
             0, basis, true, RevertDiff.Counts.NONE, 0, survey.rows(), List.of());
       }
       var prepared =
-          new RevertDraft(
+          new RevertPreparer(
               stored, survey, request.dryRun() ? rows -> {} : rows -> write(upload, rows));
       all.addAll(survey.daysOfEarlierReverts());
       all.forEach(prepared::add);

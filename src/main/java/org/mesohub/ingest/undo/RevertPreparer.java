@@ -30,7 +30,7 @@ import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
 
 /** The second pass of a revert: writes the restored cells, counts, and makes the log entry. */
-final class RevertDraft {
+final class RevertPreparer {
   private final StoredVersions stored;
   private final RevertSurvey survey;
   private final Reversal reversal;
@@ -43,7 +43,7 @@ final class RevertDraft {
   private long retainedRows;
   private RevertDiff.Counts counts = RevertDiff.Counts.NONE;
 
-  RevertDraft(StoredVersions stored, RevertSurvey survey, Consumer<VersionBatch> output) {
+  RevertPreparer(StoredVersions stored, RevertSurvey survey, Consumer<VersionBatch> output) {
     this.stored = stored;
     this.survey = survey;
     this.reversal = survey.reversal();
