@@ -145,7 +145,7 @@ public final class ResultWriter {
       case ndjson -> new NdjsonWriter(columns, style);
       case mesowest -> new MesoWestWriter();
       case wis2box -> new Wis2boxWriter(stations);
-      default -> new BinaryWriter(format, columns, guard, style);
+      default -> new GenericWriter(format, columns, guard, style);
     };
   }
 

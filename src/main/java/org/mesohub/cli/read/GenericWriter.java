@@ -24,12 +24,12 @@ import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
 
 /** Writes rows in any registered format, with the columns of their CSV. */
-final class BinaryWriter implements BatchWriter {
+final class GenericWriter implements BatchWriter {
   private final List<Column> columns;
   private final TypedTable table;
   private final TableWriter writer;
 
-  BinaryWriter(OutputFormat format, List<Column> columns, FormulaGuard guard, RowStyle style) {
+  GenericWriter(OutputFormat format, List<Column> columns, FormulaGuard guard, RowStyle style) {
     this.columns = columns.stream().distinct().toList();
     this.table = new TypedTable(format, style);
 
