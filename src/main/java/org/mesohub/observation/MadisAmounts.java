@@ -13,7 +13,8 @@ public final class MadisAmounts {
 
   /** The names of these flags in MADIS and in Mesohub's exports. */
   private static final Pattern HEADING =
-      Pattern.compile("precipAccumDD|" + PlainNames.PRECIPITATION + ".*_qc.*");
+      Pattern.compile(
+          "precipAccumDD|precipitation flags.*|" + PlainNames.PRECIPITATION + ".*_qc.*");
 
   private MadisAmounts() {}
 
