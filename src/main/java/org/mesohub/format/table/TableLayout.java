@@ -2,11 +2,10 @@ package org.mesohub.format.table;
 
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.table.layout.TableLayouts;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.Column;
 
-/** A format of delimited tables. Stateless; {@link TableLayouts} lists them. */
+/** A format of delimited tables. Stateless; {@code TableLayouts} lists them. */
 public interface TableLayout {
   /** The table in a sample if it has this layout, with its header consumed; else null. */
   @Nullable Table find(TableSample sample);
