@@ -118,6 +118,11 @@ public final class EditPlan {
         resolved.addAll(named);
       } else if (edit.change() instanceof Change.Rename rename) {
         var id = new StationKey(edit.station().network(), rename.id());
+        if (hasPeers && first(id) != null) {
+          warnings.add(
+              "if another cluster maintains %s, join the stations there instead: its later edits of that id would cover both here"
+                  .formatted(id));
+        }
         // The id as it was given identifies a stored rename that is to become a join.
         Edit given = edit.of(new StationKey(id.network(), asked.station().station()));
         resolved.add(

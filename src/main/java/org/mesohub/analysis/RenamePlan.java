@@ -10,10 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Join;
+import org.mesohub.station.Period;
 
 /** Finds the renames of one request that join two stations, and the periods of their rows. */
 final class RenamePlan {
@@ -65,7 +67,32 @@ final class RenamePlan {
           "both have rows from %s to %s: of two values for one time the later put counts unless it is flagged as bad, and totals follow one rain counter at a time"
               .formatted(time(both.fromMicros()), time(both.toMicros() - 1)));
     }
+    if (source != null && holder != null) {
+      if (!both.isEmpty() && hasAmounts(source) && hasAmounts(holder)) {
+        warnings.accept(
+            "where both report rain amounts at different times, totals add up the two gauges; unless one is already flagged, withdraw this rename, run 'mesohub flag -s %s -v precipitation --from %s --as bad', and repeat it"
+                .formatted(
+                    own.toMicros() <= other.toMicros() ? key : holder.key(),
+                    time(both.fromMicros())));
+      }
+      warnOfMove(source, holder);
+      warnOfMove(holder, source);
+    }
     return new Change.Rename(asked.id(), new Join(own, other));
+  }
+
+  private static boolean hasAmounts(NodeApi.StationInfo station) {
+    return station.variables().contains(PlainNames.PRECIPITATION);
+  }
+
+  private void warnOfMove(NodeApi.StationInfo moved, NodeApi.StationInfo other) {
+    if (moved.history().hasMoved()
+        && !other.places().isEmpty()
+        && other.history().periods().stream().noneMatch(Period::hasPosition)) {
+      warnings.accept(
+          "%s has no recorded position, so the move of %s is assumed to hold for it too; if it stands elsewhere, record that with 'mesohub station move'"
+              .formatted(other.key(), moved.key()));
+    }
   }
 
   /** A wrong clock must not extend a period of record into the future. */

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.query.AnswerBatch;
@@ -82,9 +83,15 @@ public final class StatisticsStream {
             plan.stations().items(),
             workspace,
             workers(vertx));
-    progressNanos = System.nanoTime();
-    return ResultDrain.through(answer, new Feed(aggregation, null, this::recordProgress))
-        .map(aggregation);
+    AnswerStream watched =
+        new ForwardingResult(answer) {
+          @Override
+          public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
+            progressNanos = System.nanoTime();
+            return closed ? Future.failedFuture(ResultDrain.cancelled()) : super.next(encode);
+          }
+        };
+    return ResultDrain.through(watched, new Feed(aggregation, null)).map(aggregation);
   }
 
   static Workers workers(Vertx vertx) {
@@ -92,22 +99,13 @@ public final class StatisticsStream {
     return new Workers(task -> context.executeBlocking(Executors.callable(task), false), THREADS);
   }
 
-  private void recordProgress() {
-    if (closed) {
-      throw ResultDrain.cancelled();
-    }
-    progressNanos = System.nanoTime();
-  }
-
   /**
    * @param step what the workers do to each batch first; null for nothing
    */
-  private record Feed(
-      Aggregation aggregation, @Nullable UnaryOperator<AnswerBatch> step, Runnable onBatch)
+  private record Feed(Aggregation aggregation, @Nullable UnaryOperator<AnswerBatch> step)
       implements BatchConsumer<Boolean> {
     @Override
     public Boolean apply(AnswerBatch batch) {
-      onBatch.run();
       UnaryOperator<AnswerBatch> first = step;
       if (first == null) {
         aggregation.add(batch.rows());
@@ -119,7 +117,7 @@ public final class StatisticsStream {
 
     @Override
     public Function<AnswerBatch, Boolean> after(UnaryOperator<AnswerBatch> earlier) {
-      return step == null ? new Feed(aggregation, earlier, onBatch) : compose(earlier);
+      return step == null ? new Feed(aggregation, earlier) : compose(earlier);
     }
 
     @Override

@@ -14,7 +14,6 @@ import org.mesohub.observation.Calms;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Decimal;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
@@ -298,13 +297,6 @@ public final class RuleCoverage {
           span.to,
           (from, to) -> adjustment.apply(cells, (int) from, (int) to));
     }
-  }
-
-  /** The number in a row that has one. */
-  public static double value(ColumnVector cells, int row) {
-    return cells instanceof ColumnVector.Decimals decimals
-        ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
-        : ((ColumnVector.Floats) cells).values()[row];
   }
 
   private static boolean hasValue(ColumnVector cells, Span span) {

@@ -141,11 +141,21 @@ final class IdFamily {
             node -> Edit.ORDER.compare(Objects.requireNonNull(node.release), edit) <= 0);
     Edit event = events.floor(edit);
     boolean isLine = edit.stamp().isOfList();
+    // A cluster that knows of a join stores its edits under the current id, not a former one.
+    boolean isForeign = event != null && !event.stamp().cluster().equals(edit.stamp().cluster());
     return scopes.computeIfAbsent(
-        List.of(named, Optional.ofNullable(event), isLine, edit.change() instanceof Change.Entry),
+        List.of(
+            named,
+            Optional.ofNullable(event),
+            isLine,
+            isForeign,
+            edit.change() instanceof Change.Entry),
         absent ->
             new EditScope(
-                this, isLine ? Set.of(named.listedAt(edit)) : connected(named.rootAt(edit), edit)));
+                this,
+                isLine
+                    ? Set.of(named.listedAt(edit))
+                    : connected(isForeign ? named.listedAt(edit) : named.rootAt(edit), edit)));
   }
 
   /** A station, and those that renames, withdrawn since, had made one with it at an edit. */

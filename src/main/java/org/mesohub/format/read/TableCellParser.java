@@ -87,7 +87,7 @@ public final class TableCellParser {
     if (named.isPresent()) {
       Column usual = named.get().column();
       boolean told = !code.isEmpty() && Units.convertible(usual.unit(), code);
-      return told ? withUnit(usual, code) : usual;
+      return told ? usual.withUnit(code) : usual;
     }
     String id = NO_NAME.matcher(name.strip()).replaceAll("_");
     String other = unit.strip();
@@ -100,16 +100,6 @@ public final class TableCellParser {
             ? ""
             : code.isEmpty() ? other.substring(0, Math.min(other.length(), UNIT_CHARS_MAX)) : code,
         otherKind);
-  }
-
-  public static Column withUnit(Column column, String unit) {
-    return new Column(
-        column.variable(),
-        column.level(),
-        column.sensor(),
-        column.intervalSeconds(),
-        unit,
-        column.kind());
   }
 
   /** Puts a value into the current row; gives what is wrong with it, if anything. */

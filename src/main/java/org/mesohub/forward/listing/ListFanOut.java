@@ -154,7 +154,7 @@ public final class ListFanOut {
                     tracker -> tracker.peer().dial() != Dial.CONTRACT) // legacy peers lack the RPC
                 .filter(tracker -> ticket.mayAsk(tracker.cluster()))
                 .toList();
-    if (candidates.isEmpty() || ticket.fanOutMax() == 0) {
+    if (candidates.isEmpty()) {
       return listing.listLocal(local, selection).map(Listed::own);
     }
     return selectPeers(local, selection, scope, candidates)
@@ -189,7 +189,7 @@ public final class ListFanOut {
                                   messages -> decode(listing, tracker, messages)))
                       .toList();
               HeapPool.Reservation heap = charge(peerLists);
-              return Future.join(peerLists)
+              return (peerLists.isEmpty() ? Future.succeededFuture() : Future.join(peerLists))
                   .compose(all -> own)
                   .compose(
                       localItems ->

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ObjectApi.Filter;
 import org.mesohub.api.ObjectApi.Item;
@@ -59,8 +60,11 @@ final class MergedObjects implements Listing {
   private final Comparator<Item> order;
   private final List<Source> sources = new ArrayList<>();
   private final List<PeerObjects> peerLists;
+  private final List<PeerOutcome> refused;
 
-  MergedObjects(Filter filter, Listing local, List<PeerObjects> peerLists) {
+  MergedObjects(
+      Filter filter, Listing local, List<PeerOutcome> refused, List<PeerObjects> peerLists) {
+    this.refused = refused;
     this.order = order(filter);
     this.peerLists = peerLists;
     sources.add(new Source(local));
@@ -113,7 +117,9 @@ final class MergedObjects implements Listing {
 
   @Override
   public List<PeerOutcome> peers() {
-    return peerLists.stream().flatMap(other -> other.peers().stream()).toList();
+    return Stream.concat(
+            peerLists.stream().flatMap(other -> other.peers().stream()), refused.stream())
+        .toList();
   }
 
   @Override

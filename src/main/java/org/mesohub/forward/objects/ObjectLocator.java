@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -105,7 +106,7 @@ public final class ObjectLocator {
 
   /** The peers that may hold objects in a time range, and that the routing header permits. */
   private List<PeerTracker> candidates(Ticket ticket, TimeRange range) {
-    if (ticket.fanOutMax() == 0 || range.isEmpty()) {
+    if (range.isEmpty()) {
       return List.of();
     }
     List<PeerTracker> eligible =
@@ -116,7 +117,7 @@ public final class ObjectLocator {
             .toList();
     List<PeerView> views = Forwarder.views(eligible, ticket);
     var candidates = new ArrayList<PeerTracker>();
-    for (int i = 0; i < eligible.size() && candidates.size() < ticket.fanOutMax(); i++) {
+    for (int i = 0; i < eligible.size(); i++) {
       if (views
           .get(i)
           .mayHoldObjects(
@@ -127,6 +128,20 @@ public final class ObjectLocator {
       }
     }
     return candidates;
+  }
+
+  /** Removes the candidates beyond the hop or call limit, and returns their outcomes. */
+  private static List<PeerOutcome> removeOverLimit(Ticket ticket, List<PeerTracker> candidates) {
+    var refused = new ArrayList<PeerOutcome>();
+    while (candidates.size() > ticket.fanOutMax()) {
+      refused.add(
+          new PeerOutcome(
+              candidates.remove(candidates.size() - 1).cluster(),
+              State.REFUSED,
+              0,
+              "the fan-out limit for one request was reached"));
+    }
+    return refused;
   }
 
   /** The routing header for peers that are queried in parallel. */
@@ -150,6 +165,7 @@ public final class ObjectLocator {
    */
   Future<Found> find(Requester requester, String id, @Nullable ChunkId hash) {
     List<PeerTracker> candidates = candidates(requester.ticket(), TimeRange.ALL);
+    List<PeerOutcome> refused = removeOverLimit(requester.ticket(), candidates);
     Ticket ticket = forwardedTicket(requester.ticket(), candidates);
     var request =
         ObjectCodec.write(
@@ -167,7 +183,13 @@ public final class ObjectLocator {
                         parts -> holders(tracker, id, hash, parts)))
             .toList();
     return (lookups.isEmpty() ? Future.succeededFuture() : Future.join(lookups))
-        .map(all -> found(lookups.stream().map(Future::result).toList()));
+        .map(
+            all ->
+                found(
+                    Stream.concat(
+                            lookups.stream().map(Future::result),
+                            Stream.of(new Listed<Holder>(List.of(), refused)))
+                        .toList()));
   }
 
   private static Listed<Holder> holders(
@@ -247,12 +269,14 @@ public final class ObjectLocator {
     if (candidates.isEmpty()) {
       return local;
     }
+    List<PeerOutcome> refused = removeOverLimit(requester.ticket(), candidates);
     Ticket ticket = forwardedTicket(requester.ticket(), candidates);
     var request =
         ObjectCodec.write(new RelayedObjects(ticket, filter, requester.timeout().toMillis()));
     return new MergedObjects(
         filter,
         local,
+        refused,
         candidates.stream()
             .map(
                 tracker ->

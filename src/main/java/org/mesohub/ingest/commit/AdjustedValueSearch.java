@@ -227,13 +227,13 @@ final class AdjustedValueSearch {
       for (int at = from; at < to; at++) {
         for (int row : matches.get(at)) {
           if (cells.isPresent(at) && given.isPresent(row)) {
-            double value = RuleCoverage.value(given, row);
+            double value = given.doubleAt(row);
             double step =
                 given instanceof ColumnVector.Decimals
                     ? Math.min(STEP_MAX, Decimal.toDouble(1, given.states()[row]))
                     : 0;
             equal[row] |=
-                Math.abs(value - conversion.apply(RuleCoverage.value(cells, at)))
+                Math.abs(value - conversion.apply(cells.doubleAt(at)))
                     <= step / 2 + FLOAT_ERROR * Math.abs(value);
           }
         }

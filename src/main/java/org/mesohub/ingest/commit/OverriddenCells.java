@@ -1,9 +1,11 @@
 package org.mesohub.ingest.commit;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
 import org.mesohub.observation.Column;
@@ -43,6 +45,9 @@ final class OverriddenCells {
       PutDiff.Result own,
       int[] putOf,
       ObjIntConsumer<String> warn) {
+    if (own.changed() != null && !store.at().edits().isEmpty()) {
+      warnOfReplaced(store, incoming.rows(), putOf, warn);
+    }
     int puts = own.counts().size();
     ObservationBatch rows = incoming.rows();
     RenamedRows.Source ids =
@@ -74,6 +79,42 @@ final class OverriddenCells {
       }
     }
     return result;
+  }
+
+  /** Warns where rows take the place of those that the other side of a join has measured. */
+  private static void warnOfReplaced(
+      StoredVersions store, ObservationBatch rows, int[] putOf, ObjIntConsumer<String> warn) {
+    Renames renames = store.at().edits().ledger().renames();
+    var rivals = new TreeMap<RowKey, Integer>();
+    for (int row = 0; !renames.isEmpty() && row < rows.rows(); row++) {
+      StationKey own = rows.stationAt(row);
+      long time = rows.timeMicros()[row];
+      for (StationKey id :
+          renames.isJoined(own) ? renames.idsAt(own, time) : List.<StationKey>of()) {
+        if (!renames
+            .measuredBy(id, renames.provenance(id, time))
+            .equals(renames.measuredBy(own, renames.provenance(own, time)))) {
+          rivals.put(new RowKey(id, time), row);
+        }
+      }
+    }
+    if (rivals.isEmpty()) {
+      return;
+    }
+    var warned = new HashSet<Integer>();
+    try (VersionCursor versions = store.of(rivals.navigableKeySet())) {
+      for (VersionBatch batch; (batch = versions.next()) != null; ) {
+        for (int version = 0; version < batch.rows().rows(); version++) {
+          Integer row = rivals.get(RowKey.of(batch.rows(), version));
+          if (row != null && warned.add(putOf[row])) {
+            warn.accept(
+                "rows of %s take the place of those of %s at the same times, without its flags and adjustments from before their join; if they are a download or corrections of those, revert this put, and put them under that id"
+                    .formatted(rows.stationAt(row), batch.rows().stationAt(version)),
+                putOf[row]);
+          }
+        }
+      }
+    }
   }
 
   /**

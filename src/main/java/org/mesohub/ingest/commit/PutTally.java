@@ -91,7 +91,7 @@ public record PutTally(
     StationKey corrected = renames.corrected(id, timeMicros);
     return corrected == null
         ? ""
-        : "rows of %s at times that only %s had when they were joined count as corrections, under its flags and adjustments; if they are the other sensor's, withdraw the rename and repeat it"
+        : "rows of %s at times that only %s had when they were joined count as corrections, under its flags and adjustments and as readings of its rain counter; if they are the other sensor's, withdraw the rename and repeat it"
             .formatted(id, corrected);
   }
 

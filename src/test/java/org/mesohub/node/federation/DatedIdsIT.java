@@ -470,4 +470,38 @@ class DatedIdsIT {
     assertThat(run("station show %s/NEW")).doesNotContain("--join");
     assertThat(run(command)).contains("nothing changed");
   }
+
+  @Test
+  void aJoinOfGaugesSideBySideNamesTheFlagThatKeepsTheirTotalRight() throws Exception {
+    String amounts = "lwe_thickness_of_precipitation_amount[mm]";
+    for (int hour = 0; hour < 10; hour++) {
+      put(amounts, hour % 2 == 0 ? "OLD" : "NEW", hour, hour < 2 ? 0 : 1);
+    }
+    String warnings = run("station rename %s/OLD NEW --dry-run");
+    assertThat(warnings).contains("add up");
+    String advice = warnings.split("'mesohub ", -1)[1].split("'", -1)[0];
+    run(advice);
+    edit("OLD", "rename: 'NEW'");
+    assertRain("", 4);
+  }
+
+  @Test
+  void aDownloadThatReplacesTheRowsOfTheOtherIdSaysSo(@TempDir Path files) {
+    put("OLD", 0, 10, 11);
+    edit("OLD", BAD);
+    run("station rename %s/OLD NEW --join");
+    Path download = files.resolve("raw.csv");
+    run("get -s %s/NEW --raw -o " + download);
+    assertThat(run("put " + download)).contains("take the place of those of " + network + "/OLD");
+  }
+
+  @Test
+  void aRuleOfAnOwnerThatKnowsNoJoinStaysWithItsStation() throws Exception {
+    put("OLD", 0, 10);
+    put("NEW", 1, 10);
+    assertCopyReads("NEW", "NEW=10");
+    new StationCalls(clusters.at("c")).edit(json("OLD", "rename: 'NEW'"));
+    edit("OLD", OFFSET);
+    assertCopyReads("NEW", "NEW=9 NEW=10");
+  }
 }

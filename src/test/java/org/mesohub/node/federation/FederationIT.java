@@ -32,6 +32,7 @@ import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.host.SystemClock;
+import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
@@ -810,5 +811,12 @@ public class FederationIT {
         .isInstanceOfSatisfying(
             NodeFixture.Refused.class, e -> assertThat(e.status).isEqualTo(status))
         .hasMessageContaining(text);
+  }
+
+  @Test
+  void a_list_that_ends_at_the_hop_limit_is_incomplete() throws Exception {
+    start(true, "a b", "b c", "c d", "d e", "e f");
+    assertThat(new HttpProbe(at("a").port()).get("/v2/stations/metadata").text())
+        .contains("fan-out limit");
   }
 }
