@@ -86,7 +86,7 @@ public final class GrpcMetrics {
   }
 
   /** Counts a call that was shed because it would have missed its deadline. */
-  void turnedAway() {
+  void callShed() {
     shedCalls.increment();
   }
 

@@ -36,61 +36,58 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The public port: gRPC and plain HTTP on one HTTP server, told apart by content type. Deploy one
- * instance per event loop; they share the port.
+ * The public port: gRPC and plain HTTP on one HTTP server, distinguished by content type. Deploy
+ * one instance per event loop; they share the port.
  */
 public final class GrpcServerVerticle extends VerticleBase {
   /**
-   * What a client may send on one stream before it is read, in bytes: a small window makes uploads
-   * slow, a large one takes heap for every put that waits.
+   * The HTTP/2 flow-control window of a stream: a small window makes uploads slow, a large one
+   * takes heap for every put that waits.
    */
   private static final int STREAM_WINDOW_BYTES = 1024 * 1024;
 
-  /** What a client may send on one connection before it is read, in bytes. */
+  /** The HTTP/2 flow-control window of a connection. */
   private static final int CONNECTION_WINDOW_BYTES = 4 * 1024 * 1024;
 
   /**
-   * Largest frame that clients may send, in bytes: each walks through all layers on the event loop,
-   * and in the usual 16 KiB a file took a third more of the node's time.
+   * Largest frame that clients may send. Each frame crosses all layers on the event loop; with the
+   * default of 16 KiB, a file cost the node a third more time.
    */
   private static final int FRAME_BYTES_MAX = 64 * 1024;
 
-  /** Calls at once on one connection. */
+  /** Most concurrent calls per connection. */
   private static final int CONCURRENT_STREAMS_MAX = 1_000;
 
   /** Largest request headers, in bytes. */
   private static final int HEADER_BYTES_MAX = 16 * 1024;
 
-  /** Connections that wait to be accepted. */
   private static final int ACCEPT_BACKLOG = 1_024;
 
-  /** Pause between two looks for connections that take too long, in milliseconds. */
+  /** Interval between checks for timed-out connections. */
   static final long SWEEP_MS = 500;
 
   /**
-   * Resets that a connection may send in a window before it is taken for a flood; cancelling many
+   * Most stream resets per connection and window before they count as a flood; cancelling many
    * reads is normal use.
    */
   private static final int RESETS_MAX = 5_000;
 
-  /** Length of that window, in seconds. */
+  /** Length of the window of {@link #RESETS_MAX}. */
   private static final int RESETS_WINDOW_S = 10;
 
-  /** Vert.x's way to ask for any free port that the instances of one deployment share. */
+  /** Makes Vert.x choose a free port that all instances of a deployment share. */
   private static final int ANY_PORT = -1;
 
-  /**
-   * Where the path of all calls but those of the contract of 2018, health and reflection begins.
-   */
+  /** The path prefix of all methods except those of the 2018 contract, health and reflection. */
   private static final String OWN_PACKAGE = "/mesohub.";
 
   private static final String HEALTH = "/grpc.health.";
 
-  /** How programs of 2018 ask for a sign of life. */
+  /** The liveness check of the 2018 contract. */
   private static final String PING = "/grpcComm.CommunicationService/ping";
 
-  /** Calls that wait for turns. */
-  private static final Set<String> QUERIES =
+  /** The methods that wait in the query admission queue. */
+  private static final Set<String> QUEUED_METHODS =
       Set.of(
           "/mesohub.v1.ObservationService/Query",
           "/mesohub.v1.ObservationService/Latest",
@@ -98,7 +95,7 @@ public final class GrpcServerVerticle extends VerticleBase {
           "/mesohub.v1.ReportService/Report",
           "/grpcComm.CommunicationService/getHandler");
 
-  private static final String TOO_LATE =
+  private static final String SHED_MESSAGE =
       "the node is overloaded, or this client exceeds its share, and the response would miss the"
           + " deadline; nothing was done: try again later, or allow more time";
 
@@ -108,55 +105,55 @@ public final class GrpcServerVerticle extends VerticleBase {
   private final GrpcServices services;
   private final PortGuard guard;
 
-  private final Handler<HttpServerRequest> plain;
-  private final @Nullable RelayOptions relaying;
-  private volatile @Nullable LeaderProxy relay;
-  private volatile @Nullable HttpLeaderProxy plainRelay;
+  private final Handler<HttpServerRequest> httpRoutes;
+  private final @Nullable RelayOptions proxyOptions;
+  private volatile @Nullable LeaderProxy grpcProxy;
+  private volatile @Nullable HttpLeaderProxy httpProxy;
   private volatile @Nullable HttpServer server;
-  private @Nullable LoadShedder loopDelay;
+  private @Nullable LoadShedder loadShedder;
   private InfluxState influxState = new InfluxState();
 
-  /** How long a gRPC call seeks a leader; read at deployment. */
-  long patienceMillis = LeaderProxy.PATIENCE_MS;
+  /** How long a gRPC call waits for a leader; read at deployment. */
+  long leaderWaitMillis = LeaderProxy.LEADER_WAIT_MS;
 
   /**
    * @param guard shared by all instances of the port
-   * @param plain takes what is not gRPC
+   * @param httpRoutes handles plain HTTP requests
    */
   public GrpcServerVerticle(
       GrpcOptions options,
       GrpcServices services,
       PortGuard guard,
-      Handler<HttpServerRequest> plain) {
-    this(options, services, guard, plain, null);
+      Handler<HttpServerRequest> httpRoutes) {
+    this(options, services, guard, httpRoutes, null);
   }
 
   /**
    * @param guard shared by all instances of the port
-   * @param plain takes what is not gRPC
-   * @param relaying how calls reach the leader; null: this node answers all
+   * @param httpRoutes handles plain HTTP requests
+   * @param proxyOptions how to proxy calls to the leader; null to serve all calls locally
    */
   public GrpcServerVerticle(
       GrpcOptions options,
       GrpcServices services,
       PortGuard guard,
-      Handler<HttpServerRequest> plain,
-      @Nullable RelayOptions relaying) {
+      Handler<HttpServerRequest> httpRoutes,
+      @Nullable RelayOptions proxyOptions) {
     this.options = options;
     this.services = services;
     this.guard = guard;
 
-    this.plain = plain;
-    this.relaying = relaying;
+    this.httpRoutes = httpRoutes;
+    this.proxyOptions = proxyOptions;
   }
 
-  /** Sets what this instance shares with others for InfluxDB's clients; before deployment. */
+  /** Sets the InfluxDB state that all instances share; call it before deployment. */
   @Internal(shared = true)
   public void share(InfluxState state) {
     influxState = state;
   }
 
-  /** The port that is open, 0 when none is. */
+  /** Returns the bound port; 0 until the server listens. */
   public int port() {
     HttpServer open = server;
     return open == null ? 0 : open.actualPort();
@@ -165,23 +162,25 @@ public final class GrpcServerVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     var context = vertx.getOrCreateContext();
-    loopDelay = new LoadShedder(System::nanoTime, work -> context.runOnContext(turn -> work.run()));
+    loadShedder =
+        new LoadShedder(System::nanoTime, work -> context.runOnContext(ignored -> work.run()));
     var served = options.contractOnly() ? services.contract(vertx) : services.services(vertx);
     var local = new GrpcHandler(vertx, served, guard);
     Handler<HttpServerRequest> calls = local;
-    if (relaying != null) {
-      var made =
+    if (proxyOptions != null) {
+      var proxy =
           new LeaderProxy(
               vertx,
-              relaying,
+              proxyOptions,
               services.principals(),
               services.metrics(),
               guard,
               local,
-              patienceMillis);
-      relay = made;
-      plainRelay = new HttpLeaderProxy(vertx.getOrCreateContext(), relaying, made.client(), guard);
-      calls = made::handle;
+              leaderWaitMillis);
+      grpcProxy = proxy;
+      httpProxy =
+          new HttpLeaderProxy(vertx.getOrCreateContext(), proxyOptions, proxy.client(), guard);
+      calls = proxy::handle;
     }
     Handler<HttpServerRequest> grpc = calls;
     var web = new CallTranscoder(vertx, served, guard, call -> call(call, grpc));
@@ -207,12 +206,13 @@ public final class GrpcServerVerticle extends VerticleBase {
               var filtered =
                   UpgradeFilter.install(
                       open,
-                      uri -> uri.startsWith(UploadTranscoder.PATH) || InfluxTranscoder.takes(uri));
+                      uri ->
+                          uri.startsWith(UploadTranscoder.PATH) || InfluxTranscoder.handles(uri));
               return Future.fromCompletionStage(filtered, context).mapEmpty();
             });
   }
 
-  /** Takes no new calls, lets running ones finish for a while, then closes. */
+  /** Shuts down gracefully: refuses new calls and gives running ones the drain time to finish. */
   @Override
   public Future<?> stop() {
     services.readiness().stopping();
@@ -221,8 +221,8 @@ public final class GrpcServerVerticle extends VerticleBase {
         open == null
             ? Future.succeededFuture()
             : open.shutdown(options.drainMillis(), TimeUnit.MILLISECONDS);
-    LeaderProxy made = relay;
-    return made == null ? closed : closed.eventually(made::close);
+    LeaderProxy proxy = grpcProxy;
+    return proxy == null ? closed : closed.eventually(proxy::close);
   }
 
   private void handle(
@@ -233,8 +233,8 @@ public final class GrpcServerVerticle extends VerticleBase {
       InfluxTranscoder influx) {
     var hosts =
         new HostGuard(services.principals().requiresTokens() ? AllowedHosts.ANY : options.hosts());
-    boolean isUpload = UploadTranscoder.takes(request);
-    if ((isUpload || InfluxTranscoder.takes(request.path())) && !options.contractOnly()) {
+    boolean isUpload = UploadTranscoder.handles(request);
+    if ((isUpload || InfluxTranscoder.handles(request.path())) && !options.contractOnly()) {
       guard.connections().arrived(request);
       if (hosts.admits(request)) {
         Handler<HttpServerRequest> transcoder = isUpload ? uploads::handle : influx::handle;
@@ -250,10 +250,10 @@ public final class GrpcServerVerticle extends VerticleBase {
       call(request, grpc);
     } else if (options.contractOnly()) {
       request.response().setStatusCode(404).end("gRPC only\n");
-    } else if (web.takes(request)) {
+    } else if (web.handles(request)) {
       web.handle(request);
     } else {
-      plain(request);
+      serveHttp(request);
     }
   }
 
@@ -291,12 +291,12 @@ public final class GrpcServerVerticle extends VerticleBase {
           GrpcStatus.UNIMPLEMENTED,
           "this port serves only the 2018 contract: use the TLS port",
           Map.of());
-    } else if (forged == null && isTooLate(request)) {
-      services.metrics().turnedAway();
+    } else if (forged == null && shouldShed(request)) {
+      services.metrics().callShed();
       RawStatus.end(
           request,
           GrpcStatus.RESOURCE_EXHAUSTED,
-          TOO_LATE,
+          SHED_MESSAGE,
           Map.of(Call.RETRY_AFTER, Long.toString(Call.retryAfterMillis())));
     } else if (forged == null) {
       grpc.handle(certified(request));
@@ -312,21 +312,26 @@ public final class GrpcServerVerticle extends VerticleBase {
     }
   }
 
-  /** Health is asked for with a deadline, and a node that has much to do is well. */
-  private boolean isTooLate(HttpServerRequest request) {
-    LoadShedder delay = loopDelay;
+  /**
+   * Whether a call would miss its deadline. Health checks are never shed, since a busy node is
+   * healthy.
+   */
+  private boolean shouldShed(HttpServerRequest request) {
+    LoadShedder shedder = loadShedder;
     String timeout = request.getHeader(GrpcTimeout.HEADER);
     return timeout != null
-        && delay != null
+        && shedder != null
         && !request.path().startsWith(HEALTH)
         && !request.path().equals(PING)
-        && delay.isTooLong(GrpcTimeout.nanos(timeout), waitNanos(request));
+        && shedder.shouldShed(GrpcTimeout.nanos(timeout), waitNanos(request));
   }
 
-  /** How long a query that is answered here would wait for its turn. */
+  /** Estimates a query's wait for admission; 0 for other calls, and on a follower. */
   private long waitNanos(HttpServerRequest request) {
-    boolean here = relaying == null || relaying.leadership().isSelf();
-    return here && QUERIES.contains(request.path()) ? guard.expectedNanos(callerOf(request)) : 0;
+    boolean servedLocally = proxyOptions == null || proxyOptions.leadership().isSelf();
+    return servedLocally && QUEUED_METHODS.contains(request.path())
+        ? guard.expectedNanos(callerOf(request))
+        : 0;
   }
 
   private String callerOf(HttpServerRequest request) {
@@ -338,31 +343,34 @@ public final class GrpcServerVerticle extends VerticleBase {
     }
   }
 
-  private void plain(HttpServerRequest request) {
+  private void serveHttp(HttpServerRequest request) {
     String host = ProxyHeaders.host(request);
-    Shares places = isProbe(request) ? guard.probes() : guard.calls();
-    if (!places.tryTake(host, 1)) {
-      // Without a body, as the client might not take it, and the request would not end.
+    Shares slots = isProbe(request) ? guard.probes() : guard.calls();
+    if (!slots.tryTake(host, 1)) {
+      // Send no body: a client that did not read it would hold the request open.
       request.response().setStatusCode(429).putHeader("retry-after", "1").end();
       return;
     }
-    guard.connections().whenOver(request, () -> places.give(host, 1));
+    guard.connections().onRequestEnd(request, () -> slots.give(host, 1));
     request.headers().remove(ProxyHeaders.HOST);
-    HttpLeaderProxy relayed = plainRelay;
-    if (relayed != null && relayed.takes(request)) {
-      relayed.handle(request);
+    HttpLeaderProxy proxy = httpProxy;
+    if (proxy != null && proxy.handles(request)) {
+      proxy.handle(request);
     } else {
-      plain.handle(request);
+      httpRoutes.handle(request);
     }
   }
 
-  /** Whether somebody looks after the node: from the same host, perhaps, as calls without end. */
+  /**
+   * Whether a request is for health or metrics. These have their own quota, since long-lived calls
+   * from the same host may use up the other.
+   */
   private static boolean isProbe(HttpServerRequest request) {
     String path = String.valueOf(request.path());
     return path.startsWith("/health/") || path.equals("/metrics");
   }
 
-  /** The request with the name of the cluster that calls, if its certificate tells. */
+  /** Adds the calling cluster's name to a request, if its client certificate identifies one. */
   private HttpServerRequest certified(HttpServerRequest request) {
     GrpcOptions.Tls tls = options.tls();
     String cluster =

@@ -39,14 +39,13 @@ import org.mesohub.http.Readiness;
 import org.mesohub.http.WebGuard;
 
 /**
- * Everything the public services need.
+ * The dependencies of the public services.
  *
- * @param node what they serve
- * @param results answers that are shared and kept
- * @param objects places of objects that are read
- * @param principals who may what
- * @param metrics what they count
- * @param readiness what health reports
+ * @param node the API that they serve
+ * @param results the result cache
+ * @param objects the concurrency limits of object downloads
+ * @param principals authenticates and authorizes callers
+ * @param readiness the source of the health status
  * @param cluster the nodes as this one sees them; null: ClusterService is not served
  * @param federation other clusters; null: FederationService is not served
  * @param guard the memory and disk budget that statistics share with HTTP responses
@@ -68,7 +67,7 @@ public record GrpcServices(
   @Internal(shared = true)
   public GrpcServices {}
 
-  /** Without alerts, MQTT and descriptions of networks. */
+  /** Creates services without alerts, MQTT and descriptions of networks. */
   public GrpcServices(
       NodeApi node,
       ResultCache results,
@@ -94,7 +93,7 @@ public record GrpcServices(
         NetworkDescriptions.NONE);
   }
 
-  /** With a budget of its own for statistics. */
+  /** Creates services with a separate budget for statistics. */
   public GrpcServices(
       NodeApi node,
       ResultCache results,
@@ -117,26 +116,26 @@ public record GrpcServices(
   }
 
   /**
-   * What other clusters are served.
+   * The dependencies of the federation service.
    *
-   * @param list where clusters are added and removed
+   * @param list adds and removes peers
    * @param nodeId id of this node
    */
   public record Federated(FederationApi api, SharedPeers list, String nodeId) {}
 
-  private LegacyAccessPolicy trust() {
+  private LegacyAccessPolicy legacyPolicy() {
     return new LegacyAccessPolicy(federation == null ? null : federation.api());
   }
 
-  /** The services that a leader has for calls that other nodes relay to it. */
+  /** Creates the services for calls that other members proxy to this node. */
   List<Service> relayed(Vertx vertx) {
     return own(vertx, new ProxiedCallers(principals));
   }
 
-  private List<Service> own(Vertx vertx, Authenticator admission) {
+  private List<Service> own(Vertx vertx, Authenticator authenticator) {
     var services = new ArrayList<Service>();
-    var context = new ServiceContext(vertx, admission, metrics);
-    var turns = new ObjectReadLimiter(objects);
+    var context = new ServiceContext(vertx, authenticator, metrics);
+    var limiter = new ObjectReadLimiter(objects);
     FederationApi policies = federation == null ? null : federation.api();
     var alertApi = new AlertApi(alerts, policies);
     services.add(ObservationApi.of(context, node, results, guard, alertApi, mqtt));
@@ -144,9 +143,9 @@ public record GrpcServices(
     services.add(OverviewApi.of(context, node));
     services.add(new ReportApi(results, guard, networks, policies).service(context, node));
     services.add(alertApi.service(context));
-    services.add(ObjectCalls.of(context, node, turns));
+    services.add(ObjectCalls.of(context, node, limiter));
     services.add(BackupApi.of(context, node));
-    services.add(LegacyService.of(context, node, results, trust(), turns));
+    services.add(LegacyService.of(context, node, results, legacyPolicy(), limiter));
     if (cluster != null) {
       services.add(ClusterService.of(context, cluster));
     }
@@ -158,22 +157,26 @@ public record GrpcServices(
               federation.api(),
               federation.list(),
               federation.nodeId(),
-              turns,
+              limiter,
               guard));
     }
     return services;
   }
 
-  /** The services, to be bound to one server. */
+  /** Creates all public services, to be bound to one server. */
   List<Service> services(Vertx vertx) {
     return described(vertx, own(vertx, principals));
   }
 
-  /** The contract of 2018 alone, to be bound to one server. */
+  /**
+   * Creates only the services of the 2018 contract, health and reflection, to be bound to one
+   * server.
+   */
   List<Service> contract(Vertx vertx) {
     var context = new ServiceContext(vertx, principals, metrics);
     var services = new ArrayList<Service>();
-    services.add(LegacyService.of(context, node, results, trust(), new ObjectReadLimiter(objects)));
+    services.add(
+        LegacyService.of(context, node, results, legacyPolicy(), new ObjectReadLimiter(objects)));
     return described(vertx, services);
   }
 

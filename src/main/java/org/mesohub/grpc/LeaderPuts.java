@@ -47,7 +47,8 @@ public final class LeaderPuts {
    */
   public Future<Void> put(
       Principal principal, String address, String source, ObservationBatch rows) {
-    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LeaderProxy.PATIENCE_MS);
+    long deadlineNanos =
+        System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LeaderProxy.LEADER_WAIT_MS);
     return putBefore(deadlineNanos, principal, address, source, rows);
   }
 

@@ -37,7 +37,7 @@ public final class PeerStatisticsCodec {
         .build();
   }
 
-  /** Without stations and networks, of which a peer must learn only its own. */
+  /** Encodes the options without stations and networks, of which a peer must learn only its own. */
   public static StatsRequest write(StatisticsOptions options) {
     Selection all = options.selection;
     return StatisticsCodec.request(options)

@@ -137,7 +137,7 @@ public final class PortGuard {
   /** Releases a call slot once the request's response has been delivered or abandoned. */
   @Internal
   public void leave(String caller, HttpServerRequest request) {
-    connections.whenOver(request, () -> calls.give(caller, 1));
+    connections.onRequestEnd(request, () -> calls.give(caller, 1));
   }
 
   /** The number of calls in progress. */

@@ -127,7 +127,7 @@ public final class PublicPort implements AutoCloseable {
             vertx.deployVerticle(
                 () -> {
                   var instance = new GrpcServerVerticle(options, services, guard, http, relaying);
-                  instance.patienceMillis = patienceMillis;
+                  instance.leaderWaitMillis = patienceMillis;
                   instances.add(instance);
                   return timers.hosting(instance);
                 },

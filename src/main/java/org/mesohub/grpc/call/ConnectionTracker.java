@@ -165,7 +165,7 @@ public final class ConnectionTracker {
    * Runs an action when a request ends; with HTTP/2, once the response is delivered or cancelled.
    * Call it on the request's event loop.
    */
-  public void whenOver(HttpServerRequest request, Runnable action) {
+  public void onRequestEnd(HttpServerRequest request, Runnable action) {
     ConnectionState state = open.get(request.connection());
     if (state != null && state.streams != null) {
       state.streams.whenClosed(request, action);

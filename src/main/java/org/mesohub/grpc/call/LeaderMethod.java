@@ -19,15 +19,15 @@ import org.mesohub.proto.v1.StatsRequest;
  * Describes a public gRPC method that only the leader can serve. All other methods are served by
  * the node that receives the call.
  *
- * @param right what the caller needs
- * @param changes whether it may change what is stored, so that its loss leaves the outcome open
- * @param stalenessField number of the request's field that says how stale the answer may be, so
- *     that another node can answer after all; 0 for none
+ * @param right the right that the caller needs
+ * @param changes whether it may change what is stored, so that its loss leaves the outcome unknown
+ * @param stalenessField number of the request's staleness bound field, which may let a follower
+ *     serve it; 0 for none
  */
 public record LeaderMethod(Right right, boolean changes, int stalenessField) {
   private static final String CONTRACT = "/grpcComm.CommunicationService/";
 
-  /** By HTTP path. */
+  /** The leader-only methods, by HTTP path. */
   static final Map<String, LeaderMethod> ALL =
       Map.ofEntries(
           observation("Put", Right.PUT, true),
@@ -88,9 +88,9 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
           contract("getUniqueDateIds", Right.READ, false));
 
   /**
-   * What the caller is told when the leader was lost before its answer was whole.
+   * Returns the status for a call whose leader was lost before the response was complete.
    *
-   * @param sent whether the leader may have begun
+   * @param sent whether the leader may have started the call
    */
   public StatusException lost(String cause, boolean sent) {
     if (!changes) {
@@ -148,7 +148,7 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
     return call != null && call.changes();
   }
 
-  /** The call at a path; null when it is answered where it lands. */
+  /** Returns the leader-only method at a path; null if the receiving node serves the path. */
   public static @Nullable LeaderMethod at(@Nullable String path) {
     return path == null ? null : ALL.get(path);
   }

@@ -49,7 +49,7 @@ public final class LoadShedder {
    *
    * @param waitNanos its estimated wait for a slot
    */
-  public boolean isTooLong(long nanosLeft, long waitNanos) {
+  public boolean shouldShed(long nanosLeft, long waitNanos) {
     long now = nanoTime.getAsLong();
     if (!inIteration) {
       inIteration = true;

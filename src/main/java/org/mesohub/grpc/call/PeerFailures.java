@@ -23,18 +23,21 @@ public final class PeerFailures {
 
   private PeerFailures() {}
 
-  /** Those among some outcomes, as messages. */
+  /** Encodes the failures among some peer outcomes. */
   public static List<org.mesohub.proto.v1.PeerOutcome> among(List<PeerOutcome> peers) {
     return peers.stream().filter(PeerFailures::isFailure).map(FederationCodec::write).toList();
   }
 
-  /** A cluster that the client wants to ask itself has not failed. */
+  /**
+   * Whether an outcome is a failure; a cluster that the client will query itself has not failed.
+   */
   private static boolean isFailure(PeerOutcome peer) {
     return peer.isIncomplete() && peer.state() != PeerOutcome.State.NOT_ASKED;
   }
 
   /**
-   * Those in a response message. Messages with rows or items have no outcomes, and are not parsed.
+   * Extracts the peer failures from a response message. Messages with rows or items have no
+   * outcomes, and are not parsed.
    */
   public static List<PeerOutcome> in(MethodDescriptor method, byte[] message)
       throws InvalidProtocolBufferException {

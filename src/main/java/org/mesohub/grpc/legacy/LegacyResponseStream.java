@@ -52,7 +52,7 @@ final class LegacyResponseStream implements Pages {
     if (page.rows() > 0 || page.messages().isEmpty()) {
       return page;
     }
-    QueryResponseStream.tellPeers(call, page);
+    QueryResponseStream.setPeerTrailers(call, page);
     QueryResponse last = Messages.parse(QueryResponse.parser(), page.messages().get(0).getBytes());
     completeness =
         LegacyPartialResults.check(

@@ -47,7 +47,7 @@ public final class HttpLeaderProxy {
   }
 
   /** Whether a request needs the leader and this node is not it. */
-  public boolean takes(HttpServerRequest request) {
+  public boolean handles(HttpServerRequest request) {
     return HttpVerticle.isData(request) && !options.leadership().isSelf();
   }
 
@@ -62,7 +62,7 @@ public final class HttpLeaderProxy {
     request.pause();
     options
         .leadership()
-        .awaitKnown(Duration.ofMillis(LeaderProxy.PATIENCE_MS))
+        .awaitKnown(Duration.ofMillis(LeaderProxy.LEADER_WAIT_MS))
         .onComplete(known -> context.runOnContext(ignored -> open(request, window)));
   }
 

@@ -29,7 +29,7 @@ import org.mesohub.http.StallWatch;
  */
 public final class LeaderProxy {
   /** Longest wait for a reachable leader. */
-  public static final long PATIENCE_MS = 3_000;
+  public static final long LEADER_WAIT_MS = 3_000;
 
   /** Most calls that may wait while no leader is alive. */
   static final int WAITING_MAX = 1_000;
@@ -46,7 +46,7 @@ public final class LeaderProxy {
 
   /**
    * @param local serves calls on this node
-   * @param leaderWaitMillis see {@link #PATIENCE_MS}
+   * @param leaderWaitMillis see {@link #LEADER_WAIT_MS}
    */
   public LeaderProxy(
       Vertx vertx,

@@ -168,7 +168,7 @@ final class LeaderProxyClient {
     }
     String path = String.valueOf(request.path());
     SendBudget.Account account = budget.open(caller, path, request.connection());
-    connections.whenOver(
+    connections.onRequestEnd(
         request,
         () -> {
           streams.give(caller, 1);

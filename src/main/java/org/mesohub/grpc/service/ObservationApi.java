@@ -38,12 +38,12 @@ import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatusRequest;
 import org.mesohub.query.Selection;
 
-/** {@code mesohub.v1.ObservationService}. */
+/** Serves {@code mesohub.v1.ObservationService}. */
 public final class ObservationApi {
-  /** Rejects told when a request names no limit. */
+  /** Number of rejects returned if a request sets no limit. */
   static final int REJECTS_DEFAULT = 1_000;
 
-  /** Most rejects of one answer, so that it stays below the 4 MiB that clients take. */
+  /** Most rejects per response, so that it stays below the 4 MiB that clients accept. */
   static final int REJECTS_MAX = 4_000;
 
   private final NodeApi node;
@@ -75,19 +75,21 @@ public final class ObservationApi {
             "Stats",
             Right.READ,
             StatsRequest.parser(),
-            (call, ask) ->
+            (call, request) ->
                 stats.serve(
-                    call, reads.reading(call, ask.getMaxStalenessMs(), ask.getScope()), ask))
+                    call,
+                    reads.reading(call, request.getMaxStalenessMs(), request.getScope()),
+                    request))
         .serverStream("Follow", Right.READ, FollowRequest.parser(), reads::follow)
         .serverStream(
             "Stations",
             Right.READ,
             StationsRequest.parser(),
-            (call, ask) -> {
-              if (ask.getSkipDamaged()) {
-                ReadableStationsCall.handle(node.calledBy(call.caller()), call, ask);
+            (call, request) -> {
+              if (request.getSkipDamaged()) {
+                ReadableStationsCall.handle(node.calledBy(call.caller()), call, request);
               } else {
-                reads.stations(call, ask);
+                reads.stations(call, request);
               }
             })
         .serverStream("Days", Right.READ, DaysRequest.parser(), reads::days)
@@ -96,53 +98,57 @@ public final class ObservationApi {
             "Status",
             Right.READ,
             StatusRequest.parser(),
-            (who, ask) ->
-                node.calledBy(who.caller())
+            (principal, request) ->
+                node.calledBy(principal.caller())
                     .status()
                     .map(status -> ResponseCodec.status(status, results.counts()))
                     .map(
                         status ->
                             status.toBuilder()
                                 .putAllProfiles(node.profiles())
-                                .setAlerts(alerts.summary(who))
-                                .addAllMqtt(who.scope().isAll() ? mqtt.get() : List.of())
+                                .setAlerts(alerts.summary(principal))
+                                .addAllMqtt(principal.scope().isAll() ? mqtt.get() : List.of())
                                 .build()))
         .unary(
             "Compact",
             Right.ADMIN,
             CompactRequest.parser(),
-            (who, ask) -> node.calledBy(who.caller()).compact().map(ResponseCodec::compact))
+            (principal, request) ->
+                node.calledBy(principal.caller()).compact().map(ResponseCodec::compact))
         .unary(
             "Scrub",
             Right.ADMIN,
             ScrubRequest.parser(),
-            (who, ask) ->
-                node.calledBy(who.caller()).scrub(ask.getStart()).map(ResponseCodec::scrub))
+            (principal, request) ->
+                node.calledBy(principal.caller())
+                    .scrub(request.getStart())
+                    .map(ResponseCodec::scrub))
         .build();
   }
 
-  private Future<DeleteResponse> delete(Principal who, DeleteRequest request) {
+  private Future<DeleteResponse> delete(Principal principal, DeleteRequest request) {
     if (request.hasPurge() && request.hasSelection()) {
       throw invalid("purge: it replaces selection; set only one of them");
     }
-    var asked = request.hasPurge() ? request.getPurge() : request.getSelection();
-    if (asked.getSerializedSize() == 0) {
+    var requested = request.hasPurge() ? request.getPurge() : request.getSelection();
+    if (requested.getSerializedSize() == 0) {
       throw invalid(
           "selection: specify times, stations or networks; to select all rows, give a range"
               + " [from_us, to_us) that covers all times");
     }
-    Selection selection = RequestCodec.selection(asked);
+    Selection selection = RequestCodec.selection(requested);
     if (selection.bbox() != null || !selection.where().isEmpty()) {
       throw invalid("selection: rows are deleted by times, stations and networks only");
     }
     PutOptions.@Nullable Token token =
         request.hasToken() ? RequestCodec.token("token", request.getToken()) : null;
     if (request.hasPurge()) {
-      Principals.demand(who, Right.ADMIN);
+      Principals.demand(principal, Right.ADMIN);
     }
-    NodeApi view = node.calledBy(who.caller());
+    NodeApi view = node.calledBy(principal.caller());
     Future<DeleteResponse> deleted =
-        view.delete(selection, token, request.getDryRun(), who.name()).map(ResponseCodec::delete);
+        view.delete(selection, token, request.getDryRun(), principal.name())
+            .map(ResponseCodec::delete);
     return request.hasPurge()
         ? deleted.compose(
             response ->
@@ -156,27 +162,29 @@ public final class ObservationApi {
         : deleted;
   }
 
-  private Future<CommitsResponse> commits(Principal who, CommitsRequest request) {
-    return node.calledBy(who.caller())
+  private Future<CommitsResponse> commits(Principal principal, CommitsRequest request) {
+    return node.calledBy(principal.caller())
         .commits()
         .list(CommitCodec.filter(request))
         .map(CommitCodec::page);
   }
 
-  private Future<RevertResponse> revert(Principal who, RevertRequest request) {
-    Principals.demand(who, Right.PUT);
-    return node.calledBy(who.caller())
+  private Future<RevertResponse> revert(Principal principal, RevertRequest request) {
+    Principals.demand(principal, Right.PUT);
+    return node.calledBy(principal.caller())
         .commits()
-        .revert(CommitCodec.revert(request, who.name(), who.rights().contains(Right.CURATE)))
+        .revert(
+            CommitCodec.revert(
+                request, principal.name(), principal.rights().contains(Right.CURATE)))
         .map(CommitCodec::reverted);
   }
 
-  private Future<RejectsResponse> rejects(Principal who, RejectsRequest request) {
+  private Future<RejectsResponse> rejects(Principal principal, RejectsRequest request) {
     int limit = request.getLimit() == 0 ? REJECTS_DEFAULT : request.getLimit();
     if (limit < 0 || limit > REJECTS_MAX) {
       throw invalid("limit: " + limit + " is not in 1.." + REJECTS_MAX + "; filter by put_id");
     }
     String put = request.getPutId().isEmpty() ? null : request.getPutId();
-    return node.calledBy(who.caller()).rejects(put, limit).map(ResponseCodec::rejects);
+    return node.calledBy(principal.caller()).rejects(put, limit).map(ResponseCodec::rejects);
   }
 }

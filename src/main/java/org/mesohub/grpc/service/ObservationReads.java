@@ -75,7 +75,7 @@ public final class ObservationReads {
     this.results = results;
   }
 
-  /** The node for a read that may be so stale, and may ask others. */
+  /** Returns the node's API for a read with a staleness bound and a federation scope. */
   NodeApi reading(Call call, long maxStalenessMillis, Scope scope) {
     NodeApi reaching =
         reading(maxStalenessMillis).calledBy(call.reader()).reaching(ReadCalls.reach(call, scope));
@@ -84,7 +84,7 @@ public final class ObservationReads {
     return redirects ? reaching.redirecting() : reaching;
   }
 
-  /** The node for a read that may be so stale. */
+  /** Returns the node's API for a read with a staleness bound; 0 is linearizable. */
   private NodeApi reading(long maxStalenessMillis) {
     if (maxStalenessMillis < 0) {
       throw invalid("max_staleness_ms: must not be negative; use 0 for a linearizable read");
@@ -93,19 +93,21 @@ public final class ObservationReads {
   }
 
   void query(Call call, QueryRequest request) {
-    var asked = RequestCodec.inUnits(RequestCodec.query(request));
+    var requested = RequestCodec.inUnits(RequestCodec.query(request));
     NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
     boolean derive = request.getDerive();
     Explanation why =
-        request.hasExplain() ? new Explanation(node, asked, derive, request.getExplain()) : null;
+        request.hasExplain()
+            ? new Explanation(node, requested, derive, request.getExplain())
+            : null;
     if (why != null && request.getExplain().hasReceived()) {
-      node.checkAccess(asked.selection());
+      node.checkAccess(requested.selection());
       why.of(request.getExplain().getReceived()).onComplete(end -> end(call, end), call::fail);
     } else if (request.getCountOnly()) {
-      DerivedReads.count(node, asked, DerivedReads.derived(asked, derive))
+      DerivedReads.count(node, requested, DerivedReads.derived(requested, derive))
           .onComplete(counted -> counted(call, counted, why), call::fail);
     } else {
-      answer(call, DerivedReads.prepareNamed(node, asked, false, derive), why);
+      respond(call, DerivedReads.prepareNamed(node, requested, false, derive), why);
     }
   }
 
@@ -119,13 +121,15 @@ public final class ObservationReads {
             .rules(RequestCodec.rules(request.getRaw()))
             .build();
     NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
-    Query asked = RequestCodec.inUnits(query);
+    Query requested = RequestCodec.inUnits(query);
     boolean derive = request.getDerive();
     Explanation why =
-        request.hasExplain() ? new Explanation(node, asked, derive, request.getExplain()) : null;
-    answer(
+        request.hasExplain()
+            ? new Explanation(node, requested, derive, request.getExplain())
+            : null;
+    respond(
         call,
-        LatestRange.limit(node, asked, System.currentTimeMillis() * 1_000)
+        LatestRange.limit(node, requested, System.currentTimeMillis() * 1_000)
             .compose(limited -> DerivedReads.prepareNamed(node, limited, true, derive)),
         why);
   }
@@ -157,7 +161,7 @@ public final class ObservationReads {
     }
   }
 
-  private void answer(Call call, Future<PreparedRead> preparing, @Nullable Explanation why) {
+  private void respond(Call call, Future<PreparedRead> preparing, @Nullable Explanation why) {
     preparing.onComplete(
         read -> {
           Pages pages =
@@ -189,9 +193,9 @@ public final class ObservationReads {
   }
 
   private static void writeStations(
-      Call call, Listed<NodeApi.StationInfo> stations, Predicate<NodeApi.StationInfo> wanted) {
+      Call call, Listed<NodeApi.StationInfo> stations, Predicate<NodeApi.StationInfo> filter) {
     List<NodeApi.StationInfo> all = stations.items();
-    // A shorter list is done with after its first message. That of all stations is shared.
+    // A list that fits in one message is not retained. Calls share the list of all stations.
     if (all.size() > STATIONS_MAX
         && !call.hold(SendBudget.Charge.shared(all, all.size() * STATION_BYTES))) {
       return;
@@ -200,13 +204,13 @@ public final class ObservationReads {
       call.write(
           StationsResponse.newBuilder().addAllPeers(PeerFailures.among(stations.peers())).build());
     }
-    Iterator<NodeApi.StationInfo> left = all.stream().filter(wanted).iterator();
+    Iterator<NodeApi.StationInfo> remaining = all.stream().filter(filter).iterator();
     Outbound.pump(
         call,
         () -> {
           var response = StationsResponse.newBuilder();
-          while (left.hasNext() && response.getStationsCount() < STATIONS_MAX) {
-            response.addStations(ResponseCodec.station(left.next()));
+          while (remaining.hasNext() && response.getStationsCount() < STATIONS_MAX) {
+            response.addStations(ResponseCodec.station(remaining.next()));
           }
           return response.getStationsCount() == 0
               ? null
@@ -242,16 +246,16 @@ public final class ObservationReads {
   }
 
   private static void writeFingerprints(Call call, DayFingerprints snapshot) {
-    var left = snapshot.days().iterator();
+    var remaining = snapshot.days().iterator();
     Outbound.pump(
         call,
         () -> {
-          if (!left.hasNext()) {
+          if (!remaining.hasNext()) {
             return null;
           }
           var response = DaysResponse.newBuilder();
-          while (left.hasNext() && response.getDaysCount() < FINGERPRINTS_MAX) {
-            DayFingerprints.Entry day = left.next();
+          while (remaining.hasNext() && response.getDaysCount() < FINGERPRINTS_MAX) {
+            DayFingerprints.Entry day = remaining.next();
             response
                 .addDaysBuilder()
                 .setDay(day.day().toString())
@@ -272,17 +276,17 @@ public final class ObservationReads {
     if (reportsFailuresFirst(call, days)) {
       call.write(DaysResponse.newBuilder().addAllPeers(PeerFailures.among(days.peers())).build());
     }
-    var left = days.items().iterator();
+    var remaining = days.items().iterator();
     Outbound.pump(
         call,
         () -> {
-          if (!left.hasNext()) {
+          if (!remaining.hasNext()) {
             return null;
           }
           var response = DaysResponse.newBuilder();
           int bytes = 0;
-          while (left.hasNext() && bytes < DAYS_BYTES) {
-            DayInfo day = ResponseCodec.day(left.next());
+          while (remaining.hasNext() && bytes < DAYS_BYTES) {
+            DayInfo day = ResponseCodec.day(remaining.next());
             bytes += day.getSerializedSize();
             response.addDays(day);
           }

@@ -23,7 +23,7 @@ public final class QueryResponseStream implements Pages {
   private boolean begun;
 
   /**
-   * @param commit 0: as the pages say
+   * @param commit the commit to report; 0 uses the one in the pages' header
    */
   QueryResponseStream(Call call, long commit, Pages pages) {
     this.call = call;
@@ -40,18 +40,16 @@ public final class QueryResponseStream implements Pages {
     return pages.next().map(page -> page == null ? null : headed(page));
   }
 
-  /** Tells in the trailers as well what came of other clusters, which the last message says. */
+  /** Returns a page, after copying the peer outcomes to the trailers if it is the last one. */
   private Page ended(Page page) {
     if (page.rows() == 0 && !page.messages().isEmpty()) {
-      tellPeers(call, page);
+      setPeerTrailers(call, page);
     }
     return page;
   }
 
-  /**
-   * @param end the page with the last message
-   */
-  public static void tellPeers(Call call, Page end) {
+  /** Copies the peer outcomes from the last page to the call's trailers. */
+  public static void setPeerTrailers(Call call, Page end) {
     if (!call.isDone()) {
       ResponseCodec.peers(call.trailers(), read(end).getEnd().getPeersList());
     }

@@ -50,10 +50,10 @@ final class StatsPages implements Pages {
       begun = true;
       addHeader();
     }
-    for (Iterator<StatisticsRow> left = rows.iterator(); left.hasNext(); ) {
+    for (Iterator<StatisticsRow> remaining = rows.iterator(); remaining.hasNext(); ) {
       var response = StatsResponse.newBuilder();
-      for (int bytes = 0; left.hasNext() && bytes < MESSAGE_BYTES; ) {
-        var row = StatisticsCodec.write(left.next(), columns);
+      for (int bytes = 0; remaining.hasNext() && bytes < MESSAGE_BYTES; ) {
+        var row = StatisticsCodec.write(remaining.next(), columns);
         response.getRowsBuilder().addRows(row);
         bytes += row.getSerializedSize();
       }

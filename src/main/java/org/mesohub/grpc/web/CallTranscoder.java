@@ -69,7 +69,7 @@ public final class CallTranscoder {
   }
 
   /** Whether a request that is not native gRPC is an RPC, or the CORS preflight of a read. */
-  public boolean takes(HttpServerRequest request) {
+  public boolean handles(HttpServerRequest request) {
     return methods.containsKey(request.path())
         && (!request.method().equals(HttpMethod.OPTIONS) || isRead(request.path()));
   }
@@ -138,7 +138,7 @@ public final class CallTranscoder {
     request.headers().set(PeerFailures.FIRST, "true");
     SendBudget.Account account =
         guard.sendBudget().open(ProxyHeaders.host(request), request.path(), request.connection());
-    guard.connections().whenOver(request, account::close);
+    guard.connections().onRequestEnd(request, account::close);
     transcodeBuffered(
         request,
         new JsonResponse(request, method, account, jsonWorkers, completeness),

@@ -65,7 +65,7 @@ public final class InfluxTranscoder {
   }
 
   /** Whether a path, with or without its query, is one of these routes. */
-  public static boolean takes(@Nullable String uri) {
+  public static boolean handles(@Nullable String uri) {
     int query = uri == null ? -1 : uri.indexOf('?');
     String path = uri == null || query < 0 ? String.valueOf(uri) : uri.substring(0, query);
     return WRITES.contains(path) || path.equals(QUERY) || path.equals(PING);

@@ -215,10 +215,11 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
   }
 
   /**
-   * Keys have no order, so each is a client of its own: as sequences of one client, the expiry
-   * watermark of one key would reject others. The log compares only the bytes of a repeated put, so
-   * the options that change their meaning are part of the client's name. Otherwise the same file
-   * for a second station would be answered as a replay and never stored.
+   * Derives a put token from the idempotency key. Keys have no order, so each is a client of its
+   * own: as sequences of one client, the expiry watermark of one key would reject others. The log
+   * compares only the bytes of a repeated put, so the options that change their meaning are part of
+   * the client's name. Otherwise the same file for a second station would be treated as a replay
+   * and never stored.
    */
   private static PutToken token(
       List<String> keys, String principal, Map<String, String> given, boolean replace) {

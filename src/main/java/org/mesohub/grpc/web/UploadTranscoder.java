@@ -45,7 +45,7 @@ public final class UploadTranscoder {
   }
 
   /** Whether a request is for this route. */
-  public static boolean takes(HttpServerRequest request) {
+  public static boolean handles(HttpServerRequest request) {
     String path = request.path();
     return path != null && (path.equals(PATH) || path.startsWith(PATH + "/"));
   }

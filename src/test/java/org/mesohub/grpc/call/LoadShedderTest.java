@@ -24,8 +24,8 @@ class LoadShedderTest {
   private long waitNanos;
   private long pauseAt = Long.MAX_VALUE;
 
-  private boolean isTooLong() {
-    return delay.isTooLong(DEADLINE, waitNanos);
+  private boolean shouldShed() {
+    return delay.shouldShed(DEADLINE, waitNanos);
   }
 
   /** Calls come at a rate for ten seconds; gives how many a second are answered in time. */
@@ -40,7 +40,7 @@ class LoadShedderTest {
           now += SECOND / 3;
           pauseAt = Long.MAX_VALUE;
         }
-        if (refuses && isTooLong()) {
+        if (refuses && shouldShed()) {
           refused++;
           now += REFUSAL;
           continue;
@@ -75,7 +75,7 @@ class LoadShedderTest {
     for (int burst = 0; burst < 20; burst++) {
       now = burst * SECOND;
       for (int call = 0; call < PEAK / 5; call++) {
-        assertThat(isTooLong()).as("call %d of burst %d", call, burst).isFalse();
+        assertThat(shouldShed()).as("call %d of burst %d", call, burst).isFalse();
         now += STEP;
         tasks.add(() -> now += STEP);
       }
@@ -95,11 +95,11 @@ class LoadShedderTest {
   @Test
   void whoWouldWaitForAPlaceTooLongIsRefused() {
     waitNanos = DEADLINE / 10;
-    assertThat(isTooLong()).isFalse();
+    assertThat(shouldShed()).isFalse();
     waitNanos = DEADLINE / 5;
-    assertThat(isTooLong()).isTrue();
-    assertThat(delay.isTooLong(10 * SECOND, 4 * SECOND)).isFalse(); // a crowd that has time
-    assertThat(delay.isTooLong(10 * SECOND, 5 * SECOND)).isTrue();
-    assertThat(delay.isTooLong(Long.MAX_VALUE, 60 * SECOND)).isFalse();
+    assertThat(shouldShed()).isTrue();
+    assertThat(delay.shouldShed(10 * SECOND, 4 * SECOND)).isFalse(); // a crowd that has time
+    assertThat(delay.shouldShed(10 * SECOND, 5 * SECOND)).isTrue();
+    assertThat(delay.shouldShed(Long.MAX_VALUE, 60 * SECOND)).isFalse();
   }
 }

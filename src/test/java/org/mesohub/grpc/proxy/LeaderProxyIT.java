@@ -577,7 +577,7 @@ class LeaderProxyIT {
   @Tag("long")
   void aLeaderThatStopsIsGivenUp() throws Exception {
     port.close();
-    port = open(Principals.of(List.of()), LeaderProxy.PATIENCE_MS);
+    port = open(Principals.of(List.of()), LeaderProxy.LEADER_WAIT_MS);
     blockingLeader(request -> block(Long.MAX_VALUE));
     var outcome = port.call(ObservationServiceGrpcClient.Query, QueryRequest.getDefaultInstance());
     assertThat(outcome.status()).isEqualTo(GrpcStatus.UNAVAILABLE);
