@@ -54,8 +54,9 @@ class ArchitectureTest {
       query: heap hash observation station quality segment catalog;
       statistics: observation station query;
       overview: observation station quality query statistics;
-      web: hash observation station quality format segment query statistics overview;
-      export: hash observation format;
+      report: observation station quality query statistics;
+      web: hash observation station quality format segment query statistics overview report;
+      export: hash observation format station;
       routing: hash;
       tls:;
       bus: concurrent placement tls;
@@ -65,7 +66,7 @@ class ArchitectureTest {
       api: observation station format segment placement catalog query statistics overview routing store;
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
-      analysis: hash observation station quality format query statistics api;
+      analysis: hash observation station quality format query statistics api report access;
       monitor: heap concurrent observation station quality catalog query statistics overview api analysis;
       config: observation station format query placement tls api;
       retrieval: concurrent heap observation station quality segment catalog query store cluster api admission;
@@ -79,11 +80,12 @@ class ArchitectureTest {
       deletion: proto concurrent observation station segment catalog query store cluster api access retrieval
           upkeep;
       backup: proto concurrent segment catalog query routing store cluster api retrieval
-          ingest upkeep;
+          ingest upkeep disk config;
+      feed: disk proto segment config;
       alerts: proto hash concurrent observation station catalog query overview cluster api analysis config;
       mqtt: heap hash concurrent observation format api config;
-      http: heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache;
-      grpc: heap concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http;
+      http: heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
+      grpc: heap concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report;
       senders: hash observation format api admission access config grpc;
       forward: heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc;
@@ -98,7 +100,7 @@ class ArchitectureTest {
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
       cli: disk concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
-          node;
+          node report analysis backup feed;
       """;
 
   private static final List<Layer> LAYERS =
@@ -107,6 +109,9 @@ class ArchitectureTest {
   /** Public sub-packages, which other modules may use. */
   private static final Set<String> EXPORTED =
       Set.of(
+          "backup.folder",
+          "feed.fetch",
+          "feed.follow",
           "format.profile",
           "http.spool",
           "node.oom",
@@ -148,6 +153,7 @@ class ArchitectureTest {
     "org.mesohub.routing..",
     "org.mesohub.query..",
     "org.mesohub.overview..",
+    "org.mesohub.report..",
     "org.mesohub.export..",
     "org.mesohub.web.."
   };

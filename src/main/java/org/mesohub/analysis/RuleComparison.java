@@ -224,7 +224,8 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
         .map(
             known ->
                 known.stream()
-                    .filter(one -> Overlaps.exist(edit, one))
+                    .filter(
+                        one -> one.change() instanceof Change.Adjust && Overlaps.exist(edit, one))
                     .map(one -> Overlaps.warning(edit, one))
                     .toList())
         .otherwise(failure -> List.of(PeerAdjustments.notCompared(failure)))

@@ -16,7 +16,8 @@ public final class PeerAdjustments {
   private PeerAdjustments() {}
 
   /**
-   * The adjustments in force for some rows. Fails if it finds none and a peer has not responded.
+   * The adjustments and joins in force for some rows. Fails if it finds none and a peer has not
+   * responded.
    */
   public static Future<List<Edit>> of(NodeApi node, Selection rows) {
     return node.query(Query.of(rows).asVersions(VersionRead.UNFILTERED))
@@ -29,7 +30,9 @@ public final class PeerAdjustments {
                       .inForce().stream()
                           .filter(
                               edit ->
-                                  edit.change() instanceof Change.Adjust
+                                  (edit.change() instanceof Change.Adjust
+                                          || (edit.change() instanceof Change.Rename rename
+                                              && rename.join() != null))
                                       && !edit.stamp().cluster().isEmpty())
                           .toList();
               for (PeerOutcome peer : result.peers()) {

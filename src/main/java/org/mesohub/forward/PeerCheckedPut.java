@@ -75,7 +75,10 @@ record PeerCheckedPut(PutSession put, NodeApi node) implements PutSession {
                     .filter(
                         edit ->
                             extent.columns().stream()
-                                .anyMatch(Target.of((Change.Rule) edit.change())::covers))
+                                .anyMatch(
+                                    edit.change() instanceof Change.Rule rule
+                                        ? Target.of(rule)::covers
+                                        : Target::isCounter))
                     .findFirst()
                     .map(Overlaps::putWarning))
         .timeout(TIMEOUT_NANOS, TimeUnit.NANOSECONDS)

@@ -83,10 +83,13 @@ public final class Overlaps {
     return warnings;
   }
 
-  /** For the sender of values that an adjustment covers, which may be a download. */
-  public static String putWarning(Edit adjustment) {
-    return name(adjustment)
-        + " applies in the period of this put; rows of that station that were downloaded without --raw (&.raw=true) would be adjusted twice: if so, revert the put, and get them raw";
+  /** For the sender of values under an adjustment or a join, which may be a download. */
+  public static String putWarning(Edit edit) {
+    return edit.change() instanceof Change.Rename join
+        ? "%s was joined with %s, and a download has the counters of both under one id; if this put is one, totals may now count the step between them as precipitation: revert it, and put each gauge's rows under its own id"
+            .formatted(edit.station(), join.id())
+        : name(edit)
+            + " applies in the period of this put; rows of that station that were downloaded without --raw (&.raw=true) would be adjusted twice: if so, revert the put, and get them raw";
   }
 
   /** A remark for an adjustment that repeats an earlier one of a list; otherwise empty. */

@@ -28,12 +28,21 @@ public final class JoinedHistory {
     IdFamily family = renames.family(id);
     var byPart = new HashMap<Lineage, List<Scoped>>();
     Lineage root = family.at(id, Long.MAX_VALUE).root();
+    var listed = new HashMap<Stamp, List<Lineage>>();
     for (Edit edit : entries) {
-      var named = new StationKey(id.network(), edit.station().station());
-      for (Lineage node : family.scope(edit.of(named)).nodes) {
-        if (node.root() != root) {
+      if (root.junction != null && edit.stamp().isOfList()) {
+        listed
+            .computeIfAbsent(edit.stamp(), absent -> new ArrayList<>())
+            .addAll(scope(family, id, edit));
+      }
+    }
+    listed.replaceAll((stamp, nodes) -> nodes.stream().distinct().toList());
+    for (Edit edit : entries) {
+      for (Lineage whole : scope(family, id, edit)) {
+        if (whole.root() != root) {
           continue;
         }
+        Lineage node = ownSide(whole, listed.getOrDefault(edit.stamp(), List.of()));
         List<Scoped> own = byPart.computeIfAbsent(node.part(), absent -> new ArrayList<>());
         if (edit.change() instanceof Change.Remove && node.junction == null) {
           own.removeIf(earlier -> earlier.node.isWithin(Set.of(node)));
@@ -57,6 +66,18 @@ public final class JoinedHistory {
           node, own == null ? base : base.withAll(own.stream().map(Scoped::edit).toList()));
     }
     return Objects.requireNonNull(histories.get(root));
+  }
+
+  private static Set<Lineage> scope(IdFamily family, StationKey id, Edit edit) {
+    return family.scope(edit.of(new StationKey(id.network(), edit.station().station()))).nodes;
+  }
+
+  /** A list that also has a line for the former id of a join describes each side by itself. */
+  private static Lineage ownSide(Lineage node, List<Lineage> listed) {
+    Lineage.Junction both = node.junction;
+    return both != null && listed.stream().anyMatch(one -> one.isWithin(Set.of(both.source())))
+        ? ownSide(both.target(), listed)
+        : node;
   }
 
   private static RecordHistory joined(Join join, RecordHistory source, RecordHistory target) {

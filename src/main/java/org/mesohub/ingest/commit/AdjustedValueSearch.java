@@ -108,7 +108,7 @@ final class AdjustedValueSearch {
         Edit edit = covered.get(RowKey.of(rows, row));
         if (edit != null && tallies[putOf[row]].adjusted().caution().isEmpty()) {
           tallies[putOf[row]] =
-              tallies[putOf[row]].plus(new AdjustedValues(0, 0, "", caution(edit)));
+              tallies[putOf[row]].plus(new AdjustedValues(0, 0, "", Overlaps.putWarning(edit)));
         }
       }
     }
@@ -149,13 +149,6 @@ final class AdjustedValueSearch {
           });
     }
     return found;
-  }
-
-  private static String caution(Edit edit) {
-    return edit.change() instanceof Change.Rename join
-        ? "%s was joined with %s, and a download has the counters of both under one id; if this put is one, totals may now count the step between them as precipitation: revert it, and put each gauge's rows under its own id"
-            .formatted(edit.station(), join.id())
-        : Overlaps.putWarning(edit);
   }
 
   private void compare(Renames renames) {

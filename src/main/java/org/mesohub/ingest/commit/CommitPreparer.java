@@ -24,6 +24,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.query.ComparedPut;
@@ -376,10 +377,22 @@ public final class CommitPreparer {
       }
     }
 
-    /** Whether a spilled chunk is what would be stored: its days are new, its licence is right. */
+    /**
+     * Whether a spilled chunk can be stored unread: its days are new, its licence is right, and no
+     * adjustment calls for a check of its values.
+     */
     private boolean isReusable(ChunkSummary chunk, Origin origin) {
       return basis
               .daysBetween(Day.of(chunk.timeMinMicros()), Day.of(chunk.timeMaxMicros()))
+              .isEmpty()
+          && basis
+              .edits()
+              .rules()
+              .adjustments()
+              .select(
+                  new TimeRange(chunk.timeMinMicros(), chunk.timeMaxMicros() + 1),
+                  List.of(),
+                  Set.copyOf(chunk.networks()))
               .isEmpty()
           && (!origin.licence().isEmpty()
               || chunk.networks().stream().noneMatch(licences::containsKey));
@@ -399,6 +412,7 @@ public final class CommitPreparer {
         days.changed(rows, created);
         var putOf = new int[rows.rows()];
         repeats.addNew(rows, putOf);
+        PutTally.warnOfOtherStations(basis.edits().ledger().renames(), rows, putOf, tallies);
         long future = countFuture(rows, putOf)[0];
         tallies[0] = tallies[0].plus(new PutDiff.Counts(rows.rows(), 0, 0), future);
       }

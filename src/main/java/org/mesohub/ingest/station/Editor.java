@@ -244,6 +244,11 @@ final class Editor {
       changes =
           !rename.id().equals(station.station())
               && !(isOwn && rename.join() != null && !requested.station().equals(station));
+      if (isOwn && rename.join() != null && !state.edits().ledger().renames().isJoined(station)) {
+        warnings.add(
+            "%s was renamed without a join; to make it one, withdraw that rename ('mesohub commits' has its id) and repeat this command"
+                .formatted(station));
+      }
       edit = isOwn ? edit.with(new Change.Rename(rename.id(), null)) : edit;
     } else if (edit.change() instanceof Change.Release release) {
       edit = requested;

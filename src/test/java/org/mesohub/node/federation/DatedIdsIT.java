@@ -504,4 +504,28 @@ class DatedIdsIT {
     edit("OLD", OFFSET);
     assertCopyReads("NEW", "NEW=9 NEW=10");
   }
+
+  @Test
+  void aListWithBothIdsDescribesEachSideOfAJoin() {
+    put("OLD", 0, 10);
+    put("NEW", 1, 10);
+    edit("OLD", "rename: 'NEW'");
+    byte[] list =
+        "network,station,latitude,longitude,elevation_m\n$,OLD,46,7,400\n$,NEW,47,8,900\n"
+            .replace("$", network)
+            .getBytes(UTF_8);
+    owner.put(list);
+    assertThat(calls.periods(network + "/NEW"))
+        .extracting(one -> one.getFields().getElevationM())
+        .containsExactly("400", "900");
+    assertThat(owner.put(list).getUnchanged()).isEqualTo(2);
+  }
+
+  @Test
+  void aForgottenJoinNamesTheNextStep() {
+    put("OLD", 0, 10);
+    edit("OLD", "rename: 'NEW'");
+    put("NEW", 1, 10);
+    assertThat(run("station rename %s/OLD NEW --join")).contains("withdraw that rename");
+  }
 }
