@@ -8,6 +8,9 @@ import { KINDS } from "./kinds.mjs";
 /** Kinds whose results have a row for each stored one, and which are therefore asked of few rows. */
 const ROW_KINDS = ["rows", "all variables", "/v2 time series"];
 
+/** Kinds that ignore the randomly chosen variable, so their names omit it. */
+const FIXED_VARIABLE_KINDS = ["all variables", "wind roses", "rain"];
+
 /** Most days of all stations, or days times stations, that such a question covers. */
 const ROW_DAYS_MAX = 12_000;
 
@@ -88,7 +91,8 @@ function generated(data, count, seed) {
     const a = pick(data.variables);
     const b = pick(data.variables.filter((other) => other !== a));
     const every = pick(stations.length === 0 && days > 366 ? ["month", "year"] : ["day", "month", "year"]);
-    const name = `${kind}: ${a.name}, ${stations.length || "all"} station${stations.length === 1 ? "" : "s"}, ${days} days`;
+    const variable = FIXED_VARIABLE_KINDS.includes(kind) ? "" : `${a.name}, `;
+    const name = `${kind}: ${variable}${stations.length || "all"} station${stations.length === 1 ? "" : "s"}, ${days} days`;
     return query(name, kind, { data, stations, ...range, a, b, every }, true);
   });
 }
