@@ -1,5 +1,6 @@
 package org.mesohub.cli;
 
+import org.mesohub.web.table.OutputFormat;
 import io.vertx.grpc.common.ServiceMethod;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
-import org.mesohub.cli.read.ResultFormat;
+
 import org.mesohub.cli.read.ResultWriter;
 import org.mesohub.cli.write.PutUpload;
 import org.mesohub.config.HostPort;
@@ -155,7 +156,7 @@ final class MesohubStore implements BenchStore {
         var answer =
             QueryResultReader.open(
                 client, ObservationServiceGrpcClient.Query, QueryRequest.getDefaultInstance())) {
-      new ResultWriter(ResultFormat.csv, org.mesohub.format.FormulaGuard.ON, false, out).write(answer);
+      new ResultWriter(OutputFormat.csv, org.mesohub.format.FormulaGuard.ON, false, out).write(answer);
     }
   }
 

@@ -188,8 +188,8 @@ class ArchitectureTest {
           "LocalNode.split/1",
 
           // Not a decorator: it holds the opposite end of its connection.
-          "TunnelServer$Line.refuse/1",
-          "TunnelServer$Line.reset/0");
+          "TunnelServer$Tunnel.refuse/1",
+          "TunnelServer$Tunnel.reset/0");
 
   private static JavaClasses classes;
 

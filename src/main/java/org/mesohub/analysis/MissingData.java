@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Listed;
@@ -58,7 +58,7 @@ public final class MissingData {
   private final ResultSummary result;
   private final RowStyle style;
   private final List<String> lines = new ArrayList<>();
-  private @Nullable Future<List<StationInfo>> allStations;
+  private final Map<Selection, Future<List<StationInfo>>> listings = new HashMap<>();
 
   /**
    * @param query with its variables as the client named them
@@ -163,21 +163,21 @@ public final class MissingData {
   }
 
   private Future<Void> unknown(String kind, String name, Function<StationKey, String> spelling) {
-    if (allStations == null) {
-      allStations = stations(Selection.ALL);
-    }
-    return allStations
+
+    // The cost of a comparison grows with the name, and no stored NETWORK/ID is longer than this.
+    String compared = name.substring(0, Math.min(name.length(), 2 * StationKey.ID_BYTES_MAX + 1));
+    return stations(Selection.ALL)
         .map(all -> all.stream().map(StationInfo::key).map(spelling).distinct())
         .compose(
             known ->
                 Vertx.currentContext()
-                    .executeBlocking(() -> Suggestions.nearest(name, known.toList()), false))
+                    .executeBlocking(() -> Suggestions.nearest(compared, known.toList()), false))
         .map(
             nearest ->
                 nearest.isEmpty()
                     ? "no stations are stored"
                     : "the nearest names are " + String.join(", ", nearest))
-        .compose(hint -> report("%s %s is unknown; %s", kind, name, hint));
+        .compose(hint -> report("%s %s%s%s", kind, name, ResultSummary.UNKNOWN_NAME, hint));
   }
 
   private Future<Void> explainKey(String subject, Selection own, List<StationInfo> stations) {
@@ -290,8 +290,11 @@ public final class MissingData {
   /** The variables that a query returns for a name; none for a name that only statistics know. */
   private Future<List<String>> resolved(String name) {
     return open(probe(List.of(name)).build())
-        .onSuccess(AnswerStream::close)
-        .map(read -> read.header().columns().stream().map(Column::variable).toList())
+        .map(
+            read -> {
+              read.close();
+              return read.header().columns().stream().map(Column::variable).toList();
+            })
         .recover(
             e ->
                 e instanceof InvalidQueryException || StoredNames.isInvalid(e)
@@ -314,10 +317,12 @@ public final class MissingData {
 
   /** Only the stations and networks of the selection apply. */
   private Future<List<StationInfo>> stations(Selection keys) {
-    return node.listStations(
-            new Selection(TimeRange.ALL, keys.stations(), keys.networks(), null, List.of()))
-        .expecting(listed -> isComplete(listed.peers()))
-        .map(Listed::items);
+    return listings.computeIfAbsent(
+        new Selection(TimeRange.ALL, keys.stations(), keys.networks(), null, List.of()),
+        named ->
+            node.listStations(named)
+                .expecting(listed -> isComplete(listed.peers()))
+                .map(Listed::items));
   }
 
   private static boolean isComplete(List<PeerOutcome> peers) {

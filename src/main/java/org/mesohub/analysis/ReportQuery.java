@@ -66,13 +66,18 @@ public final class ReportQuery {
       Listed<StationInfo> listed,
       NetworkDescriptions networks,
       NetworkView view) {
-    List<ReportStation> sites =
-        listed.items().stream().filter(one -> one.rows() > 0).map(ReportQuery::site).toList();
-    ReportStation site = found(() -> request.only(sites, !listed.items().isEmpty()));
+    ReportStation site = found(() -> station(request, listed.items()));
     NetworkDescription network = networks.of(site.key().network(), view);
     var subject = new Subject(request, site, network, !view.scope().publicOnly());
     return StatisticsQuery.of(node, request.statistics(site), request.nowMicros())
         .map(daily -> new ReportQuery(node, subject, daily, listed.peers()));
+  }
+
+  /** The one listed station that has rows; throws as {@link ReportRequest#only} does. */
+  public static ReportStation station(ReportRequest request, List<StationInfo> listed) {
+    return request.only(
+        listed.stream().filter(one -> one.rows() > 0).map(ReportQuery::site).toList(),
+        !listed.isEmpty());
   }
 
   private static ReportStation site(StationInfo info) {
@@ -91,13 +96,14 @@ public final class ReportQuery {
 
   /** Prepares the read of the rows, whose name covers all that the report depends on. */
   public Future<PreparedRead> prepare() {
-    String variant = DependentRead.hash(Stream.of(subject));
+    // A cached gRPC response includes the outcomes of the listing, which vary with the scope.
+    String variant = DependentRead.hash(Stream.of(subject, listPeers));
     return daily.prepare().map(read -> new DependentRead(read, variant, listPeers, null));
   }
 
   /**
    * @param read from {@link #prepare}; the caller closes it
-   * @param workspaces they are closed with the result
+   * @param workspaces supplies workspaces, which are closed with the result
    */
   public Result open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
     return new Result(vertx, read, workspaces);

@@ -25,6 +25,9 @@ public record ResultSummary(
   /** The notice for an empty result whose reason could not be found. */
   public static final String UNEXPLAINED = "no rows; 'mesohub stations' shows what is stored";
 
+  /** Part of every notice about a station or network that does not exist. */
+  public static final String UNKNOWN_NAME = " is unknown; ";
+
   public static ResultSummary empty(String fallback) {
     return new ResultSummary(0, Set.of(), Set.of(), fallback);
   }
@@ -43,7 +46,7 @@ public record ResultSummary(
   }
 
   public List<String> absentVariables(List<String> names) {
-    return names.stream().filter(name -> !isAmong(spellings(name), variables)).toList();
+    return names.stream().distinct().filter(name -> !isAmong(spellings(name), variables)).toList();
   }
 
   /** What the names of a variable's columns and statistics may begin with. */

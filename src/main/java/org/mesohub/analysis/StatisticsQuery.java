@@ -333,7 +333,7 @@ public final class StatisticsQuery {
       return all == null ? fromRows.removedValues() : all.removedValues();
     }
 
-    /** Sentences that name the stations whose values are unknown. */
+    /** Sentences that name the stations whose values were left out. */
     public List<String> notices() {
       StatisticsPart all = summary();
       return all == null ? fromRows.notices() : all.notices();

@@ -14,7 +14,7 @@ import org.mesohub.statistics.StatisticsRow;
  * @param pages returns the next rows, in the order of stations, and none at the end; blocks
  * @param columns those of the rows that were aggregated
  * @param removedValues the values that failed a check and were left out
- * @param notices sentences that name the stations whose values are unknown
+ * @param notices sentences that name the stations whose values were left out
  * @param peers the outcomes of the clusters that contributed
  * @param edits the rules and renames that those clusters have applied
  */

@@ -90,7 +90,6 @@ public final class BusEndpoint {
     peerIds.forEach(this::meet);
   }
 
-  /** The bus address of a node. */
   static String address(String clusterId, String nodeId) {
     return "raft." + clusterId + "." + nodeId;
   }

@@ -60,7 +60,6 @@ record Frame(
     return fragment == fragments - 1;
   }
 
-  /** Splits a message into one or more frames. */
   static List<Frame> split(
       FrameKind kind,
       String sender,

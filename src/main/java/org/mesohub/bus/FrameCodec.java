@@ -3,7 +3,6 @@ package org.mesohub.bus;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageCodec;
 
-/** The event bus codec of {@link Frame}. */
 final class FrameCodec implements MessageCodec<Frame, Frame> {
   static final String NAME = "mesohub.frame";
 

@@ -16,7 +16,6 @@ final class PeerClock {
   /** Upper bound of the relative drift between two machines' clocks. */
   private static final double DRIFT = 500e-6;
 
-  /** The freshness of a frame. */
   enum Verdict {
     FRESH,
     /** The frame has expired, or its sender has since sent a higher term. */

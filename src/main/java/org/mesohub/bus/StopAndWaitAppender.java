@@ -34,7 +34,6 @@ import org.slf4j.LoggerFactory;
 final class StopAndWaitAppender extends LogAppenderBase {
   private static final Logger LOG = LoggerFactory.getLogger(StopAndWaitAppender.class);
 
-  /** Delay before a retry. */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
   /** A follower that has not responded for this long is not sent a snapshot. */
@@ -49,7 +48,6 @@ final class StopAndWaitAppender extends LogAppenderBase {
    */
   private static final long ANNOUNCE_MILLIS = 20;
 
-  /** An AppendEntries request and its response. */
   private record Append(
       AppendEntriesRequestProto request, CompletableFuture<AppendEntriesReplyProto> response) {}
 

@@ -22,7 +22,7 @@ import org.mesohub.proto.internal.v1.TermSpan;
  * @param latest the term of the last entry; null for a log without entries
  */
 public record LogHistory(List<Span> earlier, @Nullable Span latest) {
-  /** The history of a log without entries. */
+
   public static final LogHistory EMPTY = new LogHistory(List.of(), null);
 
   /** Stamp of an entry that is not a batch, and of a term that has no batch yet. */

@@ -62,7 +62,6 @@ public final class LogSalvage {
     return lastTerm;
   }
 
-  /** Returns the number of intact entries after an index. */
   public int entriesAfter(long index) {
     return entries.tailMap(index, false).size();
   }

@@ -149,12 +149,10 @@ public record RaftConfig(
     }
   }
 
-  /** Configures a standalone node with default limits. */
   public static RaftConfig alone(String nodeId, String clusterId, Path folder) {
     return clustered(nodeId, clusterId, List.of(new Voter(nodeId, true)), folder, Rpc.NONE);
   }
 
-  /** A group of several voters, with default limits. */
   public static RaftConfig clustered(
       String nodeId, String clusterId, List<Voter> voters, Path folder, Rpc rpc) {
     return new RaftConfig(

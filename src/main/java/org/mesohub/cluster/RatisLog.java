@@ -364,7 +364,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   /**
-   * Waits for a group that is closing itself after a failure, which the server's close does not.
+   * Waits for a group that is closing itself after a failure; closing the server does not wait for
+   * it.
    */
   private void awaitClosed() {
     long deadline = System.nanoTime() + CLOSE_WAIT.toNanos();

@@ -26,7 +26,6 @@ public interface ReplicatedLog {
    */
   Future<Void> barrier();
 
-  /** Role, term and indices as of now. */
   LogStatus status();
 
   /**

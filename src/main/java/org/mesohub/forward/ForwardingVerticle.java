@@ -107,7 +107,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   private Duration digestTimeout = DIGEST_TIMEOUT;
 
-  /** Interval between updates of the federation warnings. */
   private static final long WARNINGS_INTERVAL_MS = 1_000;
 
   /** Interval between checks of whether peers still hold this cluster's overflow rows. */
@@ -499,7 +498,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     return !trackers().isEmpty();
   }
 
-  /** Plans and begins a client's query. */
   Future<AnswerStream> execute(NodeApi from, Query query, Order order, Reach reach) {
     return plan(from, query, order, reach)
         .compose(read -> read.begin().onComplete(begun -> read.close()));

@@ -21,7 +21,7 @@ public record GrpcOptions(
     @Nullable Tls tls,
     boolean contractOnly,
     AllowedHosts hosts) {
-  /** The default time for running calls to finish at shutdown. */
+
   public static final long DRAIN_MS = 10_000;
 
   /**

@@ -55,10 +55,8 @@ public final class GrpcServerVerticle extends VerticleBase {
    */
   private static final int FRAME_BYTES_MAX = 64 * 1024;
 
-  /** Most concurrent calls per connection. */
   private static final int CONCURRENT_STREAMS_MAX = 1_000;
 
-  /** Largest request headers, in bytes. */
   private static final int HEADER_BYTES_MAX = 16 * 1024;
 
   private static final int ACCEPT_BACKLOG = 1_024;
@@ -72,7 +70,6 @@ public final class GrpcServerVerticle extends VerticleBase {
    */
   private static final int RESETS_MAX = 5_000;
 
-  /** Length of the window of {@link #RESETS_MAX}. */
   private static final int RESETS_WINDOW_S = 10;
 
   /** Makes Vert.x choose a free port that all instances of a deployment share. */

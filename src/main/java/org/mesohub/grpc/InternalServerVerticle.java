@@ -39,7 +39,6 @@ public final class InternalServerVerticle extends VerticleBase {
   /** Most stream resets per connection and window; high, since one proxy carries many clients. */
   private static final int RESETS_MAX = 100_000;
 
-  /** Length of the window of {@link #RESETS_MAX}. */
   private static final int RESETS_WINDOW_S = 10;
 
   /** Longest time that a call is held while no leader is known. */

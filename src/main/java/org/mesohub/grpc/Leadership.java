@@ -12,7 +12,6 @@ public interface Leadership {
   /** Returns the leader; empty during an election or while this node is partitioned. */
   Optional<Member> leader();
 
-  /** Whether this node is the leader. */
   boolean isSelf();
 
   /** Succeeds, on any thread, as soon as {@link #leader} is not empty; fails after the timeout. */

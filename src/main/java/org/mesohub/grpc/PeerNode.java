@@ -7,7 +7,7 @@ import org.mesohub.store.RejectStore.Rejected;
 
 /** The RPCs that a node serves to the other members of its cluster. Every future completes. */
 public interface PeerNode {
-  /** Returns the node's status. */
+
   Future<Info> info();
 
   /**

@@ -140,7 +140,6 @@ public final class PortGuard {
     connections.onRequestEnd(request, () -> calls.give(caller, 1));
   }
 
-  /** The number of calls in progress. */
   @Internal(shared = true)
   public long activeCalls() {
     return calls.taken();

@@ -124,7 +124,6 @@ public final class Principals implements Authenticator {
         sha256(token.token()));
   }
 
-  /** Whether any call needs a token. */
   boolean requiresTokens() {
     return !rules.isOpen();
   }

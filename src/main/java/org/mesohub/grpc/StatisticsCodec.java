@@ -27,7 +27,6 @@ public final class StatisticsCodec {
   public static StatisticsOptions options(StatsRequest request) {
     var options = new StatisticsOptions();
     options.selection = RequestCodec.selection(request.getSelection());
-
     options.quality =
         request.getQualityValue() == 0
             ? Quality.REMOVE

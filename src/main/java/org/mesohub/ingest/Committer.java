@@ -141,7 +141,6 @@ public final class Committer implements AutoCloseable {
     return done;
   }
 
-  /** Returns the number of queued jobs. */
   public int waiting() {
     return queue.size();
   }

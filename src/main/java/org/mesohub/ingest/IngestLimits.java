@@ -41,10 +41,8 @@ public record IngestLimits(
   /** Inline bytes in the catalogue beyond which small commits go to the store instead. */
   @Internal public static final int INLINE_TOTAL_BYTES_MAX = 8 << 20;
 
-  /** Most rows in a group commit of small puts. */
   static final int GROUP_ROWS_MAX = 16_384;
 
-  /** Most puts in a group commit. */
   static final int GROUP_PUTS_MAX = 2_048;
 
   /** Rows of a put that may always stay in memory, so that a tiny limit does not make tiny runs. */

@@ -66,7 +66,6 @@ public final class Leases {
     return held.size();
   }
 
-  /** Returns the chunks that are currently leased. */
   public synchronized Set<ChunkId> held() {
     return Set.copyOf(held.keySet());
   }
@@ -95,8 +94,8 @@ public final class Leases {
   }
 
   /**
-   * Whether no chunk that was leased throughout two epochs can have been marked for GC between
-   * them.
+   * Whether the chunks that were leased continuously from one epoch to another are certain not to
+   * have been marked for GC.
    */
   @Internal
   public synchronized boolean keptBetween(long from, long to) {

@@ -133,7 +133,6 @@ public final class RunUpload {
     return bytes;
   }
 
-  /** Number of chunks. */
   public int chunks() {
     return summaries.size();
   }

@@ -7,7 +7,7 @@ import java.util.Optional;
  * of input, so it must be cheap.
  */
 public interface Space {
-  /** Never reports a shortage. */
+
   Space UNLIMITED = Optional::empty;
 
   /** Why nothing more can be stored, and what to do about it; empty while there is capacity. */

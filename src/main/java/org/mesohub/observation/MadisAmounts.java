@@ -9,7 +9,8 @@ import org.mesohub.Internal;
  */
 @Internal(shared = true)
 public final class MadisAmounts {
-  private static final String FLAGS = PlainNames.PRECIPITATION + VariableDictionary.FLAGS;
+  /** The variable that holds the flags of amounts. */
+  public static final String FLAGS = PlainNames.PRECIPITATION + VariableDictionary.FLAGS;
 
   /** The names of these flags in MADIS and in Mesohub's exports. */
   private static final Pattern HEADING =

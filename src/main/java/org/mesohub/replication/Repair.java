@@ -84,7 +84,7 @@ public final class Repair {
       long checked, long missing, long copied, long lost, long unheard, long lacking) {
     static final Progress NONE = new Progress(0, 0, 0, 0, 0, 0);
 
-    /** Whether every checked chunk is fully replicated. */
+    /** Whether every checked chunk is on all its assigned members, which may be too few. */
     public boolean isWhole() {
       return missing == copied && lost == 0 && unheard == 0;
     }
@@ -142,8 +142,9 @@ public final class Repair {
   }
 
   /**
-   * Runs one round. If it ends fully replicated, members that were leaving when it began hold
-   * nothing that the others lack: neither referenced chunks nor those of uncommitted puts.
+   * Runs one round. If {@link Progress#isWhole} holds at its end, members that were leaving when it
+   * began hold nothing that the others lack: neither referenced chunks nor those of uncommitted
+   * puts.
    *
    * @param leased supplies the ids of uncommitted chunks; called first, because a concurrent commit
    *     may turn them into referenced ones

@@ -41,7 +41,6 @@ final class ReplicaErrors {
     return new StatusException(status, String.valueOf(failure.getMessage()));
   }
 
-  /** Converts the error status that a member returned. */
   static StoreException fromStatus(String member, GrpcStatus status, @Nullable String text) {
     Reason reason =
         switch (status) {

@@ -142,7 +142,6 @@ public final class ReplicatedChunkStore implements ChunkStore {
     return puts.settled();
   }
 
-  /** The unused part of a member's limit on put bytes in flight. */
   long freePutBytes(String member) {
     ReplicaChannel channel = channels.find(member);
     return channel == null ? 0 : channel.puts().free();

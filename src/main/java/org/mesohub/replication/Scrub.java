@@ -39,7 +39,6 @@ public final class Scrub implements AutoCloseable {
   /** This many consecutive read errors abort a round: they indicate an outage, not damage. */
   private static final int CONSECUTIVE_FAILURES_MAX = 8;
 
-  /** Rate limit of reading. */
   private static final long BYTES_PER_SECOND = 16L << 20;
 
   /** Maximum concurrent repairs; each waits for another node and for a sync. */

@@ -63,7 +63,6 @@ public final class Breaker {
     halfOpen = false;
   }
 
-  /** Records a failed call. */
   public synchronized void failed(long nowNanos) {
     if (isOpen() && !halfOpen) {
       return; // the call began before the circuit opened

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  */
 public record Choice(
     SortedSet<String> networks, SortedSet<String> closed, int firstDay, int lastDay) {
-  /** Matches all networks and days. */
+
   public static final Choice ALL =
       new Choice(
           Collections.emptySortedSet(),

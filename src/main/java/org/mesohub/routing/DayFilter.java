@@ -26,7 +26,6 @@ public final class DayFilter {
   /** Largest filter of a peer that is accepted: 60 million keys. */
   public static final int BITS_MAX = 1 << 29;
 
-  /** Maximum number of hash functions. */
   public static final int HASHES_MAX = 32;
 
   /** The pseudo-network under which days with objects are added; not a valid network name. */
@@ -136,12 +135,10 @@ public final class DayFilter {
     return fill() > SATURATED;
   }
 
-  /** Number of bits. */
   public int bits() {
     return bits.getSize();
   }
 
-  /** Number of hash functions. */
   public int hashes() {
     return bits.getHashes();
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param days networks of each epoch day, none of them empty
  */
 public record NotedDays(SortedMap<Integer, SortedSet<String>> days) {
-  /** The empty set. */
+
   public static final NotedDays NONE = new NotedDays(Collections.emptySortedMap());
 
   /** Prefix of the registers that locate overflow rows; the storing cluster's name follows. */

@@ -38,7 +38,6 @@ public record Share(
             DaysPart.runs(notOf));
   }
 
-  /** Whether the sub-query includes the network on the day. */
   public boolean has(int epochDay, String network) {
     return networksByDay == null
         ? !networksOn(notOf, epochDay).contains(network)

@@ -24,7 +24,7 @@ public record Ticket(
     Set<String> asked,
     int hopsLeft,
     int callsLeft) {
-  /** Maximum length of a path. */
+
   public static final int PATH_MAX = 16;
 
   /** Maximum number of calls that one query may cause. */
@@ -79,7 +79,6 @@ public record Ticket(
     return path.get(path.size() - 1);
   }
 
-  /** Whether a cluster is on the path. */
   public boolean hasVisited(String cluster) {
     return path.contains(cluster);
   }

@@ -209,7 +209,7 @@ public final class Aggregation {
         .map(first -> SKIPPED.formatted(first + others));
   }
 
-  /** Sentences that name the stations whose values are unknown; valid after {@link #next}. */
+  /** Sentences that name the stations whose values were left out; valid after {@link #next}. */
   @Internal(shared = true)
   public List<String> notices() {
     return notices;

@@ -408,6 +408,12 @@ public final class StatisticsRequest {
     return timing;
   }
 
+  /** The requested times in every zone that may apply, without the margins of {@link #query}. */
+  @Internal(shared = true)
+  public TimeRange widestRange() {
+    return timing.widest();
+  }
+
   double minCoverage() {
     return minCoverage;
   }

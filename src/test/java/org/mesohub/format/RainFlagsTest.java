@@ -21,7 +21,7 @@ class RainFlagsTest {
     {"station":"A","time":"TIME","rain_mm":2.0,"rain_mm_flag":"G"} | passed:G
     network,station,time,AMOUNT[mm],AMOUNT_qc[]!text;n,A,TIME,2.0,V | V
     network,station,time,precipitation (mm),precipitation flags;n,A,TIME,2.0,V | V
-          station,time,AMOUNT (mm),AMOUNT_qc;A,TIME,2.0,V | V
+    station,time,AMOUNT (mm),AMOUNT_qc;A,TIME,2.0,V | V
     """)
   void aLetterOfAnotherSourceIsStoredWithItsVerdict(String lines, String stored) {
     String file =

@@ -208,8 +208,10 @@ public final class StationsCommand implements Callable<Integer> {
         stations.isEmpty() && networks.isEmpty()
             ? List.of(fallback)
             : new ResultContents(keys).explain(client, keys, ZoneOffset.UTC, fallback);
-    lines.forEach(
-        line -> console.message(line.equals(ResultSummary.UNEXPLAINED) ? fallback : line));
+    // Reasons for missing rows do not apply to a list of stations.
+    List<String> unknown =
+        lines.stream().filter(line -> line.contains(ResultSummary.UNKNOWN_NAME)).toList();
+    (unknown.isEmpty() ? List.of(fallback) : unknown).forEach(console::message);
   }
 
   private static String[] cells(StationInfo s) {

@@ -129,11 +129,8 @@ public final class ReportCommand implements Callable<Integer> {
     }
     var response = ReportResponse.newBuilder();
     int exitCode;
-    try (NodeClient client = connection.connect(console);
-        var messages = ResponseReader.open(client, ReportServiceGrpcClient.Report, message())) {
-      for (ReportResponse next = messages.next(); next != null; next = messages.next()) {
-        response.mergeFrom(next);
-      }
+    try (NodeClient client = connection.connect(console)) {
+      read(client, request, response);
     } catch (CallException e) {
       throw explained(e);
     } finally {
@@ -156,6 +153,26 @@ public final class ReportCommand implements Callable<Integer> {
     return exitCode;
   }
 
+  private void read(NodeClient client, ReportRequest request, ReportResponse.Builder response) {
+    try (var messages = ResponseReader.open(client, ReportServiceGrpcClient.Report, message())) {
+      for (ReportResponse next = messages.next(); next != null; next = messages.next()) {
+        response.mergeFrom(next);
+      }
+    } catch (CallException e) {
+      if (!e.status().equals("UNIMPLEMENTED")) {
+        throw e;
+      }
+      var legacy = new LegacyReportRead(client, scope.value());
+      try {
+        response.setReport(ReportCodec.write(legacy.report(request)));
+      } catch (InvalidQueryException | ReportRequest.NoDataException refused) {
+        throw new CliException(ExitCode.REFUSED, "--" + refused.getMessage());
+      } finally {
+        response.addAllPeers(legacy.peers());
+      }
+    }
+  }
+
   private org.mesohub.proto.v1.ReportRequest message() {
     return org.mesohub.proto.v1.ReportRequest.newBuilder()
         .setStation(station)
@@ -171,11 +188,7 @@ public final class ReportCommand implements Callable<Integer> {
   }
 
   private static RuntimeException explained(CallException e) {
-    if (e.status().equals("UNIMPLEMENTED")) {
-      return new CliException(
-          ExitCode.REFUSED,
-          "the node or its leader runs 0.3.0 or older, which lacks the call Report; upgrade it, use the mesohub command of its release, or open /report.html?station=ID&month=MONTH (or /report.xlsx) at its address");
-    }
+
     boolean namesOption = String.valueOf(e.getMessage()).matches("(station|month|year|zone): .*");
     return namesOption ? new CliException(e.exitCodeOfRead(), "--" + e.getMessage()) : e;
   }

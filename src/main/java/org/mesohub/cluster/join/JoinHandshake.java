@@ -76,7 +76,6 @@ public final class JoinHandshake {
   /** The longer wait for objections of a member that was marked for removal. */
   private static final long LEAVING_OBJECTION_TIMEOUT_MS = 5_000;
 
-  /** Rounds between two warnings that this node is still waiting. */
   private static final int ROUNDS_PER_WARNING = 30;
 
   private static final int FIRST_WARNING_ROUND = 2;

@@ -42,8 +42,8 @@ record JoinTally(String node, Map<String, GreetingAnswer> responses) {
   }
 
   /**
-   * Whether a new cluster may start: all other configured voters accept this node, and there are at
-   * least two. A single other node could belong to a cluster that has lost this one.
+   * Whether a new cluster may start: there are at least two other configured voters, and all accept
+   * this node. A single other node could belong to a cluster that has lost this one.
    */
   boolean canBootstrap(RaftConfig config) {
     Set<String> others = config.voters().stream().map(Voter::id).collect(Collectors.toSet());

@@ -36,7 +36,7 @@ import org.mesohub.concurrent.Threads;
  * the outcome. A dedicated thread enforces deadlines.
  */
 public final class ProposalBatcher implements AutoCloseable {
-  /** Appends batches to the Raft log. */
+
   public interface Proposer {
     /**
      * Proposes entries as one batch; fails with a {@link LogException} whose reason indicates

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any; completes on the threads that deliver the replies.
  */
 final class ReadIndexRound {
-  /** The failure of a round that did not confirm leadership. */
+
   static final class Unconfirmed extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -57,7 +57,6 @@ public final class StateMachineAdapter extends BaseStateMachine {
     /** This node leads, and its state includes everything acknowledged before. */
     void leaderReady();
 
-    /** A leader was elected. */
     void leaderChanged(RaftPeerId leader);
 
     /** This node is no longer the leader, and the new one is unknown. */

@@ -96,7 +96,6 @@ public record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
     return all.getInt(end) == crc(List.of(all.slice(0, end)));
   }
 
-  /** Thrown for a corrupt snapshot file. */
   static final class Damaged extends IllegalStateException {
     private static final long serialVersionUID = 1;
 

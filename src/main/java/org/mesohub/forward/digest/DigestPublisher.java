@@ -295,7 +295,6 @@ public final class DigestPublisher {
     return listener.version != commit || nanos - listener.lastSentNanos >= HEARTBEAT_NANOS;
   }
 
-  /** The digest of a state without the hidden networks. */
   private Digest digest(SortedSet<String> hidden, CatalogueState state, long completeToMicros) {
     return holdings
         .computeIfAbsent(hidden, networks -> new LocalDigest(cluster, networks, firstGeneration))

@@ -45,7 +45,7 @@ import org.mesohub.query.Selection;
  * with {@code PeerFailure}.
  */
 final class LegacyCalls {
-  /** Maximum size of the response for one day. */
+
   private static final long DAY_BYTES_MAX = 32L << 20;
 
   /** Maximum length of a peer's message that is quoted in an error, or read as "no rows". */

@@ -105,7 +105,6 @@ public final class LegacyPushTarget implements PeerPush.Target {
     pauseNanos = nanos;
   }
 
-  /** Updates the description of the backlog after a delivery attempt. */
   private void updateStatus(ReadBackCheck check) {
     if (check.missing() > 0) {
       example = "%s (%s)".formatted(check.firstMissing(), lastResponse);

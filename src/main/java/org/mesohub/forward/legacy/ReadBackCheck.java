@@ -135,7 +135,6 @@ final class ReadBackCheck {
     return missing;
   }
 
-  /** The expected rows that the peer has not returned. */
   ObservationBatch missingRows() {
     int[] indexes = IntStream.range(0, present.length).filter(row -> !present[row]).toArray();
     return Batches.gather(rows, indexes, indexes.length);

@@ -19,7 +19,7 @@ import org.mesohub.query.Selection;
  * @param <R> the response message type
  */
 public interface FederatedListing<T, R extends Message> {
-  /** Lists the items of this cluster. */
+
   Future<List<T>> listLocal(NodeApi local, Selection selection);
 
   /** The gRPC method that lists a peer's items. */

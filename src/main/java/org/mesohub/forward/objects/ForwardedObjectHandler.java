@@ -102,7 +102,6 @@ public final class ForwardedObjectHandler {
     return policies.now().denied(requester.ticket().path());
   }
 
-  /** A listing without the objects that the requester may not read. */
   private record FilteredListing(Listing all, SortedSet<String> denied) implements Listing {
     @Override
     public Future<@Nullable List<Item>> next() {

@@ -33,7 +33,7 @@ import org.mesohub.proto.v1.PutToken;
  * puts, each atomic and under the client's idempotency key. Thread-safe.
  */
 public final class PeerOverflow implements OverflowTarget {
-  /** Maximum number of rows per batch. */
+
   private static final int BATCH_ROWS = 8_192;
 
   private final Vertx vertx;

@@ -31,7 +31,6 @@ public final class EditAuthority {
     return !author.equals(cluster) && (networkOwners == null || networkOwners.contains(author));
   }
 
-  /** Whether this cluster owns a network. */
   public boolean owns(String network) {
     return owners.getOrDefault(network, Set.of()).contains(cluster);
   }

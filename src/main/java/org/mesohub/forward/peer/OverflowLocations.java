@@ -31,7 +31,6 @@ public final class OverflowLocations {
   private volatile Decoded cached = new Decoded(new TreeMap<>(), Map.of());
   private volatile long leadsSinceNanos;
 
-  /** A snapshot of the registers, with their decoded contents. */
   private record Decoded(
       SortedMap<String, Registers.Value> registers, Map<String, NotedDays> daysByCluster) {}
 
@@ -84,7 +83,8 @@ public final class OverflowLocations {
 
   /**
    * Records the location of rows before the cluster commits them, which costs a log entry only if
-   * the set changes. Blocks. Excludes {@link #prune}, which assumes that no put is in flight.
+   * the set changes. Blocks. Mutually exclusive with {@link #prune}, which assumes that no put is
+   * in flight.
    */
   public synchronized void add(
       String cluster, SortedMap<Integer, SortedSet<String>> days, long nowNanos) {

@@ -127,7 +127,6 @@ public final class PeerClient {
     }
   }
 
-  /** The queries in flight to this peer over the 2018 contract. */
   public LegacyQueryTracker legacyQueries() {
     return legacyQueries;
   }
@@ -282,7 +281,6 @@ public final class PeerClient {
         : failure(status, text);
   }
 
-  /** Converts any exception of a call to a {@link PeerFailure}. */
   public static PeerFailure failure(Throwable e) {
     if (e instanceof PeerFailure peerFailure) {
       return peerFailure;

@@ -48,7 +48,6 @@ public final class PeerFailure extends RuntimeException {
     return peerFault;
   }
 
-  /** Whether an immediate retry may succeed. */
   public boolean isRetryable() {
     return state == State.DUPLICATE || (state == State.UNREACHABLE && !connectFailed);
   }

@@ -25,7 +25,6 @@ public final class PeerIdentityLog {
 
   private record Seen(About about, long nanos) {}
 
-  /** Records the identity that was announced at an endpoint. */
   synchronized void recordIdentity(About about, String endpoint, long nowNanos) {
     direct.put(endpoint, new Seen(about, nowNanos));
     direct.values().removeIf(seen -> nowNanos - seen.nanos() > TTL_NANOS);

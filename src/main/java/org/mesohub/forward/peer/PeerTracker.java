@@ -143,7 +143,6 @@ public final class PeerTracker {
     return about;
   }
 
-  /** Records the identity that the peer announced at an endpoint. */
   public void onIdentity(About announced, String address, long nowNanos) {
     about = announced;
     identityLog.recordIdentity(announced, address, nowNanos);
@@ -161,7 +160,6 @@ public final class PeerTracker {
     receiverIdentity = identity;
   }
 
-  /** Registers the status suppliers of pull replication from the peer. */
   public void registerPull(Supplier<@Nullable Passed> state, Supplier<@Nullable Copied> mirror) {
     pullMirror = mirror;
     pull = state;

@@ -139,7 +139,6 @@ public final class SharingPolicies implements PassedPolicies {
     return replicated;
   }
 
-  /** The networks that a cluster has replicated to this one. */
   public SortedSet<String> replicatedNetworks(String from) {
     Registers registers = commits.now().registers();
     var replicated =

@@ -33,7 +33,6 @@ public final class SingleResponseCalls {
     this.client = client;
   }
 
-  /** Runs an operation on the context of these calls. */
   public <T> Future<T> onContext(Supplier<Future<T>> work) {
     Promise<T> done = Promise.promise();
     context.runOnContext(v -> work.get().onComplete(done));

@@ -83,7 +83,6 @@ public final class FanOut {
           local, other, otherOrder, scope, ticket.renamed(RequestIds.random()), timeout, reach);
     }
 
-    /** Prepares a read of this cluster alone. */
     Future<PreparedRead> prepareLocal(Query localQuery) {
       return local.prepare(localQuery, order == Order.STATIONS);
     }

@@ -164,7 +164,6 @@ public record FanOutPlan(
         .build();
   }
 
-  /** Returns this plan without the shares of some peers. */
   FanOutPlan without(Set<String> peers) {
     return new FanOutPlan(
         shares.stream().filter(share -> !peers.contains(share.peer())).toList(),

@@ -75,7 +75,6 @@ public final class Forwarder {
     return planner.edits(query);
   }
 
-  /** Prepares and begins a query. */
   Future<AnswerStream> execute(Request request, OwnFilter filter) {
     return prepare(request, filter).compose(read -> read.begin().onComplete(begun -> read.close()));
   }

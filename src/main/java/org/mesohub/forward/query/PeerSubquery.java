@@ -67,7 +67,6 @@ public final class PeerSubquery implements RowSource {
     return new PeerSubquery(peer, null, new PeerFailure(state, text, false));
   }
 
-  /** A sub-query that is skipped because the peer's circuit breaker is open. */
   static PeerSubquery circuitOpen(PeerTracker peer) {
     String lastError = peer.lastError();
     PeerSubquery subquery =
@@ -341,7 +340,6 @@ public final class PeerSubquery implements RowSource {
         peer.cluster(), state, mergedRows, cause == null ? "" : String.valueOf(cause.getMessage()));
   }
 
-  /** The outcomes of the clusters that the peer queried in turn. */
   List<PeerOutcome> downstreamOutcomes() {
     RemoteRowSource source = rows;
     return source == null ? List.of() : source.downstreamOutcomes();

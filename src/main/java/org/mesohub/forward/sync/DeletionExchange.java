@@ -87,7 +87,6 @@ public final class DeletionExchange implements PeerDeletions {
         && choice.firstDay() <= range.lastDay().epochDay();
   }
 
-  /** The days of a deletion. */
   public static DaysPart days(Tombstone deletion) {
     return DaysPart.days(
         deletion.range().firstDay().epochDay(), deletion.range().lastDay().epochDay());

@@ -80,7 +80,6 @@ final class ReplicationCheckpoint {
     advance(to, false);
   }
 
-  /** Persists unsaved progress if the interval has elapsed. */
   void flushIfDue() {
     if (dirty && isDue()) {
       advance(current, true);

@@ -96,7 +96,6 @@ public final class TunnelServer {
     return open.listen(0, LOOPBACK).map(bound -> new Endpoint(LOOPBACK, bound.actualPort()));
   }
 
-  /** Sets the listener that runs after each accepted tunnel. */
   public void onTunnel(Runnable listener) {
     tunnelListener = listener;
   }
@@ -189,7 +188,6 @@ public final class TunnelServer {
                     }));
   }
 
-  /** Closes the tunnels that no local connection uses. */
   public void closeIdle() {
     new ArrayList<>(idle).forEach(this::drop);
   }

@@ -82,7 +82,6 @@ public final class Call {
   /** Whether more than a few bytes were written, which a rejection would waste. */
   private boolean begun;
 
-  /** The underlying HTTP request. */
   private final FramedRequest transport =
       Objects.requireNonNull(CURRENT_REQUEST.get(), "calls arrive through GrpcHandler");
 
@@ -173,7 +172,6 @@ public final class Call {
     }
   }
 
-  /** Stops reading bytes of the request. */
   void pauseTransport() {
     if (!transport.isEnded()) {
       transportPaused = true;

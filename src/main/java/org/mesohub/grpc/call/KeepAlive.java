@@ -22,7 +22,6 @@ import org.slf4j.LoggerFactory;
 public final class KeepAlive {
   private static final Logger LOG = LoggerFactory.getLogger(KeepAlive.class);
 
-  /** Interval between the pings of a connection. */
   private static final long PING_MS = 250;
 
   /** Default time without input after a ping before a connection is closed. */

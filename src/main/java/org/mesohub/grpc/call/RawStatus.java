@@ -67,7 +67,6 @@ public final class RawStatus {
     }
   }
 
-  /** Reads and discards the remaining request body. */
   public static void drain(HttpServerRequest request) {
     if (!request.isEnded()) {
       request.handler(bytes -> {});

@@ -52,7 +52,6 @@ final class LegacyGet {
    */
   static final int TEXT_BYTES_MAX = 4 * 1024 * 1024 - 64 * 1024;
 
-  /** Initial estimate of the length of a row. */
   private static final int ROW_BYTES_GUESS = 200;
 
   /** Sender name that marks an end user. */

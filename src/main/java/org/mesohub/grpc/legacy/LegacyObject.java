@@ -112,7 +112,6 @@ final class LegacyObject {
     return (int) Math.max(1, (size + TreeHash.BLOCK_BYTES - 1) / TreeHash.BLOCK_BYTES);
   }
 
-  /** Encodes one fragment of an object as a Response. */
   static Buffer fragment(ObjectApi.Item object, byte[] data) {
     return Buffer.buffer(
         Response.newBuilder()

@@ -28,7 +28,7 @@ import org.mesohub.http.StallWatch;
  * instance of the public port and its event loop.
  */
 public final class LeaderProxy {
-  /** Longest wait for a reachable leader. */
+
   public static final long LEADER_WAIT_MS = 3_000;
 
   /** Most calls that may wait while no leader is alive. */

@@ -89,7 +89,6 @@ final class LeaderProxyClient {
   /** Covers the windows of all streams, so that a stalled client cannot block the others. */
   private static final int CONNECTION_WINDOW_BYTES = InternalPortLimits.CONNECTION_WINDOW_BYTES;
 
-  /** Largest response headers. */
   private static final int HEADER_BYTES_MAX = 64 * 1024;
 
   /** Most calls that wait for a stream when the connection is at its limit. */

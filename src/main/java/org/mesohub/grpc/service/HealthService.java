@@ -21,7 +21,7 @@ import org.mesohub.http.Readiness;
  * does not notice watchers that disconnected.
  */
 public final class HealthService {
-  /** Interval at which a watch polls the readiness. */
+
   private static final long WATCH_MS = 1_000;
 
   private final Vertx vertx;
@@ -94,7 +94,6 @@ public final class HealthService {
     call.cleanup(() -> vertx.cancelTimer(timer));
   }
 
-  /** One subscription to the health status. */
   private final class Watch {
     private final Call call;
     private ServingStatus lastSent = ServingStatus.UNKNOWN;

@@ -40,7 +40,7 @@ import org.mesohub.query.Selection;
 
 /** Serves {@code mesohub.v1.ObservationService}. */
 public final class ObservationApi {
-  /** Number of rejects returned if a request sets no limit. */
+
   static final int REJECTS_DEFAULT = 1_000;
 
   /** Most rejects per response, so that it stays below the 4 MiB that clients accept. */

@@ -25,8 +25,11 @@ record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
     StatisticsQuery.of(node, StatisticsCodec.options(message), System.currentTimeMillis() * 1_000)
         .compose(
             query -> {
+              // The margins that statistics read must not count as matching rows.
               Query rows =
-                  query.request().query().toBuilder().variables(message.getVariablesList()).build();
+                  query.request().query().within(query.request().widestRange()).toBuilder()
+                      .variables(message.getVariablesList())
+                      .build();
               Explanation why =
                   message.hasExplain()
                       ? new Explanation(node, rows, message.getDerive(), message.getExplain())
@@ -53,7 +56,7 @@ record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
   /**
    * Serves a response through the result cache, and takes over the closing of its read.
    *
-   * @param make its first page is empty, which marks a restart
+   * @param make creates the pages; the first must be empty, which marks a restart
    */
   static Future<Pages> cached(
       Call call, ResultCache results, PreparedRead read, String form, Supplier<Pages> make) {

@@ -72,7 +72,6 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
   /** Whether something may have been stored, so that the response must not be rejected. */
   private final boolean reportsChange;
 
-  /** Whether the next message is a header. */
   private boolean headerNext;
 
   /**

@@ -44,7 +44,6 @@ public final class UploadTranscoder {
     this.grpc = grpc;
   }
 
-  /** Whether a request is for this route. */
   public static boolean handles(HttpServerRequest request) {
     String path = request.path();
     return path != null && (path.equals(PATH) || path.startsWith(PATH + "/"));

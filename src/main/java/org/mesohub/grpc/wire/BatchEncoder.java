@@ -19,7 +19,6 @@ import org.mesohub.segment.Origin;
 public final class BatchEncoder {
   private static final byte[] NONE = {};
 
-  /** Initial estimate of the encoded size of a cell. */
   private static final int CELL_BYTES_GUESS = 3;
 
   private BatchEncoder() {}

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * Callers write fields in descending order. Not thread-safe.
  */
 final class ReverseWriter {
-  /** Longest varint, in bytes. */
+
   private static final int VARINT_BYTES_MAX = 10;
 
   private static final int WIRE_VARINT = 0;

@@ -85,7 +85,6 @@ public final class WireNumbers {
     size = next;
   }
 
-  /** Appends packed zigzag-encoded varints. */
   void zigzags(MessageBytes field, int expected) throws InvalidProtocolBufferException {
     int first = size;
     varints(field, expected);

@@ -12,7 +12,7 @@ import java.io.IOException;
  * generated parser.
  */
 final class WireReader {
-  /** Receives the fields of a message. */
+
   interface Fields {
     /** Reads a field; false without reading when its tag is not known. */
     boolean read(int tag, WireReader in) throws IOException;
@@ -66,7 +66,6 @@ final class WireReader {
     in.checkLastTagWas(0);
   }
 
-  /** Reads a nested message. */
   void message(Fields fields) throws IOException {
     int before = in.pushLimit(in.readRawVarint32());
     fields(fields);

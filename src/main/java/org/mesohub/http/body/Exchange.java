@@ -302,7 +302,7 @@ public final class Exchange {
     return node;
   }
 
-  /** Unchecked, so not for routes: the user must pass the peers' outcomes to {@link #require}. */
+  /** Unchecked: the caller must check the peers' outcomes, for example with {@link #require}. */
   public NodeApi node(Scope reach) {
     return node.reaching(new Reach(reach, Reach.NO_DEADLINE));
   }

@@ -238,7 +238,9 @@ final class TableCall {
     Query keys = Query.of(request.query().selection().filteredBy(null, List.of()));
     var result = ResultSummary.empty("rows are stored, but none meets all constraints");
     exchange.then(
-        new MissingData(exchange.node(scope), keys, false, result, ZoneOffset.UTC).explain(),
+        keys.selection().range().isEmpty()
+            ? Future.succeededFuture(List.of("no row can meet all constraints"))
+            : new MissingData(exchange.node(scope), keys, false, result, ZoneOffset.UTC).explain(),
         lines -> {
           String text = notFound.getMessage() + " Reason: " + String.join(". ", lines);
           exchange.refuse(

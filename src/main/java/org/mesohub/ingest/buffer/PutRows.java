@@ -37,12 +37,10 @@ public sealed interface PutRows extends AutoCloseable {
     return Withdrawals.NONE;
   }
 
-  /** Networks of all rows. */
   default Set<String> networks() {
     return inMemory().stations().stream().map(StationKey::network).collect(Collectors.toSet());
   }
 
-  /** Columns of all rows. */
   default Set<Column> columns() {
     return inMemory().columns().stream().map(ColumnVector::column).collect(Collectors.toSet());
   }

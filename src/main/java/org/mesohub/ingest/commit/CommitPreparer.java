@@ -153,7 +153,6 @@ public final class CommitPreparer {
     return prepared.tallies().get(0).stored();
   }
 
-  /** Prepares the commit of one put. */
   public PreparedCommit prepare(CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
     try {
       return prepareOnce(basis, rows, origin, dryRun);

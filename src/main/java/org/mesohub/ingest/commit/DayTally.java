@@ -74,7 +74,6 @@ public final class DayTally {
     return days.keySet().stream().map(Day::new).toList();
   }
 
-  /** Number of days. */
   int size() {
     return days.size();
   }

@@ -33,7 +33,7 @@ public record PutInfo(
     long days,
     PutOutcome.@Nullable Span span,
     PutFindings findings) {
-  /** Returns a copy with additional notes and warnings. */
+
   public PutInfo with(List<String> notes, List<String> warnings) {
     var all =
         new PutFindings(

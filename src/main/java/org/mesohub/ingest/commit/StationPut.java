@@ -41,7 +41,7 @@ import org.mesohub.store.RejectStore;
  * undated descriptions instead. Blocks.
  */
 public record StationPut(EditWriter writer, RejectStore rejects) {
-  /** Longest wait for rejects to be stored. */
+
   private static final long REJECTS_TIMEOUT_MS = 30_000;
 
   public PutOutcome commit(PutInfo info, List<Edit> list) {

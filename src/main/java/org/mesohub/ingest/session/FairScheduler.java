@@ -39,7 +39,6 @@ public final class FairScheduler {
   /** A task that waits for a slot; the ticket orders those of a caller. */
   private record Waiter(long ticket, Runnable proceed) {}
 
-  /** The tasks of one caller. */
   private static final class CallerQueue {
     final String caller;
     final Deque<Waiter> queued = new ArrayDeque<>();

@@ -33,7 +33,7 @@ import org.mesohub.store.StoreException;
  * puts' idempotency keys: the log has space for that when the store has none. Thread-safe.
  */
 public final class OverflowPut {
-  /** Longest wait for rejects to be stored. */
+
   private static final long REJECTS_TIMEOUT_MS = 30_000;
 
   /** Most overflow puts in flight; further ones are queued. */

@@ -149,7 +149,7 @@ public final class PutQueue implements AutoCloseable {
    */
   private boolean replay(PutInfo info, PutRows rows, CompletableFuture<PutOutcome> done) {
     PutOutcome earlier = committer.answerOf(info);
-    // Closing spilled rows deletes a file, which this thread must not block for.
+    // Closing spilled rows deletes a file, and this thread must not block.
     if (earlier == null || rows instanceof PutRows.Spilled) {
       return false;
     }

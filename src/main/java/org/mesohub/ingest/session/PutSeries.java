@@ -93,7 +93,6 @@ public final class PutSeries {
     return ticket;
   }
 
-  /** The position of one put in the series. */
   public final class Ticket {
     private final CompletableFuture<Void> admitted = new CompletableFuture<>();
     private final CompletableFuture<Optional<PutOutcome>> result = new CompletableFuture<>();

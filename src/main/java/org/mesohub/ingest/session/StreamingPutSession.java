@@ -165,8 +165,8 @@ public final class StreamingPutSession implements PutSession {
   }
 
   /**
-   * Whether a batch's rows and columns bound its memory, which text or oversized station
-   * dictionaries do not.
+   * Whether a batch's memory is bounded by its numbers of rows and columns. Dictionaries of texts
+   * or stations may have any size.
    */
   private static boolean hasBoundedSize(ObservationBatch rows) {
     return rows.rows() > 0
@@ -523,7 +523,6 @@ public final class StreamingPutSession implements PutSession {
     }
   }
 
-  /** A piece of the input of a put. */
   private sealed interface Piece {
     @SuppressWarnings("ArrayRecordComponent")
     record Bytes(byte[] data, int from, int length) implements Piece {}

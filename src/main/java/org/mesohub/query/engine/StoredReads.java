@@ -63,7 +63,7 @@ public record StoredReads(Scans scans) {
             works.apply(plan, scan),
             scans.chunks(),
             hits -> StoredRowScan.batches(hits, keys, known),
-            // What a few keys need is soon done, and waking other threads for it is not.
+            // For a few keys, waking workers costs more than the scan.
             keys.areFew() ? null : scans.workers(),
             scans.lookAhead());
     return new FoldedCursor() {

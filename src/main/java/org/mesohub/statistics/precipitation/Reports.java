@@ -41,7 +41,7 @@ public final class Reports {
   public static final Column METAR_HOUR = Column.decimal(PlainNames.PRECIPITATION, 3_600, "[in_i]");
 
   /** The variable that shows which amounts without an interval are from MADIS. */
-  public static final String FLAGS = PlainNames.PRECIPITATION + VariableDictionary.FLAGS;
+  public static final String FLAGS = MadisAmounts.FLAGS;
 
   /** Microseconds before and after a range whose reports the decoders need. */
   public static final long MARGIN = 2 * Micros.DAY;
@@ -102,7 +102,6 @@ public final class Reports {
       Column column = header.get(position);
       if (usable.test(column)) {
         Column flags = VariableDictionary.flags(column);
-
         stored.add(
             new Stored(
                 position,

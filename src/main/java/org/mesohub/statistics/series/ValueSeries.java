@@ -352,7 +352,6 @@ final class ValueSeries implements Series {
     }
     if (summaries != null && summaries.means() == 0) {
       if (measure == Measure.STD || measure == Measure.PERCENTILE || measure.isWind()) {
-
         return Double.NaN;
       }
     } else if (summaries != null && measure == Measure.COUNT) {

@@ -98,7 +98,7 @@ public final class Field {
     return VariableDictionary.variable(Derived.unitVariable(target.variable()))
         .map(variable -> Quantities.unit(variable, request.units()))
         .filter(unit -> Units.convertible(target.unit(), unit))
-        .map(unit -> target.withUnit(unit))
+        .map(target::withUnit)
         .orElse(target);
   }
 

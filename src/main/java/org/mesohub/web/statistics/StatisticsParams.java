@@ -50,7 +50,6 @@ public final class StatisticsParams {
   public static StatisticsOptions options(Params params) {
     var options = new StatisticsOptions();
     options.selection = selection(params);
-
     options.quality =
         params.choice("qc", "remove", "keep").equals("keep") ? Quality.KEEP : Quality.REMOVE;
     for (StatisticsOption option : StatisticsOption.ALL) {

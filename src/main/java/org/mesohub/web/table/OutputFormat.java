@@ -81,13 +81,14 @@ public enum OutputFormat {
     return valueOf(name);
   }
 
-  /** The format that a file's extension names. */
+  /** The format that a file's extension names, except .html and .arrow, released as CSV. */
   public static Optional<OutputFormat> ofFile(String file) {
     String name = file.toLowerCase(Locale.ROOT).replaceFirst("\\.jsonl$", ".ndjson");
     return names().stream()
         .filter(one -> name.endsWith("." + one))
         .findFirst()
-        .map(OutputFormat::valueOf);
+        .map(OutputFormat::valueOf)
+        .filter(one -> one != html && one != arrow);
   }
 
   public boolean has(Trait trait) {

@@ -93,6 +93,15 @@ class StatisticsOptionTest {
   }
 
   @Test
+  void noTwoOptionsHaveTheSameCacheKey() {
+    for (boolean ofIndices : List.of(false, true)) {
+      assertThat(StatisticsOption.of(ofIndices))
+          .extracting(one -> cacheKey(ofIndices, sample(one)))
+          .doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
   void onlyTheSelectionAndTheQualityAreUndeclared() {
     assertThat(StatisticsOptions.class.getFields())
         .filteredOn(field -> !field.isAnnotationPresent(StatisticsOption.Declared.class))

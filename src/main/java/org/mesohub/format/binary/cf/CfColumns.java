@@ -175,8 +175,7 @@ public final class CfColumns {
                         code ->
                             units.isEmpty()
                                 ? Optional.of(code)
-                                : UnitNames.code(units, code.unit())
-                                    .map(unit -> code.withUnit(unit))));
+                                : UnitNames.code(units, code.unit()).map(code::withUnit)));
   }
 
   /** The dictionary's column before method, unit and coordinates apply; null if there is none. */

@@ -112,7 +112,7 @@ public final class NdbcColumns {
   private static Column inStatedUnit(Table table, int index, Column usual) {
     return UnitNames.code(table.unit(index), usual.unit())
         .filter(unit -> Units.convertible(unit, usual.unit()))
-        .map(unit -> usual.withUnit(unit))
+        .map(usual::withUnit)
         .orElseThrow(
             () ->
                 new FormatException(

@@ -70,9 +70,7 @@ public record ColumnGuess(Column column, Basis basis) {
   private static Optional<Column> codeWithUnit(Heading heading) {
     return ColumnNames.code(heading.name())
         .filter(column -> ColumnNames.isDistinctCode(heading.name()))
-        .flatMap(
-            column ->
-                UnitNames.code(heading.unit(), column.unit()).map(unit -> column.withUnit(unit)));
+        .flatMap(column -> UnitNames.code(heading.unit(), column.unit()).map(column::withUnit));
   }
 
   /** Keeps the heading's own name, unless that is a variable in a unit that it cannot have. */

@@ -790,7 +790,7 @@ public final class MappedPlanner {
               "the unit '%s' of %s is unknown, so the mapping's %s is used"
                   .formatted(name.unit(), name.text(), mapped.unit()));
     }
-    return unit.map(code -> mapped.withUnit(code)).orElse(mapped);
+    return unit.map(mapped::withUnit).orElse(mapped);
   }
 
   private TableSection stationList() {
