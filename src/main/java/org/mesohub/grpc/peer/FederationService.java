@@ -166,7 +166,7 @@ public final class FederationService {
       throw new ApiException(
           ApiException.Reason.FORBIDDEN,
           "%s claims to be %s: give that cluster a token whose principal is its name"
-              .formatted(claimed, caller));
+              .formatted(caller, claimed));
     }
   }
 
