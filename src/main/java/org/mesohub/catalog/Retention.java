@@ -1,6 +1,7 @@
 package org.mesohub.catalog;
 
 import java.util.List;
+import org.mesohub.observation.Bisection;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.Repeats;
 import org.mesohub.proto.internal.v1.Reversal;
@@ -35,17 +36,8 @@ public record Retention(long floor, PVector<Mark> marks, Journal journal, Revers
 
   /** The last marked commit at or before a time, lowered to a valid floor; 0 when there is none. */
   public long commitAt(long timeMicros) {
-    int low = 0;
-    int high = marks.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (marks.get(middle).timeMicros <= timeMicros) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low == 0 ? 0 : reversals.floorAtMost(marks.get(low - 1).commit);
+    int later = Bisection.first(0, marks.size(), i -> marks.get(i).timeMicros > timeMicros);
+    return later == 0 ? 0 : reversals.floorAtMost(marks.get(later - 1).commit);
   }
 
   /**

@@ -3,6 +3,7 @@ package org.mesohub.catalog;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import org.mesohub.observation.Bisection;
 
 /**
  * Some tokens in arrays, ascending by key; beside its answer each takes {@value #TOKEN_BYTES}
@@ -139,17 +140,7 @@ final class TokenRun {
 
   /** Tokens with a time up to one. */
   int upTo(long micros) {
-    int from = 0;
-    int to = size;
-    while (from < to) {
-      int middle = (from + to) >>> 1;
-      if (time[byAge[middle]] <= micros) {
-        from = middle + 1;
-      } else {
-        to = middle;
-      }
-    }
-    return from;
+    return Bisection.first(0, size, i -> time[byAge[i]] > micros);
   }
 
   /**

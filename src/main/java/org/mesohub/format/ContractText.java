@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
-import org.mesohub.format.source.contract.FusedFields;
 import org.mesohub.format.source.mesowest.CsvLayout;
 import org.mesohub.format.source.mesowest.CsvRowParser;
 import org.mesohub.format.source.mesowest.MesoWestRowParser;
@@ -82,7 +81,7 @@ public final class ContractText {
   }
 
   private void read(byte[] b, int off, int len, long line) {
-    if (hasComma(b, off, len)) {
+    if (LineSplitter.indexOf(b, off, off + len, (byte) ',') >= 0) {
       csvLine(b, off, len, line);
       return;
     }
@@ -105,12 +104,7 @@ public final class ContractText {
     } else if (reordered) {
       rejects.add(line, "the heading does not have the contract's column order", b, off, len);
     } else {
-      byte[] split = FusedFields.split(b, off, len);
-      if (split == null) {
-        csv.record(b, off, len, line);
-      } else {
-        csv.record(split, 0, split.length, line);
-      }
+      csv.repairedRecord(b, off, len, line);
     }
   }
 
@@ -149,14 +143,5 @@ public final class ContractText {
       cr |= b[i] == '\r';
     }
     return cr;
-  }
-
-  private static boolean hasComma(byte[] b, int off, int len) {
-    for (int i = off; i < off + len; i++) {
-      if (b[i] == ',') {
-        return true;
-      }
-    }
-    return false;
   }
 }

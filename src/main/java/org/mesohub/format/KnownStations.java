@@ -12,6 +12,7 @@ import org.mesohub.format.read.PackedStationIndex;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.text.DecimalParser;
+import org.mesohub.format.text.LineSplitter;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.SharedStations;
@@ -166,7 +167,7 @@ public final class KnownStations {
       rehash(count * 8);
     }
     StationKey key =
-        shared != null && isAscii(b, station, stationEnd)
+        shared != null && LineSplitter.isAscii(b, station, stationEnd)
             ? shared.key(networkId, b, station, stationEnd)
             : new StationKey(networkId, text(b, station, stationEnd));
     Integer first = firsts.putIfAbsent(key, count);
@@ -267,7 +268,7 @@ public final class KnownStations {
         return what + " " + RejectReporter.quote(b, off, end) + " has a space or control character";
       }
     }
-    if (isAscii(b, off, end)) {
+    if (LineSplitter.isAscii(b, off, end)) {
       return "";
     }
     try {
@@ -276,14 +277,6 @@ public final class KnownStations {
     } catch (CharacterCodingException e) {
       return what + " is not UTF-8";
     }
-  }
-
-  private static boolean isAscii(byte[] b, int off, int end) {
-    int all = 0;
-    for (int i = off; i < end; i++) {
-      all |= b[i];
-    }
-    return all >= 0;
   }
 
   /** A network's id by its spelling. */

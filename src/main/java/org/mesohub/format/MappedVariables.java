@@ -57,13 +57,7 @@ public final class MappedVariables {
     }
     return told.level().isEmpty()
         ? told
-        : new Column(
-            told.variable(),
-            new BigDecimal(told.level()).stripTrailingZeros().toPlainString(),
-            told.sensor(),
-            told.intervalSeconds(),
-            told.unit(),
-            told.kind());
+        : told.withLevel(new BigDecimal(told.level()).stripTrailingZeros().toPlainString());
   }
 
   /** What a label tells, and for the rest what the name stands for. */

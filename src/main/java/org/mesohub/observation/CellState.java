@@ -1,5 +1,7 @@
 package org.mesohub.observation;
 
+import org.mesohub.Internal;
+
 /**
  * The state byte of a cell. Non-negative: a value is present. For decimals it then tells how the
  * number is spelled: the digits after the point, 0 to {@link #SCALE_MAX}, plus {@link
@@ -40,5 +42,16 @@ public final class CellState {
   /** The state of a number spelled with so many digits after the point. */
   public static int of(boolean negative, long unscaled, int scale) {
     return negative && unscaled == 0 ? scale + NEGATIVE_ZERO : scale;
+  }
+
+  /** Whether a row in {@code [from, to)} has a value. */
+  @Internal(shared = true)
+  public static boolean anyPresent(byte[] states, int from, int to) {
+    for (int row = from; row < to; row++) {
+      if (states[row] >= 0) {
+        return true;
+      }
+    }
+    return false;
   }
 }

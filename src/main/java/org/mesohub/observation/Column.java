@@ -32,9 +32,20 @@ public record Column(
     return new Column(variable, "", 0, intervalSeconds, unit, ValueKind.DECIMAL);
   }
 
+  /** A text column of the first sensor at an unstated level. */
+  @Internal(shared = true)
+  public static Column text(String variable) {
+    return new Column(variable, "", 0, 0, "", ValueKind.TEXT);
+  }
+
   @Internal(shared = true)
   public Column withVariable(String other) {
     return new Column(other, level, sensor, intervalSeconds, unit, kind);
+  }
+
+  @Internal(shared = true)
+  public Column withLevel(String other) {
+    return new Column(variable, other, sensor, intervalSeconds, unit, kind);
   }
 
   @Internal(shared = true)

@@ -55,7 +55,17 @@ public sealed interface ColumnVector
    * @param values one per row; never NaN or infinite where present
    */
   @SuppressWarnings("ArrayRecordComponent")
-  record Floats(Column column, int size, byte[] states, float[] values) implements ColumnVector {}
+  record Floats(Column column, int size, byte[] states, float[] values) implements ColumnVector {
+    /** From the bits of each value, in the low half of a long. */
+    @Internal(shared = true)
+    public static Floats ofBits(Column column, int size, byte[] states, long[] bits) {
+      var values = new float[size];
+      for (int row = 0; row < size; row++) {
+        values[row] = Float.intBitsToFloat((int) bits[row]);
+      }
+      return new Floats(column, size, states, values);
+    }
+  }
 
   /**
    * Text values by dictionary.

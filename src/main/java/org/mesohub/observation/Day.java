@@ -15,7 +15,7 @@ public record Day(int epochDay) implements Comparable<Day> {
 
   /** The date of a daily table's row, as {@code 2021-07-01}, if its time is not 00 UTC of it. */
   @Internal(shared = true)
-  public static final Column TABLE_DATE = new Column("table_date", "", 0, 0, "", ValueKind.TEXT);
+  public static final Column TABLE_DATE = Column.text("table_date");
 
   /** The day that holds an instant. */
   public static Day of(long timeMicros) {

@@ -88,12 +88,7 @@ final class DictionaryTable {
   Optional<Named> named(String name) {
     if (name.endsWith(VariableDictionary.FLAGS)) {
       return variable(name)
-          .map(
-              flags ->
-                  new Named(
-                      flags,
-                      new Column(name, "", 0, 0, "", ValueKind.TEXT),
-                      VariableDictionary.SOURCE_DICTIONARY));
+          .map(flags -> new Named(flags, Column.text(name), VariableDictionary.SOURCE_DICTIONARY));
     }
     for (Map<String, Named> names : bySource.values()) {
       Named found = names.get(name);

@@ -1,7 +1,6 @@
 package org.mesohub.observation;
 
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,18 +18,14 @@ public final class NetworkAliases {
         || batch.stations().stream().noneMatch(key -> aliases.containsKey(key.network()))) {
       return batch;
     }
-    List<StationKey> stations = new ArrayList<>();
     var place = new int[batch.stations().size()];
-    Map<StationKey, Integer> places = new HashMap<>();
+    Map<StationKey, Integer> places = new LinkedHashMap<>();
     for (int i = 0; i < place.length; i++) {
       StationKey key = batch.stations().get(i);
       var meant = new StationKey(aliases.getOrDefault(key.network(), key.network()), key.station());
-      Integer known = places.putIfAbsent(meant, stations.size());
-      if (known == null) {
-        stations.add(meant);
-      }
-      place[i] = known == null ? stations.size() - 1 : known;
+      place[i] = places.computeIfAbsent(meant, added -> places.size());
     }
+    List<StationKey> stations = List.copyOf(places.keySet());
     var station = new int[batch.rows()];
     for (int row = 0; row < station.length; row++) {
       station[row] = place[batch.station()[row]];

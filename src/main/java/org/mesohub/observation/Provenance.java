@@ -9,10 +9,10 @@ import java.util.Set;
  */
 public final class Provenance {
   public static final Column COMMIT = new Column("commit", "", 0, 0, "", ValueKind.DECIMAL);
-  public static final Column COMMIT_TIME = text("commit_time");
-  public static final Column CLUSTER = text("cluster");
-  public static final Column SOURCE = text("source");
-  public static final Column LICENCE = text("licence");
+  public static final Column COMMIT_TIME = Column.text("commit_time");
+  public static final Column CLUSTER = Column.text("cluster");
+  public static final Column SOURCE = Column.text("source");
+  public static final Column LICENCE = Column.text("licence");
 
   /** In the order in which they are shown. */
   public static final List<Column> COLUMNS = List.of(COMMIT, COMMIT_TIME, CLUSTER, SOURCE, LICENCE);
@@ -26,9 +26,5 @@ public final class Provenance {
     return COLUMNS.contains(column)
         || (OPTIONAL.contains(column.variable())
             && column.equals(new Column(column.variable(), "", 0, 0, "", column.kind())));
-  }
-
-  private static Column text(String name) {
-    return new Column(name, "", 0, 0, "", ValueKind.TEXT);
   }
 }

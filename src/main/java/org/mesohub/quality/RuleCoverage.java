@@ -244,7 +244,7 @@ public final class RuleCoverage {
     var own = new ArrayList<Span>();
     boolean overlap = false;
     for (Span span : spans(cells.column())) {
-      if (span.rule.adjusts() && hasValue(cells, span)) {
+      if (span.rule.adjusts() && CellState.anyPresent(cells.states(), span.from, span.to)) {
         overlap |= !own.isEmpty() && span.from < own.get(own.size() - 1).to;
         own.add(span);
       }
@@ -297,14 +297,6 @@ public final class RuleCoverage {
           span.to,
           (from, to) -> adjustment.apply(cells, (int) from, (int) to));
     }
-  }
-
-  private static boolean hasValue(ColumnVector cells, Span span) {
-    int row = span.from;
-    while (row < span.to && !cells.isPresent(row)) {
-      row++;
-    }
-    return row < span.to;
   }
 
   /** Per row whether an adjustment covers a column; null if none does. */

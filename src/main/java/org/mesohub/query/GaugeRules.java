@@ -25,7 +25,6 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.ValueKind;
 import org.mesohub.quality.Repeats;
 import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.RulePeriod;
@@ -52,11 +51,11 @@ public final class GaugeRules {
    * gain, and a number that is equal for rules of one cluster. Peers of 0.3.0 omit that. For a
    * joined station they are those of the gauge that the row is from, which a last line names.
    */
-  public static final Column COLUMN = new Column("(gauge rules)", "", 0, 0, "", ValueKind.TEXT);
+  public static final Column COLUMN = Column.text("(gauge rules)");
 
   private static final Target GAUGE =
       new Target(PlainNames.PRECIPITATION, null, Target.ANY, Target.ANY);
-  private static final Column METAR = new Column("raw_report", "", 0, 0, "", ValueKind.TEXT);
+  private static final Column METAR = Column.text("raw_report");
   private static final Column METAR_HOUR = Column.decimal(PlainNames.PRECIPITATION, 3_600, "");
 
   public static final GaugeRules NONE = new GaugeRules("", METAR_HOUR);

@@ -3,7 +3,6 @@ package org.mesohub.query;
 import java.util.List;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.ValueKind;
 
 /** What becomes of values that fail a check, in an answer; what is stored stays as it is. */
 public enum Quality {
@@ -18,15 +17,14 @@ public enum Quality {
    * The column that {@link #MARK} adds behind all others: which values of a row failed, {@code
    * air_temperature[K]:range RELH:source}. {@link #REMOVE} adds it if the query names it.
    */
-  public static final Column FAILED_CHECKS =
-      new Column("failed_checks", "", 0, 0, "", ValueKind.TEXT);
+  public static final Column FAILED_CHECKS = Column.text("failed_checks");
 
   /**
    * The column that a result has last if an adjustment may apply to it, whatever its quality: the
    * labels of a row's adjusted values.
    */
   @Internal(shared = true)
-  public static final Column ADJUSTED = new Column("adjusted", "", 0, 0, "", ValueKind.TEXT);
+  public static final Column ADJUSTED = Column.text("adjusted");
 
   /** Whether the result of a query for these variables has {@link #FAILED_CHECKS}. */
   @Internal(shared = true)

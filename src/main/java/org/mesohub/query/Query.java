@@ -173,14 +173,7 @@ public record Query(
   /** Returns a copy, with the same hint, of the rows that also lie in a range. */
   @Internal(shared = true)
   public Query within(TimeRange range) {
-    var rows =
-        new Selection(
-            selection.range().intersect(range),
-            selection.stations(),
-            selection.networks(),
-            selection.bbox(),
-            selection.where());
-    return selecting(rows);
+    return selecting(selection.withRange(selection.range().intersect(range)));
   }
 
   /** Returns a copy, with the same hint, of other rows. */

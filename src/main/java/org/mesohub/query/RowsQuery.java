@@ -85,11 +85,7 @@ public final class RowsQuery {
             ? matched
             : ResultBatches.gather(matched, LatestRows.of(matched.rows()));
     var batches = new ArrayList<AnswerBatch>();
-    int count = ordered.rows().rows();
-    for (int from = 0; from < count; from += ResultBatches.ROWS_MAX) {
-      batches.add(
-          ResultBatches.slice(ordered, from, Math.min(count, from + ResultBatches.ROWS_MAX)));
-    }
+    ResultBatches.split(ordered, batches);
     return batches;
   }
 

@@ -56,6 +56,11 @@ public record Selection(
     return new Selection(range, others, networks, bbox, where);
   }
 
+  @Internal(shared = true)
+  public Selection withRange(TimeRange other) {
+    return new Selection(other, stations, networks, bbox, where);
+  }
+
   /** Returns a copy that names every id of the renamed stations that it names by one. */
   @Internal(shared = true)
   public Selection withAllIds(Renames renames) {

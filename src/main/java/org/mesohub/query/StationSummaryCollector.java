@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
@@ -65,20 +66,11 @@ final class StationSummaryCollector {
         own.set(column);
       } else if (!own.get(column)) {
         states = states == null ? block.presence(column) : states;
-        if (hasValue(states, runs[run - 1], runs[run])) {
+        if (CellState.anyPresent(states, runs[run - 1], runs[run])) {
           own.set(column);
         }
       }
     }
-  }
-
-  private static boolean hasValue(byte[] states, int from, int to) {
-    for (int row = from; row < to; row++) {
-      if (states[row] >= 0) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private static boolean isVariable(Column column) {

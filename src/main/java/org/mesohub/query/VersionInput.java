@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Bisection;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -105,18 +106,8 @@ final class VersionInput {
 
   /** The position of the first row of a key, or the one after its last. */
   private int search(RowKey wanted, boolean after) {
-    int low = at;
-    int high = rows();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      int comparison = key(batch, middle).compareTo(wanted);
-      if (comparison < 0 || (after && comparison == 0)) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    int orderMin = after ? 1 : 0;
+    return Bisection.first(at, rows(), row -> key(batch, row).compareTo(wanted) >= orderMin);
   }
 
   private int rows() {

@@ -177,8 +177,8 @@ public final class Fold {
         return false;
       }
     }
-    Origin a = origin(versions, earlier);
-    Origin b = origin(versions, later);
+    Origin a = versions.originAt(earlier);
+    Origin b = versions.originAt(later);
     // Of one cluster, they rank alike whoever owns the network.
     return a.isLicensedLike(b)
         && a.source().equals(b.source())
@@ -229,9 +229,9 @@ public final class Fold {
       }
       Set<String> owners = rank.owners(rows.stationAt(start).network());
       for (int row = start + 1; row < groups.end(group); row++) {
-        Origin origin = origin(versions, row);
+        Origin origin = versions.originAt(row);
         int to = row;
-        while (to > start && rank.compare(origin(versions, ranked[to - 1]), origin, owners) > 0) {
+        while (to > start && rank.compare(versions.originAt(ranked[to - 1]), origin, owners) > 0) {
           ranked[to] = ranked[to - 1];
           to--;
         }
@@ -239,10 +239,6 @@ public final class Fold {
       }
     }
     return ranked;
-  }
-
-  private static Origin origin(VersionBatch versions, int row) {
-    return versions.origins().get(versions.origin()[row]);
   }
 
   /**

@@ -8,6 +8,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.merge.SupersedingColumns;
+import org.mesohub.segment.vector.ColumnGather;
 import org.mesohub.segment.vector.KeyGroups;
 
 /**
@@ -64,7 +65,7 @@ public final class HistoryTrim {
   private boolean rank(VersionBatch versions, KeyGroups groups, int group, int[] better) {
     List<Integer> old = new ArrayList<>();
     for (int row = groups.start(group); row < groups.end(group); row++) {
-      if (origin(versions, row).commit() <= floor) {
+      if (versions.originAt(row).commit() <= floor) {
         old.add(row);
       }
     }
@@ -72,15 +73,11 @@ public final class HistoryTrim {
       return false;
     }
     Set<String> owners = rank.owners(versions.rows().stationAt(groups.start(group)).network());
-    old.sort((a, b) -> rank.compare(origin(versions, a), origin(versions, b), owners));
+    old.sort((a, b) -> rank.compare(versions.originAt(a), versions.originAt(b), owners));
     for (int i = 0; i < old.size(); i++) {
       better[old.get(i)] = old.get(Math.min(i + 1, old.size() - 1));
     }
     return true;
-  }
-
-  private static Origin origin(VersionBatch versions, int row) {
-    return versions.origins().get(versions.origin()[row]);
   }
 
   private static VersionBatch without(VersionBatch versions, int[] better) {
@@ -126,7 +123,7 @@ public final class HistoryTrim {
         keep[row] = true;
       }
     }
-    return left == states ? vector : withStates(vector, left);
+    return left == states ? vector : ColumnGather.withStates(vector, left);
   }
 
   private static boolean hasBetter(List<byte[]> telling, int[] better, int row) {
@@ -140,31 +137,6 @@ public final class HistoryTrim {
       }
     }
     return false;
-  }
-
-  /** The vector with cells taken out; what is not present is 0. */
-  private static ColumnVector withStates(ColumnVector vector, byte[] states) {
-    int size = vector.size();
-    if (vector instanceof ColumnVector.Decimals decimals) {
-      long[] unscaled = Arrays.copyOf(decimals.unscaled(), size);
-      for (int row = 0; row < size; row++) {
-        unscaled[row] = states[row] < 0 ? 0 : unscaled[row];
-      }
-      return new ColumnVector.Decimals(decimals.column(), size, states, unscaled);
-    }
-    if (vector instanceof ColumnVector.Floats floats) {
-      float[] values = Arrays.copyOf(floats.values(), size);
-      for (int row = 0; row < size; row++) {
-        values[row] = states[row] < 0 ? 0 : values[row];
-      }
-      return new ColumnVector.Floats(floats.column(), size, states, values);
-    }
-    var texts = (ColumnVector.Texts) vector;
-    int[] codes = Arrays.copyOf(texts.codes(), size);
-    for (int row = 0; row < size; row++) {
-      codes[row] = states[row] < 0 ? 0 : codes[row];
-    }
-    return new ColumnVector.Texts(texts.column(), size, states, codes, texts.dictionary());
   }
 
   private static int[] picks(boolean[] keep) {

@@ -123,13 +123,7 @@ public final class PackedColumn {
   private ColumnVector vector(long[] values, byte[] of, int size) {
     return switch (column.kind()) {
       case DECIMAL -> new ColumnVector.Decimals(column, size, of, values);
-      case FLOAT32 -> {
-        var floats = new float[size];
-        for (int i = 0; i < size; i++) {
-          floats[i] = Float.intBitsToFloat((int) values[i]);
-        }
-        yield new ColumnVector.Floats(column, size, of, floats);
-      }
+      case FLOAT32 -> ColumnVector.Floats.ofBits(column, size, of, values);
       case TEXT -> {
         var codes = new int[size];
         for (int i = 0; i < size; i++) {

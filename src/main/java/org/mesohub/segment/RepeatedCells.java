@@ -116,7 +116,7 @@ public final class RepeatedCells {
     BitSet visible =
         RevertDiff.visible(part, view.stream().filter(t -> t.commit() <= commit).toList());
     IntStream.range(0, picks.length)
-        .filter(row -> originOf(picks[row]).commit() > commit)
+        .filter(row -> batch.originAt(picks[row]).commit() > commit)
         .forEach(visible::clear);
     if (visible.isEmpty()) {
       return;
@@ -131,7 +131,7 @@ public final class RepeatedCells {
         boolean repeated =
             winner != VersionView.NONE
                 && repeat.columns.test(columns.get(c).column())
-                && !isOwn(repeat, originOf(picks[winner]));
+                && !isOwn(repeat, batch.originAt(picks[winner]));
         one.cells[c] = repeated ? picks[winner] : VersionView.NONE;
         one.before |= repeated && repeat.before && !before.get(picks[winner]);
         one.after |= repeated && repeat.after && !after.get(picks[winner]);
@@ -160,7 +160,7 @@ public final class RepeatedCells {
     for (int key = 0; key < keys.count(); key++) {
       for (int row = keys.start(key); ; at++) {
         Implied one = next < all.size() && all.get(next).key == key ? all.get(next) : null;
-        if (one != null && (row == keys.end(key) || one.precedes(originOf(row)))) {
+        if (one != null && (row == keys.end(key) || one.precedes(batch.originAt(row)))) {
           implied.set(at);
           origin[at] = origins.size();
           origins.add(one.repeat.origin);
@@ -208,10 +208,6 @@ public final class RepeatedCells {
     BitSet rows = RevertDiff.hidden(batch, view.stream().filter(t -> !t.retracts()).toList());
     rows.and(implied);
     return rows;
-  }
-
-  private Origin originOf(int row) {
-    return batch.origins().get(batch.origin()[row]);
   }
 
   boolean isImplied(int row) {

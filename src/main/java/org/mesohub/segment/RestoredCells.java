@@ -59,7 +59,8 @@ final class RestoredCells {
     }
     int last = wanted.last(key);
     Set<String> owners = rank.owners(batch.rows().stationAt(last).network());
-    Comparator<Integer> byRank = (a, b) -> rank.compare(originOf(a), originOf(b), owners);
+    Comparator<Integer> byRank =
+        (a, b) -> rank.compare(batch.originAt(a), batch.originAt(b), owners);
     // The columns to write, by version.
     var restored = new TreeMap<Integer, BitSet>(byRank.thenComparing(Comparator.naturalOrder()));
     var outranked = new TreeMap<Integer, BitSet>(restored.comparator());
@@ -83,7 +84,7 @@ final class RestoredCells {
     restored.forEach(
         (version, columns) -> {
           // Rows of other clusters keep their rank, unless a restored value would hide them.
-          Origin old = originOf(version);
+          Origin old = batch.originAt(version);
           boolean local =
               isLocal(version)
                   || columns.stream().anyMatch(column -> isSuperseded(column, key, true));
@@ -110,7 +111,7 @@ final class RestoredCells {
   }
 
   private Origin withOldRank(int version) {
-    Origin old = originOf(version);
+    Origin old = batch.originAt(version);
     return isLocal(version)
         ? new Origin(
             Origin.OWN, "", Origin.OWN, old.originTimeMicros(), old.source(), old.licence())
@@ -125,11 +126,7 @@ final class RestoredCells {
   }
 
   private boolean isLocal(int version) {
-    return originOf(version).cluster().isEmpty();
-  }
-
-  private Origin originOf(int version) {
-    return batch.origins().get(batch.origin()[version]);
+    return batch.originAt(version).cluster().isEmpty();
   }
 
   /** Null if nothing is written. */

@@ -197,7 +197,7 @@ public final class RevertDiff {
                     && views.storedCell(c, picks[old]) == views.storedCell(c, picks[now]));
         same &= stays;
         if (stays && old != now && views.isImplied(picks[now]) && !views.after.get(picks[old])) {
-          sources.add(some.origins().get(some.origin()[now]).source());
+          sources.add(some.originAt(now).source());
         }
       }
       if (!sources.isEmpty()) {

@@ -4,7 +4,6 @@ import static org.mesohub.segment.diff.ShownCells.NONE;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +102,7 @@ public final class SourceRemoval {
   public @Nullable VersionBatch next(VersionBatch stored, Keys keys) {
     int[] kept =
         IntStream.range(0, stored.rows().rows())
-            .filter(row -> !isReplaced(stored.origins().get(stored.origin()[row])))
+            .filter(row -> !isReplaced(stored.originAt(row)))
             .toArray();
     var all = new ShownCells(stored, rank);
     var others = new ShownCells(Batches.gather(stored, kept, kept.length), rank);
@@ -236,26 +235,17 @@ public final class SourceRemoval {
   /** Collects new versions, in key order. */
   private static final class Corrections {
     private final BatchBuilder rows = new BatchBuilder(0);
-    private final List<Origin> origins = new ArrayList<>();
-    private final Map<Origin, Integer> numbers = new HashMap<>();
+    private final Map<Origin, Integer> origins = new LinkedHashMap<>();
     private final IntStream.Builder origin = IntStream.builder();
 
     void add(RowKey key, Origin of, List<Cell> cells, boolean withValues) {
       rows.addRow(rows.station(key.station()), key.timeMicros());
-      if (numbers.putIfAbsent(of, origins.size()) == null) {
-        origins.add(of);
-      }
-      origin.add(numbers.getOrDefault(of, 0));
+      origin.add(origins.computeIfAbsent(of, added -> origins.size()));
       for (Cell cell : cells) {
-        int column = rows.column(cell.cells.column());
-        if (!withValues) {
-          rows.missing(column);
-        } else if (cell.cells instanceof ColumnVector.Decimals decimals) {
-          rows.decimal(column, decimals.unscaled()[cell.version], decimals.states()[cell.version]);
-        } else if (cell.cells instanceof ColumnVector.Floats floats) {
-          rows.float32(column, floats.values()[cell.version]);
-        } else if (cell.cells instanceof ColumnVector.Texts texts) {
-          rows.text(column, texts.dictionary()[texts.codes()[cell.version]]);
+        if (withValues) {
+          rows.copy(cell.cells, cell.version);
+        } else {
+          rows.missing(rows.column(cell.cells.column()));
         }
       }
     }
@@ -266,7 +256,7 @@ public final class SourceRemoval {
       }
       // The rows are in order already; this orders the stations and the columns.
       ObservationBatch ordered = Sorter.concat(List.of(rows.build()));
-      return new VersionBatch(ordered, List.copyOf(origins), origin.build().toArray());
+      return new VersionBatch(ordered, List.copyOf(origins.keySet()), origin.build().toArray());
     }
   }
 }

@@ -1,6 +1,7 @@
 package org.mesohub.segment;
 
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.observation.ObservationBatch;
 
 /**
@@ -13,4 +14,9 @@ import org.mesohub.observation.ObservationBatch;
  * @param origin per row, index into {@code origins}; may be longer than the number of rows
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record VersionBatch(ObservationBatch rows, List<Origin> origins, int[] origin) {}
+public record VersionBatch(ObservationBatch rows, List<Origin> origins, int[] origin) {
+  @Internal
+  public Origin originAt(int row) {
+    return origins.get(origin[row]);
+  }
+}

@@ -74,7 +74,7 @@ public final class VersionDiff implements AutoCloseable {
   }
 
   private static boolean isIncoming(VersionBatch batch, int row) {
-    return batch.origins().get(batch.origin()[row]).commit() == Origin.OWN;
+    return batch.originAt(row).commit() == Origin.OWN;
   }
 
   /** Whether two rows over the same stations have one key. */

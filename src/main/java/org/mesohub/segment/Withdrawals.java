@@ -75,8 +75,7 @@ public record Withdrawals(
           for (int key = 0; key < shown.keys(); key++) {
             if (keys.contains(shown.key(key))) {
               int group = revision.group(shown.key(key));
-              String source =
-                  incoming.origins().get(incoming.origin()[revision.firstRow(group)]).source();
+              String source = incoming.originAt(revision.firstRow(group)).source();
               if (replaced != null) {
                 replaced.revise(group, source, shown, key);
               }

@@ -272,13 +272,7 @@ public final class StatisticsRequest {
     if (removesValues()) {
       variables.add(Quality.FAILED_CHECKS.variable());
     }
-    var rows =
-        new Selection(
-            read.intersect(TimeRange.ALL),
-            selection.stations(),
-            selection.networks(),
-            selection.bbox(),
-            selection.where());
+    var rows = selection.withRange(read.intersect(TimeRange.ALL));
     return Query.builder(rows)
         .asOfCommit(asOfCommit)
         .variables(List.copyOf(variables))

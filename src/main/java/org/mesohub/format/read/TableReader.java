@@ -4,28 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.text.LineSplitter;
 
 /**
  * The base class of readers of line-oriented text tables, whose header defines the fields of the
  * rows.
  */
-public abstract class TableReader implements FormatReader, LineSplitter.Lines {
+public abstract class TableReader extends LineReader {
   public final BatchFiller filler;
   public final TableCellParser cells;
   final ReaderOptions options;
-  public final RejectReporter rejects;
-  private final LineSplitter splitter = new LineSplitter(this);
   private final List<String> unreadable = new ArrayList<>();
 
   public TableReader(ReaderOptions options, RowSink sink) {
+    super(sink);
     this.options = options;
     this.filler = new BatchFiller(options, sink);
     this.cells = new TableCellParser(filler);
-    this.rejects = new RejectReporter(sink);
   }
 
   /**
@@ -38,11 +34,6 @@ public abstract class TableReader implements FormatReader, LineSplitter.Lines {
 
   /** After the last line. */
   public void ended() {}
-
-  @Override
-  public final void feed(byte[] buf, int off, int len) {
-    splitter.feed(buf, off, len);
-  }
 
   @Override
   public final void finish() {
@@ -78,11 +69,6 @@ public abstract class TableReader implements FormatReader, LineSplitter.Lines {
       }
     }
     return true;
-  }
-
-  @Override
-  public final void tooLong(byte[] b, int off, int len, long line) {
-    rejects.tooLong(line, b, off, len);
   }
 
   /** Reports a cell of the current row as unreadable, if there is a reason. */

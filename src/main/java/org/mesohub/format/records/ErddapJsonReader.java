@@ -7,42 +7,31 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
-import org.mesohub.format.json.JsonParts;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.DelimitedReader;
-import org.mesohub.format.text.LineDecoder;
 
 /** Reads ERDDAP's {@code .json}: a table with column names, types, units and rows. */
-final class ErddapJsonReader implements FormatReader, JsonParts.Parts {
+final class ErddapJsonReader extends JsonPartsReader {
   static final String TABLE = "table";
 
   private static final int ROW_DEPTH = 3;
 
   private final ReaderOptions options;
-  private final RowSink sink;
-  private final JsonParts parts = JsonParts.sequence(this);
-  private final LineDecoder decoder = new LineDecoder(null);
   private final Map<String, List<String>> header = new HashMap<>();
   private @Nullable TableFeed feed;
   private boolean isStationList;
 
   ErddapJsonReader(ReaderOptions options, RowSink sink) {
+    super(sink);
     this.options = options;
-    this.sink = sink;
   }
 
   @Override
   public String format() {
     return isStationList ? DelimitedReader.STATION_LIST : "erddap-json";
-  }
-
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    parts.feed(buf, off, len);
   }
 
   @Override
@@ -112,11 +101,6 @@ final class ErddapJsonReader implements FormatReader, JsonParts.Parts {
   }
 
   @Override
-  public void growing(int bytes) {
-    sink.reserve(3L * bytes);
-  }
-
-  @Override
   public void part(String name, JsonCursor json) {
     if (parts.depth() == 0) {
       throw JsonReaders.severalDocuments();
@@ -134,9 +118,5 @@ final class ErddapJsonReader implements FormatReader, JsonParts.Parts {
       }
       header.put(name, cells(json));
     }
-  }
-
-  private List<String> cells(JsonCursor json) {
-    return JsonRecord.elements(json, decoder).stream().map(JsonRecord.Value::cell).toList();
   }
 }

@@ -6,30 +6,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
-import org.mesohub.format.json.JsonParts;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
-import org.mesohub.format.text.LineDecoder;
 
 /**
  * Reads a GeoJSON collection of points (RFC 7946): each feature is a row of its properties and its
  * position. ERDDAP's {@code propertyUnits} give the units.
  */
-final class GeoJsonReader implements FormatReader, JsonParts.Parts {
+final class GeoJsonReader extends JsonPartsReader {
   static final String FEATURES = "features";
 
   private static final List<String> AXES = List.of("longitude", "latitude", "surface_altitude");
   private static final List<String> HEADINGS = List.of("longitude", "latitude", "altitude (m)");
 
-  private final RowSink sink;
-  private final JsonParts parts = JsonParts.sequence(this);
-  private final LineDecoder decoder = new LineDecoder(null);
   private final RecordTable table;
 
   /** The axes that some property holds, in place of the geometry. */
@@ -42,18 +36,13 @@ final class GeoJsonReader implements FormatReader, JsonParts.Parts {
   private boolean sawFeatures;
 
   GeoJsonReader(ReaderOptions options, RowSink sink) {
-    this.sink = sink;
+    super(sink);
     this.table = new RecordTable(options, sink);
   }
 
   @Override
   public String format() {
     return table.isStationList() ? DelimitedReader.STATION_LIST : "geojson";
-  }
-
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    parts.feed(buf, off, len);
   }
 
   @Override
@@ -93,11 +82,6 @@ final class GeoJsonReader implements FormatReader, JsonParts.Parts {
   }
 
   @Override
-  public void growing(int bytes) {
-    sink.reserve(3L * bytes);
-  }
-
-  @Override
   public void part(String name, JsonCursor json) {
     if (parts.depth() == 0) {
       throw JsonReaders.severalDocuments();
@@ -115,10 +99,6 @@ final class GeoJsonReader implements FormatReader, JsonParts.Parts {
       throw new FormatException(
           "the GeoJSON has other coordinates than longitude and latitude; convert it to WGS 84", 0);
     }
-  }
-
-  private List<String> cells(JsonCursor json) {
-    return JsonRecord.elements(json, decoder).stream().map(JsonRecord.Value::cell).toList();
   }
 
   private void feature(JsonCursor json) {

@@ -3,24 +3,18 @@ package org.mesohub.format.records;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.read.LineReader;
 import org.mesohub.format.source.noaa.IsdRecord;
-import org.mesohub.format.text.LineSplitter;
 
 /** Reads the fixed-width form of NOAA's Integrated Surface Database as its CSV form. */
-public final class IsdRecordReader implements FormatReader, LineSplitter.Lines {
-  private final RowSink sink;
-  private final RejectReporter rejects;
+public final class IsdRecordReader extends LineReader {
   private final TableFeed table;
-  private final LineSplitter lines = new LineSplitter(this);
   private final Set<String> skipped = new TreeSet<>();
 
   public IsdRecordReader(ReaderOptions options, RowSink sink) {
-    this.sink = sink;
-    this.rejects = new RejectReporter(sink);
+    super(sink);
     var columns = IsdRecord.NAMES.stream().map(name -> new TableFeed.Source(name, "", false));
     this.table = new TableFeed("ISD file", columns.toList(), 1, options, sink);
   }
@@ -34,11 +28,6 @@ public final class IsdRecordReader implements FormatReader, LineSplitter.Lines {
   @Override
   public String format() {
     return "isd";
-  }
-
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    lines.feed(buf, off, len);
   }
 
   @Override
@@ -56,13 +45,8 @@ public final class IsdRecordReader implements FormatReader, LineSplitter.Lines {
   }
 
   @Override
-  public void tooLong(byte[] b, int off, int len, long line) {
-    rejects.tooLong(line, b, off, len);
-  }
-
-  @Override
   public void finish() {
-    lines.finish();
+    splitter.finish();
     table.finish();
     if (!skipped.isEmpty()) {
       sink.note("not stored: " + String.join(", ", skipped));

@@ -4,22 +4,19 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
-import org.mesohub.format.json.JsonParts;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.DelimitedReader;
-import org.mesohub.format.text.LineDecoder;
 
 /**
  * Reads JSON whose rows are objects, or arrays under an array of names: in an array, in a sequence
  * such as NDJSON, or in one member of an enclosing object.
  */
-final class JsonRowsReader implements FormatReader, JsonParts.Parts {
+final class JsonRowsReader extends JsonPartsReader {
   /** Where the rows are. */
   enum Shape {
     SEQUENCE,
@@ -34,9 +31,6 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
   private final int memberDepth;
 
   private final ReaderOptions options;
-  private final RowSink sink;
-  private final JsonParts parts = JsonParts.sequence(this);
-  private final LineDecoder decoder = new LineDecoder(null);
   private final RecordTable table;
 
   /** Null from the first row on that is not as Mesohub writes it, so that rows keep their order. */
@@ -65,11 +59,11 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
 
   private JsonRowsReader(
       Shape shape, String member, int memberDepth, ReaderOptions options, RowSink sink) {
+    super(sink);
     this.shape = shape;
     this.member = member;
     this.memberDepth = memberDepth;
     this.options = options;
-    this.sink = sink;
     this.table = new RecordTable(options, sink);
     this.labelled = LabelledRows.allows(options.hints()) ? new LabelledRows(options, sink) : null;
     Profile profile =
@@ -109,11 +103,6 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
   }
 
   @Override
-  public void feed(byte[] buf, int off, int len) {
-    parts.feed(buf, off, len);
-  }
-
-  @Override
   public void finish() {
     if (!parts.ended() || inResponse) {
       throw JsonReaders.truncated();
@@ -139,11 +128,6 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
     sawEnclosing = true;
     return depth <= memberDepth
         || (depth == memberDepth + 1 && bracket == '[' && name.equals(member));
-  }
-
-  @Override
-  public void growing(int bytes) {
-    sink.reserve(3L * bytes);
   }
 
   @Override

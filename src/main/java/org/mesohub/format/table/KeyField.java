@@ -97,7 +97,6 @@ public final class KeyField {
     return this;
   }
 
-  /** The id of a row. */
   public String id(TableRow row) {
     byte[] id = new byte[BYTES_MAX];
     return new String(id, 0, write(row, id, 0), StandardCharsets.UTF_8);

@@ -102,7 +102,7 @@ public final class LineSplitter {
    * Position of an ASCII byte, or -1. Eight bytes at a time: a zero byte in {@code word ^ pattern}
    * borrows into its top bit.
    */
-  static int indexOf(byte[] b, int from, int end, byte wanted) {
+  public static int indexOf(byte[] b, int from, int end, byte wanted) {
     long pattern = ONES * wanted;
     int i = from;
     for (; i + 8 <= end; i += 8) {
@@ -125,7 +125,7 @@ public final class LineSplitter {
     return (long) LONG.get(b, at);
   }
 
-  static boolean isAscii(byte[] b, int from, int end) {
+  public static boolean isAscii(byte[] b, int from, int end) {
     long all = 0;
     int i = from;
     for (; i + 8 <= end; i += 8) {

@@ -311,13 +311,7 @@ final class Gauges {
       outcomes.found(
           new Finding(
               site.station(),
-              new Column(
-                  TOTAL.variable(),
-                  "",
-                  sensor,
-                  TOTAL.intervalSeconds(),
-                  TOTAL.unit(),
-                  TOTAL.kind()),
+              TOTAL.withSensor(sensor),
               check,
               from,
               to,

@@ -48,7 +48,7 @@ import org.mesohub.query.result.ValueChecks;
  */
 public final class Derivation {
   /** The last column: the variables of a row that were derived, separated by spaces. */
-  public static final Column MARKS = new Column("derived", "", 0, 0, "", ValueKind.TEXT);
+  public static final Column MARKS = Column.text("derived");
 
   private final List<Derived> derived;
   private final Elevations elevations;

@@ -228,7 +228,6 @@ sealed interface ColumnPredicate {
     }
   }
 
-  /** Texts. */
   record Text(Column column, Set<String> values, boolean equal) implements ColumnPredicate {
     @Override
     public boolean mayMatch(double min, double max) {

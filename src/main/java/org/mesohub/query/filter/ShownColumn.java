@@ -22,10 +22,10 @@ import org.mesohub.quality.Bounds;
 import org.mesohub.quality.RuleCoverage;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Quality;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.query.result.ColumnarRows;
 import org.mesohub.query.result.Review;
 import org.mesohub.query.result.ValueChecks;
-import org.mesohub.query.result.Vectors;
 
 /**
  * The values of one quantity exactly as a table shows them: reviewed, coalesced from its stored
@@ -195,7 +195,7 @@ public final class ShownColumn {
     long[] digits = cells.unscaled();
     long magnitudes = 0;
     for (int from = 0, to; from < into.length; from = to) {
-      to = Vectors.runEnd(states, from, into.length);
+      to = RunBounds.end(states, from, into.length);
       if (states[from] < 0) {
         Arrays.fill(into, from, to, Double.NaN);
         continue;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Bisection;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -311,18 +312,8 @@ public final class SortedKeys {
 
   /** Position of the first key that is not before another, or that is after it. */
   private int position(RowKey key, boolean after) {
-    int low = 0;
-    int high = count;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      int order = key(middle).compareTo(key);
-      if (order < 0 || (after && order == 0)) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    int orderMin = after ? 1 : 0;
+    return Bisection.first(0, count, i -> key(i).compareTo(key) >= orderMin);
   }
 
   private RowKey key(int i) {

@@ -21,7 +21,6 @@ public interface ColumnarRows {
     return column(column);
   }
 
-  /** The station of a row. */
   StationKey stationAt(int row);
 
   /** Per row a number that is equal for the same station. */

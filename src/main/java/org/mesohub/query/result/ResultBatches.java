@@ -100,7 +100,8 @@ public final class ResultBatches {
     few.clear();
   }
 
-  private static void split(AnswerBatch batch, List<AnswerBatch> into) {
+  /** Adds a batch to a list in slices of at most {@link #ROWS_MAX} rows. */
+  public static void split(AnswerBatch batch, List<AnswerBatch> into) {
     int rows = batch.rows().rows();
     for (int from = 0; from < rows; from += ROWS_MAX) {
       into.add(slice(batch, from, Math.min(rows, from + ROWS_MAX)));

@@ -19,6 +19,7 @@ import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.Rules;
 import org.mesohub.query.Quality;
 import org.mesohub.query.ValueMark;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.station.Change.Grade;
 
 /**
@@ -239,7 +240,7 @@ public final class ValueChecks {
     }
     byte[] states = Arrays.copyOf(cells.states(), rows);
     for (int row = 0, end; row < rows; row = end) {
-      end = Vectors.runEnd(failures, row, rows);
+      end = RunBounds.end(failures, row, rows);
       if ((failures[row] & ~SUSPECT) != 0) {
         Arrays.fill(states, row, end, CellState.MISSING);
       }

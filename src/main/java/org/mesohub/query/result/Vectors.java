@@ -115,10 +115,4 @@ public final class Vectors {
   private static boolean takesSecond(byte first, byte second) {
     return first < 0 && second != CellState.ABSENT;
   }
-
-  /** The row after a run of equal bytes, at most {@code to}; long runs are compared vectorised. */
-  public static int runEnd(byte[] values, int from, int to) {
-    int change = Arrays.mismatch(values, from, to - 1, values, from + 1, to);
-    return change < 0 ? to : from + change + 1;
-  }
 }

@@ -154,13 +154,7 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
       Column column, int rows, byte[] states, long[] numbers, List<String> texts) {
     return switch (column.kind()) {
       case DECIMAL -> new ColumnVector.Decimals(column, rows, states, numbers);
-      case FLOAT32 -> {
-        var values = new float[rows];
-        for (int row = 0; row < rows; row++) {
-          values[row] = Float.intBitsToFloat((int) numbers[row]);
-        }
-        yield new ColumnVector.Floats(column, rows, states, values);
-      }
+      case FLOAT32 -> ColumnVector.Floats.ofBits(column, rows, states, numbers);
       case TEXT -> {
         var used = new LinkedHashMap<String, Integer>();
         var codes = new int[rows];

@@ -1,6 +1,7 @@
 package org.mesohub.query.tile;
 
 import java.util.List;
+import org.mesohub.observation.Bisection;
 import org.mesohub.query.AnswerSources.Source;
 
 /**
@@ -55,18 +56,7 @@ public record TileIndex(
 
   /** The tile whose range has a station id; -1 if there is none. */
   public int tileOf(String id) {
-    int low = 0;
-    int high = tiles.size() - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      if (id.compareTo(tiles.get(middle).firstId) < 0) {
-        high = middle - 1;
-      } else if (id.compareTo(tiles.get(middle).lastId) > 0) {
-        low = middle + 1;
-      } else {
-        return middle;
-      }
-    }
-    return -1;
+    int tile = Bisection.first(0, tiles.size(), i -> id.compareTo(tiles.get(i).lastId) <= 0);
+    return tile < tiles.size() && id.compareTo(tiles.get(tile).firstId) >= 0 ? tile : -1;
   }
 }

@@ -128,13 +128,7 @@ public record ColumnReader(
   private ColumnVector vector(int rows, byte[] cells, long[] values) {
     return switch (column.kind()) {
       case DECIMAL -> new ColumnVector.Decimals(column, rows, cells, values);
-      case FLOAT32 -> {
-        var floats = new float[rows];
-        for (int i = 0; i < rows; i++) {
-          floats[i] = Float.intBitsToFloat((int) values[i]);
-        }
-        yield new ColumnVector.Floats(column, rows, cells, floats);
-      }
+      case FLOAT32 -> ColumnVector.Floats.ofBits(column, rows, cells, values);
       case TEXT -> new ColumnVector.Texts(column, rows, cells, codes(cells, values), texts);
     };
   }

@@ -2,6 +2,7 @@ package org.mesohub.segment.chunk;
 
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
 import org.mesohub.segment.codec.ByteReader;
 import org.mesohub.segment.codec.HeaderSections;
 import org.mesohub.segment.codec.SymbolTable;
@@ -62,7 +63,7 @@ record NumberColumn(int mode, boolean sparse, SymbolTable first, SymbolTable lat
           bytes, from, end, runs, states == null ? new byte[runs.rows] : states, out);
     }
     int rows = runs.rows;
-    if (states != null && !anyPresent(states, rows)) {
+    if (states != null && !CellState.anyPresent(states, 0, rows)) {
       return from;
     }
     if (mode == Prediction.PLAIN) {
@@ -81,15 +82,6 @@ record NumberColumn(int mode, boolean sparse, SymbolTable first, SymbolTable lat
       Prediction.denseRepeats(streams, runs, states, out);
     }
     return at;
-  }
-
-  private static boolean anyPresent(byte[] states, int rows) {
-    for (int i = 0; i < rows; i++) {
-      if (states[i] >= 0) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private int decodeSparse(

@@ -56,12 +56,8 @@ public final class StationDictionaryCodec {
   }
 
   private static int shared(byte[] a, byte[] b) {
-    int most = Math.min(a.length, b.length);
-    int n = 0;
-    while (n < most && a[n] == b[n]) {
-      n++;
-    }
-    return n;
+    int different = Arrays.mismatch(a, b);
+    return different < 0 ? a.length : different;
   }
 
   /** The {@code count} stations of a dictionary, checked. */

@@ -15,6 +15,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.QuantityIndex;
 import org.mesohub.segment.RowKey;
+import org.mesohub.segment.vector.ColumnGather;
 import org.mesohub.segment.vector.KeyGroups;
 
 /** Sorted incoming rows with pending edits: rows to be emptied, and cells to be marked missing. */
@@ -138,20 +139,6 @@ public final class Revision {
     if (missing != null) {
       missing.stream().forEach(row -> states[row] = CellState.MISSING);
     }
-    // Cells without a value hold 0.
-    if (cells instanceof ColumnVector.Decimals decimals) {
-      long[] values = decimals.unscaled().clone();
-      emptied.stream().forEach(row -> values[row] = 0);
-      return new ColumnVector.Decimals(cells.column(), cells.size(), states, values);
-    }
-    if (cells instanceof ColumnVector.Floats floats) {
-      float[] values = floats.values().clone();
-      emptied.stream().forEach(row -> values[row] = 0);
-      return new ColumnVector.Floats(cells.column(), cells.size(), states, values);
-    }
-    var texts = (ColumnVector.Texts) cells;
-    int[] codes = texts.codes().clone();
-    emptied.stream().forEach(row -> codes[row] = 0);
-    return new ColumnVector.Texts(cells.column(), cells.size(), states, codes, texts.dictionary());
+    return ColumnGather.withStates(cells, states);
   }
 }

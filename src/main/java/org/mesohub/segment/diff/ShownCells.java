@@ -64,7 +64,7 @@ public final class ShownCells {
   }
 
   public Origin origin(int version) {
-    return versions.origins().get(versions.origin()[version]);
+    return versions.originAt(version);
   }
 
   /** Whether a version was put at this cluster under a source name. */

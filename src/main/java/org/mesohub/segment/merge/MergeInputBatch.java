@@ -1,5 +1,6 @@
 package org.mesohub.segment.merge;
 
+import org.mesohub.observation.Bisection;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.vector.KeySort;
 
@@ -75,21 +76,11 @@ public final class MergeInputBatch {
    */
   int safeBelow(MergeInputBatch bound) {
     int boundRow = bound.rows - 1;
-    int low = safe;
-    int high = rows;
-    if (low < high && compare(high - 1, bound, boundRow) < 0) {
-      low = high;
-    }
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (compare(middle, bound, boundRow) < 0) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    int more = low - safe;
-    safe = low;
+    boolean allBelow = safe < rows && compare(rows - 1, bound, boundRow) < 0;
+    int end =
+        allBelow ? rows : Bisection.first(safe, rows, row -> compare(row, bound, boundRow) >= 0);
+    int more = end - safe;
+    safe = end;
     return more;
   }
 

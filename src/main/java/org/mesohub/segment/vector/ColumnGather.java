@@ -75,4 +75,29 @@ public final class ColumnGather {
     }
     return to;
   }
+
+  /** A copy with other states, in which cells without a value are 0. */
+  public static ColumnVector withStates(ColumnVector vector, byte[] states) {
+    int size = vector.size();
+    if (vector instanceof ColumnVector.Decimals decimals) {
+      long[] unscaled = Arrays.copyOf(decimals.unscaled(), size);
+      for (int row = 0; row < size; row++) {
+        unscaled[row] = states[row] < 0 ? 0 : unscaled[row];
+      }
+      return new ColumnVector.Decimals(decimals.column(), size, states, unscaled);
+    }
+    if (vector instanceof ColumnVector.Floats floats) {
+      float[] values = Arrays.copyOf(floats.values(), size);
+      for (int row = 0; row < size; row++) {
+        values[row] = states[row] < 0 ? 0 : values[row];
+      }
+      return new ColumnVector.Floats(floats.column(), size, states, values);
+    }
+    var texts = (ColumnVector.Texts) vector;
+    int[] codes = Arrays.copyOf(texts.codes(), size);
+    for (int row = 0; row < size; row++) {
+      codes[row] = states[row] < 0 ? 0 : codes[row];
+    }
+    return new ColumnVector.Texts(texts.column(), size, states, codes, texts.dictionary());
+  }
 }

@@ -1,8 +1,7 @@
 package org.mesohub.segment.vector;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.mesohub.segment.Origin;
@@ -12,8 +11,7 @@ import org.mesohub.segment.VersionBatch;
 public final class OriginUnion {
   private static final int UNKNOWN = -1;
 
-  private final Map<Origin, Integer> index = new HashMap<>();
-  private final List<Origin> origins = new ArrayList<>();
+  private final Map<Origin, Integer> index = new LinkedHashMap<>();
   private final int[] origin;
 
   public OriginUnion(int rows) {
@@ -31,24 +29,15 @@ public final class OriginUnion {
     for (int row = from; row < to; row++) {
       int united = known[origins[row]];
       if (united == UNKNOWN) {
-        united = add(batch.origins().get(origins[row]));
+        united = index.computeIfAbsent(batch.originAt(row), added -> index.size());
         known[origins[row]] = united;
       }
       origin[target[place + row - from]] = united;
     }
   }
 
-  private int add(Origin added) {
-    return index.computeIfAbsent(
-        added,
-        o -> {
-          origins.add(o);
-          return origins.size() - 1;
-        });
-  }
-
   public List<Origin> origins() {
-    return List.copyOf(origins);
+    return List.copyOf(index.keySet());
   }
 
   public int[] origin() {

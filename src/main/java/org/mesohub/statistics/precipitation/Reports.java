@@ -87,10 +87,7 @@ public final class Reports {
     Predicate<Column> usable =
         wanted.and(
             column -> column.kind() != ValueKind.TEXT && Units.convertible(column.unit(), unit));
-    metarPosition =
-        wanted.test(METAR_HOUR)
-            ? header.indexOf(new Column(METAR, "", 0, 0, "", ValueKind.TEXT))
-            : -1;
+    metarPosition = wanted.test(METAR_HOUR) ? header.indexOf(Column.text(METAR)) : -1;
     var distinct = new TreeSet<>(PREFERENCE);
     header.stream().filter(usable).forEach(distinct::add);
     if (metarPosition >= 0) {

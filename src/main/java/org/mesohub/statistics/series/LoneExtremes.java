@@ -49,14 +49,7 @@ final class LoneExtremes {
                       ? !other.level().isEmpty() || other.sensor() > 0
                       : other.variable().equals(extreme.variable()) && !other.equals(extreme));
       if (header.stream().anyMatch(one -> one.variable().equals(mean))) {
-        var to =
-            new Column(
-                extreme.variable(),
-                "",
-                own.sensor(),
-                own.intervalSeconds(),
-                own.unit(),
-                own.kind());
+        var to = own.withVariable(extreme.variable()).withLevel("");
         moves.put(
             own,
             new Move(

@@ -42,12 +42,7 @@ public record CfColumn(
   }
 
   Column at(Column base, String level, int seconds) {
-    return new Column(
-        base.variable(),
-        hasLevel ? level(level) : base.level(),
-        base.sensor(),
-        spansBounds ? seconds : base.intervalSeconds(),
-        base.unit(),
-        base.kind());
+    return base.withLevel(hasLevel ? level(level) : base.level())
+        .withInterval(spansBounds ? seconds : base.intervalSeconds());
   }
 }

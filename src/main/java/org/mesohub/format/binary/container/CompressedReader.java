@@ -9,7 +9,6 @@ import org.mesohub.format.FormatReader;
 public final class CompressedReader extends SpoolingReader {
   private static final int OUTPUT_BYTES = 64 << 10;
 
-  private final Layer layer;
   private final Compression compression;
   private final String name;
   private final Decoding decoding;
@@ -18,7 +17,6 @@ public final class CompressedReader extends SpoolingReader {
 
   public CompressedReader(Layer layer, Compression compression) {
     super(layer);
-    this.layer = layer;
     this.compression = compression;
     this.name = compression.name().toLowerCase(Locale.ROOT);
     this.decoding = new Decoding("the " + name + " file");

@@ -7,9 +7,11 @@ import org.mesohub.format.FormatReader;
  * complete.
  */
 public abstract class SpoolingReader implements FormatReader {
+  protected final Layer layer;
   private final InputSpool spool;
 
   protected SpoolingReader(Layer layer) {
+    this.layer = layer;
     this.spool = new InputSpool(layer.options().temporary());
   }
 

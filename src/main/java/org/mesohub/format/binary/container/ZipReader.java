@@ -12,7 +12,6 @@ import org.mesohub.format.FormatReader;
 public final class ZipReader extends SpoolingReader {
   private static final int OUTPUT_BYTES = 64 << 10;
 
-  private final Layer layer;
   private final Function<ZipArchive, String> workbooks;
   private String format = "";
 
@@ -21,7 +20,6 @@ public final class ZipReader extends SpoolingReader {
    */
   public ZipReader(Layer layer, Function<ZipArchive, String> workbooks) {
     super(layer);
-    this.layer = layer;
     this.workbooks = workbooks;
   }
 

@@ -12,13 +12,11 @@ import org.mesohub.format.binary.container.TextReaders;
 final class NetcdfTableReader extends SpoolingReader {
   static final Decoding DECODING = new Decoding("the netCDF file");
 
-  private final Layer layer;
   private final TextReaders readers;
   private final Header header;
 
   NetcdfTableReader(Layer layer, TextReaders readers, Header header) {
     super(layer);
-    this.layer = layer;
     this.readers = readers;
     this.header = header;
   }

@@ -35,12 +35,10 @@ public final class ParquetReader extends SpoolingReader {
   /** Heap for each byte of the footer. */
   private static final int FOOTER_EXPANSION = 16;
 
-  private final Layer layer;
   private final TextReaders readers;
 
   public ParquetReader(Layer layer, TextReaders readers) {
     super(layer);
-    this.layer = layer;
     this.readers = readers;
   }
 

@@ -20,12 +20,10 @@ public final class XlsReader extends SpoolingReader {
   /** Heap for each byte of the stream, which includes the index of a sheet's cells. */
   private static final long HEAP_PER_BYTE = 3;
 
-  private final Layer layer;
   private final TextReaders readers;
 
   public XlsReader(Layer layer, TextReaders readers) {
     super(layer);
-    this.layer = layer;
     this.readers = readers;
   }
 

@@ -18,7 +18,6 @@ import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
 /**
@@ -109,7 +108,7 @@ final class FieldColumns {
                 .orElse(alone);
     LinePoint.Value value = point.fields().get(field);
     if (value != null && value.isString() && (!heading.isKnown() || lacksUnit(heading))) {
-      var text = new Column(alone.own().variable(), "", 0, 0, "", ValueKind.TEXT);
+      var text = Column.text(alone.own().variable());
       return new LoneHeading(text, text, false, false);
     }
     return heading;

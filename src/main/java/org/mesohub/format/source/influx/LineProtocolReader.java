@@ -14,15 +14,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.read.LineReader;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
-import org.mesohub.format.text.LineSplitter;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
@@ -34,7 +33,7 @@ import org.mesohub.observation.ValueKind;
  * <p>A row has no place for a measurement or for other tags. So where two series have a value of
  * one quantity, station and time, the later value is rejected rather than taken for a correction.
  */
-public final class LineProtocolReader implements FormatReader, LineSplitter.Lines {
+public final class LineProtocolReader extends LineReader {
   public static final String FORMAT = "influx";
 
   private static final String DDL = "# DDL";
@@ -67,11 +66,8 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
   private record Row(String network, String station, long micros) {}
 
   private final SourceHints hints;
-  private final RowSink sink;
   private final StationTags stationTags;
   private final Precision precision;
-  private final LineSplitter splitter = new LineSplitter(this);
-  private final RejectReporter rejects;
   private final BatchFiller filler;
   private final TableCellParser cells;
   private final Map<List<Object>, Shape> shapes = new HashMap<>();
@@ -95,11 +91,10 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
   private String network = "";
 
   public LineProtocolReader(ReaderOptions options, RowSink sink) {
+    super(sink);
     this.hints = options.hints();
-    this.sink = sink;
     this.stationTags = new StationTags(hints.mapping());
     this.precision = Precision.of(hints.settings().timeFormat());
-    this.rejects = new RejectReporter(sink);
     this.filler = new BatchFiller(options, sink);
     this.cells = new TableCellParser(filler);
     List.of(ReadOption.MAPPING, ReadOption.TIME_FORMAT, ReadOption.NETWORK).forEach(sink::applied);
@@ -130,19 +125,9 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
   }
 
   @Override
-  public void feed(byte[] buf, int off, int len) {
-    splitter.feed(buf, off, len);
-  }
-
-  @Override
   public void finish() {
     splitter.finish();
     filler.flush();
-  }
-
-  @Override
-  public void tooLong(byte[] b, int off, int len, long line) {
-    rejects.tooLong(line, b, off, len);
   }
 
   @Override

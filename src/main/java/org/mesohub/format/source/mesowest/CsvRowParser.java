@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
+import org.mesohub.format.source.contract.FusedFields;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.DecimalParser;
@@ -40,6 +41,16 @@ public final class CsvRowParser {
     this.rejects = rejects;
     this.isFile = isFile;
     this.columns = VariableDictionary.mesowest().stream().mapToInt(filler::column).toArray();
+  }
+
+  /** Reads a row after separating its {@link FusedFields}, if it has any. */
+  public void repairedRecord(byte[] b, int off, int len, long line) {
+    byte[] split = FusedFields.split(b, off, len);
+    if (split == null) {
+      record(b, off, len, line);
+    } else {
+      record(split, 0, split.length, line);
+    }
   }
 
   /** Reads a row: one row, one reject, or nothing when blank. */

@@ -6,13 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.read.LineReader;
 import org.mesohub.format.read.TableCellParser;
-import org.mesohub.format.text.LineSplitter;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 
@@ -21,7 +19,7 @@ import org.mesohub.observation.TimeRange;
  * (framed or not), NOAA cycle files, Ogimet downloads, or files with one report per line. Reports
  * are held in blocks, to be dated together and to keep one of each station and time.
  */
-public final class MetarReader implements FormatReader, LineSplitter.Lines {
+public final class MetarReader extends LineReader {
   /** Heap of a block; about 60,000 reports. */
   private static final int BLOCK_BYTES_MAX = 24 << 20;
 
@@ -32,13 +30,10 @@ public final class MetarReader implements FormatReader, LineSplitter.Lines {
 
   private record Key(String station, long time) {}
 
-  private final RowSink sink;
   private final boolean replaces;
   private final int blockBytesMax;
-  private final LineSplitter splitter = new LineSplitter(this);
   private final BatchFiller filler;
   private final TableCellParser cells;
-  private final RejectReporter rejects;
   private final BulletinParser parser;
   private final ReportDates dates;
   private final List<CodedReport> block = new ArrayList<>();
@@ -53,12 +48,11 @@ public final class MetarReader implements FormatReader, LineSplitter.Lines {
   }
 
   MetarReader(ReaderOptions options, RowSink sink, int blockBytesMax) {
-    this.sink = sink;
+    super(sink);
     this.replaces = options.hints().settings().replace();
     this.blockBytesMax = blockBytesMax;
     this.filler = new BatchFiller(options, sink);
     this.cells = new TableCellParser(filler);
-    this.rejects = new RejectReporter(sink);
     this.parser = new BulletinParser(this::hold, rejects);
     this.dates = new ReportDates(options.hints(), sink);
     sink.wholeReports(ReportPrecedence.INSTANCE);
@@ -77,11 +71,6 @@ public final class MetarReader implements FormatReader, LineSplitter.Lines {
   @Override
   public String format() {
     return synops > 0 && synops == reports ? "synop" : "metar";
-  }
-
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    splitter.feed(buf, off, len);
   }
 
   @Override

@@ -8,11 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.cf.CfVariable;
 import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.read.LineReader;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.table.heading.CfFlags;
@@ -24,7 +24,7 @@ import org.mesohub.format.text.LineSplitter;
  * Reads NCCSV 1.0 to 1.2, also as a spreadsheet saves it: with padded lines, and with semicolons or
  * tabs. Of the metadata it keeps only what affects the values.
  */
-public final class NccsvReader implements FormatReader, LineSplitter.Lines {
+public final class NccsvReader extends LineReader {
   private static final String GLOBAL = "*GLOBAL*";
   private static final String END_METADATA = "*END_METADATA*";
   private static final String END_DATA = "*END_DATA*";
@@ -41,11 +41,8 @@ public final class NccsvReader implements FormatReader, LineSplitter.Lines {
   }
 
   private final ReaderOptions options;
-  private final RowSink sink;
-  private final RejectReporter rejects;
   private final char separator;
   private final CsvFields fields;
-  private final LineSplitter lines = new LineSplitter(this);
   private final LineDecoder decoder = new LineDecoder(null);
   private final Map<String, NccsvVariable> variables = new LinkedHashMap<>();
   private Section section = Section.METADATA;
@@ -59,10 +56,9 @@ public final class NccsvReader implements FormatReader, LineSplitter.Lines {
   }
 
   public NccsvReader(String firstLine, ReaderOptions options, RowSink sink) {
+    super(sink);
     Matcher first = FIRST_LINE.matcher(firstLine);
     this.options = options;
-    this.sink = sink;
-    this.rejects = new RejectReporter(sink);
     this.separator = first.lookingAt() ? first.group(1).charAt(0) : ',';
     this.fields = new CsvFields(separator);
   }
@@ -73,13 +69,8 @@ public final class NccsvReader implements FormatReader, LineSplitter.Lines {
   }
 
   @Override
-  public void feed(byte[] buf, int off, int len) {
-    lines.feed(buf, off, len);
-  }
-
-  @Override
   public void finish() {
-    lines.finish();
+    splitter.finish();
     if (section != Section.END) {
       throw section == Section.HEADING ? onlyMetadata() : truncated();
     }

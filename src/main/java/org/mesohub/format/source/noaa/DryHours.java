@@ -13,7 +13,7 @@ import org.mesohub.observation.PlainNames;
  * the only evidence that the gauge worked, and is stored.
  */
 public final class DryHours {
-  private static final Column REPORT = NoaaColumns.text("raw_report");
+  private static final Column REPORT = Column.text("raw_report");
   private static final Pattern METAR =
       Pattern.compile("(?:SPECI )?\\b[A-Z][A-Z0-9]{3} [0-9]{6}Z [^=;]*");
 

@@ -87,7 +87,6 @@ public final class GhcnhColumns {
             || table.indexOf(name + "_Quality_Code") >= 0);
   }
 
-  /** Whether a column has the name of an element. */
   public static boolean hasElementName(Table table, int index) {
     return COLUMNS.containsKey(table.name(index).toLowerCase(Locale.ROOT));
   }

@@ -19,7 +19,7 @@ import org.mesohub.observation.Trace;
  * VRB, and may end in s (suspect), V (variable) or * (the extreme of the month).
  */
 public final class LcdColumns {
-  private static final Column WEATHER = NoaaColumns.text("present_weather_text");
+  private static final Column WEATHER = Column.text("present_weather_text");
   private static final Column TENDENCY =
       Column.decimal("air_pressure_change_character", 10_800, "");
   private static final String SKY = "hourlyskyconditions";

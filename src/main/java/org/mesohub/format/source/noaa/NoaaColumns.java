@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
-import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
 /** The columns and conventions that the archives share. */
@@ -34,12 +33,8 @@ final class NoaaColumns {
     return columns;
   }
 
-  static Column text(String variable) {
-    return new Column(variable, "", 0, 0, "", ValueKind.TEXT);
-  }
-
   static Column cover(int layer) {
-    return text("sky_cover_text").withSensor(layer);
+    return Column.text("sky_cover_text").withSensor(layer);
   }
 
   static Column base(int layer, String unit) {

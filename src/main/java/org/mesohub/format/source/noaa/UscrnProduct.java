@@ -103,7 +103,7 @@ public final class UscrnProduct {
   public static final List<UscrnProduct> ALL = List.of(SUBHOURLY, HOURLY, DAILY);
 
   /** R for a raw surface temperature, and C for a corrected one. */
-  private static final Column SURFACE_TYPE = NoaaColumns.text("surface_temperature_type");
+  private static final Column SURFACE_TYPE = Column.text("surface_temperature_type");
 
   private final List<String> names = new ArrayList<>();
   private final Map<String, Column> columns = new HashMap<>();

@@ -11,6 +11,7 @@ import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.read.TableReader;
 import org.mesohub.format.text.DecimalParser;
+import org.mesohub.format.text.LineSplitter;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
@@ -78,12 +79,7 @@ public final class OklahomaReader extends TableReader {
   }
 
   private static boolean hasMark(byte[] b, int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (b[i] == '!') {
-        return true;
-      }
-    }
-    return false;
+    return LineSplitter.indexOf(b, from, to, (byte) '!') >= 0;
   }
 
   private void base(String line) {

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import org.mesohub.Resources;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
-import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
 /** Recognizes everyday headings such as {@code temp_c} and {@code Wind (mph)}: headings.tsv. */
@@ -143,13 +142,8 @@ public final class HeadingVocabulary {
               unit.isEmpty() ? Optional.of(entry.impliedUnit) : UnitNames.code(unit, entry.unit);
           if (code.isPresent()) {
             return Optional.of(
-                new Column(
-                    entry.variable,
-                    level(entry.variable),
-                    0,
-                    intervalSeconds,
-                    code.get(),
-                    ValueKind.DECIMAL));
+                Column.decimal(entry.variable, intervalSeconds, code.get())
+                    .withLevel(level(entry.variable)));
           }
         }
       }

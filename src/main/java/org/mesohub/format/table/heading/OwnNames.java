@@ -65,13 +65,7 @@ public final class OwnNames {
     String usual = VariableDictionary.usualLevel(known.variable());
     return usual.isEmpty() || !name.matches(".*_" + usual.replace('.', 'p') + "m(_[0-9]+)?")
         ? known
-        : new Column(
-            known.variable(),
-            usual,
-            known.sensor(),
-            known.intervalSeconds(),
-            known.unit(),
-            known.kind());
+        : known.withLevel(usual);
   }
 
   private static Optional<Column> dictionary(String name, String unit) {

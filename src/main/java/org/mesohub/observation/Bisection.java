@@ -1,0 +1,25 @@
+package org.mesohub.observation;
+
+import java.util.function.IntPredicate;
+import org.mesohub.Internal;
+
+/** Binary search over positions. Searches that run for each row have their own loops. */
+@Internal(shared = true)
+public final class Bisection {
+  private Bisection() {}
+
+  /** The first position in {@code [from, to)} from which on a test holds; {@code to} for none. */
+  public static int first(int from, int to, IntPredicate test) {
+    int low = from;
+    int high = to;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (test.test(middle)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+}
