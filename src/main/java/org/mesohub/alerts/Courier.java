@@ -34,17 +34,9 @@ import org.mesohub.config.AlertSettings.Webhook;
 import org.mesohub.proto.internal.v1.AlertMessage;
 
 /** Sends messages by HTTP and SMTP, each on a connection of its own. Call it on a context. */
-final class Courier {
+record Courier(Vertx vertx, String cluster) {
   private static final int TIMEOUT_S = 20;
   private static final int FAILURE_CHARS_MAX = 200;
-
-  private final Vertx vertx;
-  private final String cluster;
-
-  Courier(Vertx vertx, String cluster) {
-    this.vertx = vertx;
-    this.cluster = cluster;
-  }
 
   /** Never fails: returns each destination's failure, without secrets, or an empty text. */
   Future<Map<Destination, String>> send(Attempt attempt, @Nullable MailServer server) {

@@ -76,8 +76,13 @@ public record Console(
   /** Writes text to standard output. */
   @Internal
   public void print(String text) {
+    write(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Internal
+  public void write(byte[] bytes) {
     try {
-      out.write(text.getBytes(StandardCharsets.UTF_8));
+      out.write(bytes);
     } catch (IOException e) {
       throw notWritten(e);
     }

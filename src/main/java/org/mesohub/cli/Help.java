@@ -1,13 +1,10 @@
 package org.mesohub.cli;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.mesohub.Resources;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -42,12 +39,8 @@ final class Help {
 
   /** Matches a command's section: group 1 is a blank before each main option, group 2 the text. */
   private static MatchResult section(String command) {
-    try (InputStream in = Help.class.getResourceAsStream("help.txt")) {
-      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      var section = Pattern.compile("(?s)\n\\[" + command + "](.*?)\n(.*?)(\n\\[|$)").matcher(text);
-      return section.results().findFirst().orElseThrow();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String text = Resources.text(Help.class, "help.txt");
+    var section = Pattern.compile("(?s)\n\\[" + command + "](.*?)\n(.*?)(\n\\[|$)").matcher(text);
+    return section.results().findFirst().orElseThrow();
   }
 }

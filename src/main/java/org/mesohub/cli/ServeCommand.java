@@ -74,7 +74,7 @@ final class ServeCommand implements Callable<Integer> {
     try {
       Logging.apply(settings.log());
     } catch (IllegalStateException e) {
-      throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+      throw CliException.usage(String.valueOf(e.getMessage()));
     }
     Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
     OutOfMemoryExit.install(System.err);
@@ -121,8 +121,7 @@ final class ServeCommand implements Callable<Integer> {
     try {
       return config == null ? ConfigFile.defaults() : ConfigFile.read(config);
     } catch (ConfigException e) {
-      String all = String.valueOf(e.getMessage()).replace("\n", "\nmesohub: ");
-      throw new CliException(ExitCode.USAGE, all);
+      throw CliException.of(e);
     }
   }
 

@@ -3,6 +3,7 @@ package org.mesohub.config;
 import static org.mesohub.config.EffectiveConfig.line;
 import static org.mesohub.config.EffectiveConfig.list;
 import static org.mesohub.config.EffectiveConfig.quoted;
+import static org.mesohub.config.ValueSyntax.matching;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -217,14 +218,8 @@ final class AlertReader {
   }
 
   private static String required(Section section, String key, ValueSyntax<String> syntax) {
-    if (!section.has(key)) {
-      section.problem(key, "absent; expected " + syntax.expected());
-    }
+    section.require(key, syntax.expected());
     return section.value(key, "", syntax);
-  }
-
-  private static ValueSyntax<String> matching(String expected, String pattern) {
-    return new ValueSyntax<>(expected, text -> Optional.of(text).filter(t -> t.matches(pattern)));
   }
 
   private static Optional<Webhook> webhook(String text) {

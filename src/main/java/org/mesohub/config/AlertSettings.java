@@ -88,9 +88,4 @@ public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
       return address.toString();
     }
   }
-
-  /** These settings with the changes that a running node takes. */
-  AlertSettings reloaded(AlertSettings next) {
-    return next;
-  }
 }

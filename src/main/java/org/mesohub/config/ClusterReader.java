@@ -12,8 +12,13 @@ import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.tls.PeerTls;
 
-/** The sections {@code cluster} and {@code tls}: who the other nodes are, and how they meet. */
-final class ClusterReader {
+/**
+ * The sections {@code cluster} and {@code tls}: who the other nodes are, and how they meet.
+ *
+ * @param folder what paths are relative to
+ * @param tokens whether callers must prove who they are
+ */
+record ClusterReader(Path folder, String nodeId, int nodeNumber, boolean tokens) {
   private static final ValueSyntax<String> HOST =
       new ValueSyntax<>(
           "a host name or an address that the other nodes can reach",
@@ -25,22 +30,6 @@ final class ClusterReader {
       new ValueSyntax<>("host:port, such as node1.example.org:8080", HostPort::parse);
   private static final ValueSyntax<Duration> DEAD_AFTER =
       ValueSyntax.duration(Duration.ofSeconds(1), Duration.ofDays(7));
-
-  private final Path folder;
-  private final String nodeId;
-  private final int nodeNumber;
-  private final boolean tokens;
-
-  /**
-   * @param folder what paths are relative to
-   * @param tokens whether callers must prove who they are
-   */
-  ClusterReader(Path folder, String nodeId, int nodeNumber, boolean tokens) {
-    this.folder = folder;
-    this.nodeId = nodeId;
-    this.nodeNumber = nodeNumber;
-    this.tokens = tokens;
-  }
 
   NodeConfig.Cluster read(Section cluster, Section tls, int numberMax) {
     String id = cluster.optional("id", ValueSyntax.ID);
@@ -68,13 +57,13 @@ final class ClusterReader {
   }
 
   private static @Nullable Member member(Section item, int numberMax) {
-    String id = required(item, "id", ValueSyntax.ID);
-    Integer number = required(item, "number", ValueSyntax.integer(0, numberMax));
-    String host = required(item, "host", HOST);
-    Integer discovery = required(item, "discoveryPort", PORT);
-    Integer bus = required(item, "busPort", PORT);
-    Integer internal = required(item, "internalPort", PORT);
-    HostPort address = required(item, "public", HOST_PORT);
+    String id = item.required("id", ValueSyntax.ID);
+    Integer number = item.required("number", ValueSyntax.integer(0, numberMax));
+    String host = item.required("host", HOST);
+    Integer discovery = item.required("discoveryPort", PORT);
+    Integer bus = item.required("busPort", PORT);
+    Integer internal = item.required("internalPort", PORT);
+    HostPort address = item.required("public", HOST_PORT);
     boolean contact = item.value("contact", true, ValueSyntax.BOOL);
     item.end();
     if (id == null
@@ -89,24 +78,14 @@ final class ClusterReader {
     return new Member(id, number, host, discovery, bus, internal, address.toString(), contact);
   }
 
-  private static <T> @Nullable T required(Section item, String key, ValueSyntax<T> rule) {
-    T value = item.optional(key, rule);
-    if (value == null && !item.has(key)) {
-      item.problem(key, "absent; expected " + rule.expected());
-    }
-    return value;
-  }
-
   /** Null when something is wrong, which is reported. */
   private @Nullable Members checked(Section cluster, List<Member> all, @Nullable String id) {
-    boolean fine = true;
+    int earlierProblems = cluster.problemCount();
     if (id == null) {
       cluster.problem("id", "absent; a cluster of several nodes needs a name, the same on all");
-      fine = false;
     }
     if (all.size() > Members.MAX) {
       cluster.problem("members", all.size() + " nodes; expected at most " + Members.MAX);
-      fine = false;
     }
     Map<Object, String> taken = new HashMap<>();
     for (Member member : all) {
@@ -129,7 +108,6 @@ final class ClusterReader {
                   + " and "
                   + member.id()
                   + "; expected distinct values");
-          fine = false;
         }
       }
     }
@@ -138,7 +116,6 @@ final class ClusterReader {
       cluster.problem(
           "members",
           "node.id '" + nodeId + "' is not listed; expected this node among the members");
-      fine = false;
     } else if (self.get().number() != nodeNumber) {
       cluster.problem(
           "members",
@@ -149,13 +126,11 @@ final class ClusterReader {
               + " is not node.number, "
               + nodeNumber
               + "; expected the same");
-      fine = false;
     }
     if (all.stream().noneMatch(Member::contact)) {
       cluster.problem("members", "no node has contact: true; expected one that clients can reach");
-      fine = false;
     }
-    return fine ? new Members(nodeId, all) : null;
+    return cluster.problemCount() == earlierProblems ? new Members(nodeId, all) : null;
   }
 
   private @Nullable PeerTls tls(Section tls, @Nullable Members members) {
@@ -169,9 +144,7 @@ final class ClusterReader {
     }
     if (any) {
       for (String part : List.of("certificate", "key", "authority")) {
-        if (!tls.has(part)) {
-          tls.problem(part, "absent; expected certificate, key and authority together");
-        }
+        tls.require(part, "certificate, key and authority together");
       }
       if (certificate == null || key == null || authority == null) {
         return null;

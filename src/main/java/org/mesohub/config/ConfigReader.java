@@ -11,7 +11,7 @@ import org.mesohub.placement.Members;
 import org.mesohub.tls.PublicTls;
 
 /** The keys, their defaults and their bounds: turns sections of the file into records. */
-final class ConfigReader {
+record ConfigReader(Path folder) {
   private static final int NODE_NUMBER_MAX = 1_000_000;
   private static final int URI_CHARS_MAX = 4_096;
   private static final long MIB = 1L << 20;
@@ -27,11 +27,9 @@ final class ConfigReader {
   private static final ValueSyntax<HostPort> HOST_PORT =
       new ValueSyntax<>("host:port, such as 127.0.0.1:8080 or [::1]:8080", HostPort::parse);
   private static final ValueSyntax<String> ALLOWED_HOST =
-      new ValueSyntax<>(
+      ValueSyntax.matching(
           "a host name without scheme and port, such as wx.example.org, \"*.example.org\" or \"*\"",
-          text ->
-              Optional.of(text)
-                  .filter(host -> host.matches("\\*|(\\*\\.)?[A-Za-z0-9_][A-Za-z0-9._-]{0,252}")));
+          "\\*|(\\*\\.)?[A-Za-z0-9_][A-Za-z0-9._-]{0,252}");
   private static final ValueSyntax<History> HISTORY =
       new ValueSyntax<>("all, none, or a number of days such as 30d", History::parse);
   private static final ValueSyntax<String> MONGO_URI =
@@ -42,11 +40,6 @@ final class ConfigReader {
                   ? Optional.of(text)
                   : Optional.empty(),
           true);
-  private final Path folder;
-
-  ConfigReader(Path folder) {
-    this.folder = folder;
-  }
 
   NodeConfig read(Section root) {
     Section node = root.section("node");
@@ -85,22 +78,22 @@ final class ConfigReader {
             root.optional("retention", RETENTION),
             NetworkReader.read(root.section("networks")),
             root.map("owner", ValueSyntax.ID, ValueSyntax.ID),
-            limits(root.section("limits")),
-            cache(root.section("cache")),
-            compaction(root.section("compaction")),
+            root.read("limits", ConfigReader::limits),
+            root.read("cache", ConfigReader::cache),
+            root.read("compaction", ConfigReader::compaction),
             metrics(root.section("metrics"), tokens),
             new FederationReader(new SecurityReader(folder)::secret, files)
                 .read(root, cluster.id()),
-            objects(root.section("objects")),
+            root.read("objects", ConfigReader::objects),
             allowedHosts,
-            http(root.section("http")),
+            root.read("http", ConfigReader::http),
             access,
-            log(root.section("log")),
+            root.read("log", this::log),
             profiles == null ? null : folder.resolve(profiles),
             AlertReader.read(root, folder),
             SenderReader.read(root, folder),
             MqttReader.read(root, folder),
-            tuning(root.section("tuning")));
+            root.read("tuning", ConfigReader::tuning));
     if (!config.listen().isLoopback() && config.isOpen()) {
       root.problem(
           "listen",
@@ -146,71 +139,53 @@ final class ConfigReader {
   }
 
   private static NodeConfig.Limits limits(Section section) {
-    var limits =
-        new NodeConfig.Limits(
-            section.value("putBytesMax", 100 * GIB, PUT_BYTES),
-            section.value("putsMax", 16, ValueSyntax.integer(1, 1_000)),
-            section.value("queriesMax", 64, ValueSyntax.integer(1, 10_000)),
-            section.value("putMemory", 64 * MIB, ValueSyntax.size(4 * MIB, 16 * GIB)),
-            section.value("cacheMemory", 192 * MIB, ValueSyntax.size(MIB, TIB)));
-    section.end();
-    return limits;
+    return new NodeConfig.Limits(
+        section.value("putBytesMax", 100 * GIB, PUT_BYTES),
+        section.value("putsMax", 16, ValueSyntax.integer(1, 1_000)),
+        section.value("queriesMax", 64, ValueSyntax.integer(1, 10_000)),
+        section.value("putMemory", 64 * MIB, ValueSyntax.size(4 * MIB, 16 * GIB)),
+        section.value("cacheMemory", 192 * MIB, ValueSyntax.size(MIB, TIB)));
   }
 
   private static NodeConfig.Cache cache(Section section) {
     var usual = NodeConfig.Cache.HEAP;
-    var cache =
-        new NodeConfig.Cache(
-            section.value("enabled", usual.enabled(), ValueSyntax.BOOL),
-            section.values("memcached", HOST_PORT),
-            section.value("memory", usual.memoryBytes(), ValueSyntax.size(MIB, TIB)),
-            section.value("answerMax", usual.answerBytesMax(), ValueSyntax.size(MIB, TIB)),
-            section.value("tiles", usual.tileBytes(), ValueSyntax.size(0, TIB)));
-    section.end();
-    return cache;
+    return new NodeConfig.Cache(
+        section.value("enabled", usual.enabled(), ValueSyntax.BOOL),
+        section.values("memcached", HOST_PORT),
+        section.value("memory", usual.memoryBytes(), ValueSyntax.size(MIB, TIB)),
+        section.value("answerMax", usual.answerBytesMax(), ValueSyntax.size(MIB, TIB)),
+        section.value("tiles", usual.tileBytes(), ValueSyntax.size(0, TIB)));
   }
 
   private static NodeConfig.Compaction compaction(Section section) {
     var idle = ValueSyntax.duration(Duration.ofSeconds(1), Duration.ofDays(7));
-    var compaction =
-        new NodeConfig.Compaction(
-            section.value("enabled", true, ValueSyntax.BOOL),
-            section.value("idle", Duration.ofSeconds(30), idle));
-    section.end();
-    return compaction;
+    return new NodeConfig.Compaction(
+        section.value("enabled", true, ValueSyntax.BOOL),
+        section.value("idle", Duration.ofSeconds(30), idle));
   }
 
   private static NodeConfig.Tuning tuning(Section section) {
     var usual = NodeConfig.Tuning.DEFAULT;
-    var tuning =
-        new NodeConfig.Tuning(
-            section.value("warmUp", usual.warmUp(), ValueSyntax.BOOL),
-            section.value("commitPacing", usual.commitPacing(), ValueSyntax.BOOL));
-    section.end();
-    return tuning;
+    return new NodeConfig.Tuning(
+        section.value("warmUp", usual.warmUp(), ValueSyntax.BOOL),
+        section.value("commitPacing", usual.commitPacing(), ValueSyntax.BOOL));
   }
 
   private static NodeConfig.Objects objects(Section section) {
     var usual = NodeConfig.Objects.USUAL;
     var grace = ValueSyntax.duration(Duration.ofMinutes(1), Duration.ofDays(30));
-    var objects =
-        new NodeConfig.Objects(
-            section.value("keepSources", usual.keepSources(), ValueSyntax.BOOL),
-            section.value("uploadGrace", usual.uploadGrace(), grace));
-    section.end();
-    return objects;
+    return new NodeConfig.Objects(
+        section.value("keepSources", usual.keepSources(), ValueSyntax.BOOL),
+        section.value("uploadGrace", usual.uploadGrace(), grace));
   }
 
   private static NodeConfig.Http http(Section section) {
     NodeConfig.Http defaults = NodeConfig.Http.DEFAULT;
-    var http =
-        new NodeConfig.Http(
-            section.value("allowPartial", defaults.allowPartial(), ValueSyntax.BOOL),
-            section.value("spool", defaults.spoolBytes(), ValueSyntax.size(1L << 20, 1L << 40)),
-            section.value("mapTiles", defaults.mapTiles(), ValueSyntax.TILE_URL),
-            section.value("mapAttribution", defaults.mapAttribution(), ValueSyntax.text(200)));
-    section.end();
-    return http;
+    return new NodeConfig.Http(
+        section.value("allowPartial", defaults.allowPartial(), ValueSyntax.BOOL),
+        section.value("spool", defaults.spoolBytes(), ValueSyntax.size(1L << 20, 1L << 40)),
+        section.value("mapTiles", defaults.mapTiles(), ValueSyntax.TILE_URL),
+        section.value("mapAttribution", defaults.mapAttribution(), ValueSyntax.text(200)));
   }
 
   private static NodeConfig.Metrics metrics(Section section, List<NodeConfig.Token> tokens) {
@@ -231,15 +206,12 @@ final class ConfigReader {
 
   private NodeConfig.Log log(Section section) {
     Path audit = section.optional("audit", ValueSyntax.PATH);
-    var log =
-        new NodeConfig.Log(
-            section.value(
-                "level",
-                NodeConfig.Log.DEFAULT.level(),
-                ValueSyntax.oneOf("error", "warn", "info", "debug", "trace")),
-            section.value("format", "text", ValueSyntax.oneOf("text", "json")).equals("json"),
-            audit == null ? null : folder.resolve(audit));
-    section.end();
-    return log;
+    return new NodeConfig.Log(
+        section.value(
+            "level",
+            NodeConfig.Log.DEFAULT.level(),
+            ValueSyntax.oneOf("error", "warn", "info", "debug", "trace")),
+        section.value("format", "text", ValueSyntax.oneOf("text", "json")).equals("json"),
+        audit == null ? null : folder.resolve(audit));
   }
 }

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.Right;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.tls.ClusterTrust;
@@ -33,15 +32,9 @@ public final class EffectiveConfig {
     out.append("cluster:\n");
     cluster(out, config);
     line(out, 0, "data", quoted(config.data().toString()));
-    line(
-        out,
-        0,
-        "profiles",
-        config.profiles() == null
-            ? "# only the shipped ones"
-            : quoted(config.profiles().toString()));
+    line(out, 0, "profiles", quotedOr(config.profiles(), "# only the shipped ones"));
     line(out, 0, "listen", quoted(config.listen().toString()));
-    line(out, 0, "plain", config.plain() == null ? "# none" : quoted(config.plain() + ""));
+    line(out, 0, "plain", quotedOr(config.plain(), "# none"));
     String mongo = config.mongoUri();
     line(
         out,
@@ -52,14 +45,7 @@ public final class EffectiveConfig {
     for (NodeConfig.Token token : config.tokens()) {
       out.append("    - principal: ").append(quoted(token.principal())).append('\n');
       line(out, 3, "token", "# not shown");
-      line(
-          out,
-          3,
-          "rights",
-          token.rights().stream()
-              .sorted()
-              .map(Right::toString)
-              .collect(Collectors.joining(", ", "[", "]")));
+      line(out, 3, "rights", new TreeSet<>(token.rights()));
       if (!token.networks().isEmpty()) {
         line(out, 3, "networks", list(new TreeSet<>(token.networks())));
       }
@@ -90,11 +76,7 @@ public final class EffectiveConfig {
     NodeConfig.Cache cache = config.cache();
     out.append("cache:\n");
     line(out, 1, "enabled", cache.enabled());
-    line(
-        out,
-        1,
-        "memcached",
-        cache.memcached().stream().map(a -> quoted(a.toString())).toList().toString());
+    line(out, 1, "memcached", list(cache.memcached()));
     line(out, 1, "memory", Units.formatSize(cache.memoryBytes()));
     line(out, 1, "answerMax", Units.formatSize(cache.answerBytesMax()));
     line(out, 1, "tiles", Units.formatSize(cache.tileBytes()));
@@ -111,12 +93,8 @@ public final class EffectiveConfig {
     out.append("http:\n");
     line(out, 1, "allowPartial", config.http().allowPartial());
     line(out, 1, "spool", Units.formatSize(config.http().spoolBytes()));
-    if (!config.http().mapTiles().isEmpty()) {
-      line(out, 1, "mapTiles", quoted(config.http().mapTiles()));
-    }
-    if (!config.http().mapAttribution().isEmpty()) {
-      line(out, 1, "mapAttribution", quoted(config.http().mapAttribution()));
-    }
+    stated(out, 1, "mapTiles", config.http().mapTiles());
+    stated(out, 1, "mapAttribution", config.http().mapAttribution());
     out.append("metrics:\n");
     line(out, 1, "enabled", config.metrics().enabled());
     line(out, 1, "requireToken", config.metrics().requireToken());
@@ -132,13 +110,7 @@ public final class EffectiveConfig {
         line(out, 2, "dial", peer.dial().name().toLowerCase(Locale.ROOT));
       }
       if (!peer.endpoints().isEmpty()) {
-        line(
-            out,
-            2,
-            "endpoints",
-            peer.endpoints().stream()
-                .map(address -> quoted(address.toString()))
-                .collect(Collectors.joining(", ", "[", "]")));
+        line(out, 2, "endpoints", list(peer.endpoints()));
       }
       ClusterTrust trust = peer.tls();
       if (trust != null) {
@@ -184,11 +156,7 @@ public final class EffectiveConfig {
   private static String chosen(NodeConfig.Chosen chosen) {
     List<String> parts = new ArrayList<>();
     if (!chosen.networks().isEmpty()) {
-      parts.add(
-          chosen.networks().stream()
-              .sorted()
-              .map(EffectiveConfig::quoted)
-              .collect(Collectors.joining(", ", "networks: [", "]")));
+      parts.add("networks: " + list(new TreeSet<>(chosen.networks())));
     }
     if (chosen.firstDay() != Integer.MIN_VALUE) {
       parts.add("from: " + LocalDate.ofEpochDay(chosen.firstDay()));
@@ -252,15 +220,13 @@ public final class EffectiveConfig {
     out.append("log:\n");
     line(out, 1, "level", log.level());
     line(out, 1, "format", log.json() ? "json" : "text");
-    line(
-        out,
-        1,
-        "audit",
-        log.audit() == null ? "# only in the node's log" : quoted(log.audit().toString()));
+    line(out, 1, "audit", quotedOr(log.audit(), "# only in the node's log"));
   }
 
-  static String list(Collection<String> texts) {
-    return texts.stream().map(EffectiveConfig::quoted).collect(Collectors.joining(", ", "[", "]"));
+  static String list(Collection<?> values) {
+    return values.stream()
+        .map(value -> quoted(value.toString()))
+        .collect(Collectors.joining(", ", "[", "]"));
   }
 
   static void map(StringBuilder out, int depth, String key, Map<String, String> map) {
@@ -276,8 +242,8 @@ public final class EffectiveConfig {
     out.append("  ".repeat(depth)).append(key).append(": ").append(value).append('\n');
   }
 
-  static String quotedOr(@Nullable String text, String otherwise) {
-    return text == null ? otherwise : quoted(text);
+  static String quotedOr(@Nullable Object value, String otherwise) {
+    return value == null ? otherwise : quoted(value.toString());
   }
 
   /** Plain when that is unmistakable in YAML, else in double quotes. */
@@ -286,5 +252,12 @@ public final class EffectiveConfig {
             && !text.matches("(?i)null|true|false|yes|no|on|off|y|n|~|\\..*|.*:")
         ? text
         : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+  }
+
+  /** Writes the line unless the value is empty. */
+  static void stated(StringBuilder out, int depth, String key, String value) {
+    if (!value.isEmpty()) {
+      line(out, depth, key, quoted(value));
+    }
   }
 }

@@ -17,8 +17,10 @@ import org.mesohub.tls.ClusterTrust;
 
 /**
  * The list {@code peers} and the section {@code federation}: other clusters, and how to ask them.
+ *
+ * @param secret reads {@code token} or {@code tokenFile} of a section
  */
-final class FederationReader {
+record FederationReader(Function<Section, @Nullable String> secret, PublicTlsReader files) {
   private static final int PEERS_MAX = 200;
   private static final int ENDPOINTS_MAX = 16;
   private static final ValueSyntax<Integer> HOPS = ValueSyntax.integer(1, 16);
@@ -71,17 +73,6 @@ final class FederationReader {
                 default -> Optional.empty();
               });
 
-  private final Function<Section, @Nullable String> secret;
-  private final PublicTlsReader files;
-
-  /**
-   * @param secret reads {@code token} or {@code tokenFile} of a section
-   */
-  FederationReader(Function<Section, @Nullable String> secret, PublicTlsReader files) {
-    this.secret = secret;
-    this.files = files;
-  }
-
   private static List<String> names(String text) {
     return List.of(text.strip().split("[ ,]+"));
   }
@@ -122,8 +113,8 @@ final class FederationReader {
     List<HostPort> endpoints = item.values("endpoints", ENDPOINT);
     String token = item.has("token") || item.has("tokenFile") ? secret.apply(item) : null;
     ClusterTrust tls = files.trust(item.section("tls"), name == null ? "" : name);
-    NodeConfig.Chosen push = push(item);
-    NodeConfig.Pull pull = pull(item);
+    NodeConfig.Chosen push = item.has("push") ? item.read("push", FederationReader::chosen) : null;
+    NodeConfig.Pull pull = item.has("pull") ? item.read("pull", FederationReader::pull) : null;
     if (pull != null && dial == Dial.CONTRACT) {
       item.problem(
           "pull", "given, but that cluster supports only the 2018 contract; expected none");
@@ -142,9 +133,7 @@ final class FederationReader {
     } else if (tls != null && !trusts.add(known(tls))) {
       item.problem("tls", "already used for another cluster; expected distinct values");
     }
-    if (name == null && !item.has("cluster")) {
-      item.problem("cluster", "absent; expected the name of another cluster");
-    }
+    item.require("cluster", "the name of another cluster");
     if (dial == Dial.IN && item.has("endpoints")) {
       item.problem("endpoints", "given, but that cluster dials in; expected none with dial: in");
     } else if (dial != Dial.IN && !item.has("endpoints")) {
@@ -174,25 +163,9 @@ final class FederationReader {
         Set.copyOf(section.values("networks", ValueSyntax.ID)), first, last);
   }
 
-  private static NodeConfig.@Nullable Chosen push(Section item) {
-    if (!item.has("push")) {
-      return null;
-    }
-    Section section = item.section("push");
-    NodeConfig.Chosen chosen = chosen(section);
-    section.end();
-    return chosen;
-  }
-
-  private static NodeConfig.@Nullable Pull pull(Section item) {
-    if (!item.has("pull")) {
-      return null;
-    }
-    Section section = item.section("pull");
-    var pull =
-        new NodeConfig.Pull(chosen(section), section.value("every", NodeConfig.Pull.EVERY, EVERY));
-    section.end();
-    return pull;
+  private static NodeConfig.Pull pull(Section section) {
+    return new NodeConfig.Pull(
+        chosen(section), section.value("every", NodeConfig.Pull.EVERY, EVERY));
   }
 
   NodeConfig.Federation read(Section root, @Nullable String cluster) {

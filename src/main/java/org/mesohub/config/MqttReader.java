@@ -2,6 +2,7 @@ package org.mesohub.config;
 
 import static org.mesohub.config.EffectiveConfig.line;
 import static org.mesohub.config.EffectiveConfig.quoted;
+import static org.mesohub.config.EffectiveConfig.stated;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,7 +116,7 @@ final class MqttReader {
 
   private static Optional<Broker> broker(Section item, Path folder, ValueSyntax<String> formats) {
     Url url = item.optional("url", URL);
-    require(item, "url", "the broker, such as mqtt://localhost");
+    item.require("url", "the broker, such as mqtt://localhost");
     String user = item.value("user", "", TEXT);
     String password = password(item, folder);
     if (!password.isEmpty() && user.isEmpty()) {
@@ -152,9 +153,9 @@ final class MqttReader {
 
   private static Subscription subscription(Section item, Path folder, ValueSyntax<String> formats) {
     String topic = item.value("topic", "", TOPIC);
-    require(item, "topic", "a topic filter");
+    item.require("topic", "a topic filter");
     String network = item.value("network", "", ValueSyntax.ID);
-    require(item, "network", "the network of the stations");
+    item.require("network", "the network of the stations");
     String station = item.value("station", "", STATION);
     int level = item.value("stationLevel", 0, ValueSyntax.integer(1, TOPIC_CHARS_MAX));
     if (level > 0 && !station.isEmpty()) {
@@ -187,12 +188,6 @@ final class MqttReader {
       item.problem("stations", "empty; expected the wanted stations, or no such key for all");
     }
     return Collections.unmodifiableMap(stations);
-  }
-
-  private static void require(Section item, String key, String expected) {
-    if (!item.has(key)) {
-      item.problem(key, "absent; expected " + expected);
-    }
   }
 
   private static String password(Section item, Path folder) {
@@ -305,12 +300,6 @@ final class MqttReader {
       line(out, 4, "stations", EffectiveConfig.list(subscription.stations().keySet()));
     } else if (!subscription.stations().isEmpty()) {
       EffectiveConfig.map(out, 4, "stations", subscription.stations());
-    }
-  }
-
-  private static void stated(StringBuilder out, int depth, String key, String value) {
-    if (!value.isEmpty()) {
-      line(out, depth, key, quoted(value));
     }
   }
 }

@@ -65,9 +65,4 @@ public record MqttSettings(List<Broker> brokers) {
       String station,
       int stationLevel,
       Map<String, String> stations) {}
-
-  /** These settings with the changes that a running node takes. */
-  MqttSettings reloaded(MqttSettings next) {
-    return next;
-  }
 }

@@ -84,17 +84,11 @@ final class NetworkReader {
     described.forEach(
         (network, description) -> {
           EffectiveConfig.line(out, 2, "- network", EffectiveConfig.quoted(network));
-          field(out, "title", description.title());
-          field(out, "institution", description.institution());
-          field(out, "contact", description.contact());
-          field(out, "citation", description.citation());
-          field(out, "doi", description.doi());
+          EffectiveConfig.stated(out, 3, "title", description.title());
+          EffectiveConfig.stated(out, 3, "institution", description.institution());
+          EffectiveConfig.stated(out, 3, "contact", description.contact());
+          EffectiveConfig.stated(out, 3, "citation", description.citation());
+          EffectiveConfig.stated(out, 3, "doi", description.doi());
         });
-  }
-
-  private static void field(StringBuilder out, String key, String text) {
-    if (!text.isEmpty()) {
-      EffectiveConfig.line(out, 3, key, EffectiveConfig.quoted(text));
-    }
   }
 }

@@ -6,8 +6,12 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.tls.ClusterTrust;
 import org.mesohub.tls.PublicTls;
 
-/** Certificates of the public port and of other clusters. */
-final class PublicTlsReader {
+/**
+ * Certificates of the public port and of other clusters.
+ *
+ * @param folder that paths are relative to
+ */
+record PublicTlsReader(Path folder) {
   /** Stands for the authorities that the machine trusts. */
   private static final String SYSTEM = "system";
 
@@ -15,15 +19,6 @@ final class PublicTlsReader {
       new ValueSyntax<>("a path", text -> text.isEmpty() ? Optional.empty() : Optional.of(text));
   private static final ValueSyntax<String> FINGERPRINT =
       new ValueSyntax<>("a SHA-256, 64 hexadecimal digits", ClusterTrust::fingerprint);
-
-  private final Path folder;
-
-  /**
-   * @param folder that paths are relative to
-   */
-  PublicTlsReader(Path folder) {
-    this.folder = folder;
-  }
 
   /** The section {@code tls.public}; null when it is not there, or wrong. */
   @Nullable PublicTls identity(Section section) {

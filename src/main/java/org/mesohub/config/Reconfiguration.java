@@ -75,9 +75,9 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
         .federation(withCredentials(old.federation(), next.federation().peers()))
         .access(next.access())
         .log(next.log())
-        .alerts(old.alerts().reloaded(next.alerts()))
+        .alerts(next.alerts())
         .senders(old.senders().reloaded(next.senders()))
-        .mqtt(old.mqtt().reloaded(next.mqtt()))
+        .mqtt(next.mqtt())
         .build();
   }
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -207,5 +208,30 @@ final class Section {
       return null;
     }
     return file;
+  }
+
+  /** Reports the key if it is absent. */
+  void require(String key, String expected) {
+    if (!has(key)) {
+      problem(key, "absent; expected " + expected);
+    }
+  }
+
+  /** Like {@link #optional}, but reports the key if it is absent. */
+  <T> @Nullable T required(String key, ValueSyntax<T> rule) {
+    require(key, rule.expected());
+    return optional(key, rule);
+  }
+
+  /** Reads a nested section, and then reports its unknown keys. */
+  <T> T read(String key, Function<Section, T> reader) {
+    Section section = section(key);
+    T result = reader.apply(section);
+    section.end();
+    return result;
+  }
+
+  int problemCount() {
+    return problems.size();
   }
 }

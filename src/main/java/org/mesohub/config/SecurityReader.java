@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Right;
 
 /** Reads tokens and the settings of anonymous access. */
-final class SecurityReader {
+record SecurityReader(Path folder) {
   private static final int SECRET_CHARS_MIN = 8;
   private static final int SECRET_CHARS_MAX = 1_024;
 
@@ -35,20 +35,12 @@ final class SecurityReader {
           "one of read, put, delete, curate, peer, admin",
           text -> Arrays.stream(Right.values()).filter(r -> r.toString().equals(text)).findAny());
   private static final ValueSyntax<String> ANONYMOUS_RIGHT =
-      new ValueSyntax<>(
-          "read, the only right that needs no token",
-          text -> Optional.of(text).filter("read"::equals));
+      ValueSyntax.matching("read, the only right that needs no token", "read");
   private static final ValueSyntax<String> PROXY =
       new ValueSyntax<>(
           "an IP address or a range, such as 127.0.0.1 or 10.0.0.0/8",
           text -> Optional.of(text).filter(SecurityReader::isAddressRange));
   private static final ValueSyntax<Integer> REQUESTS = ValueSyntax.integer(1, 10_000_000);
-
-  private final Path folder;
-
-  SecurityReader(Path folder) {
-    this.folder = folder;
-  }
 
   static NodeConfig.Access access(Section security) {
     NodeConfig.Access defaults = NodeConfig.Access.DEFAULT;
@@ -81,12 +73,8 @@ final class SecurityReader {
       String secret = secret(item);
       Set<Right> rights = Set.copyOf(item.values("rights", RIGHT));
       Set<String> networks = networks(item, rights);
-      if (!item.has("principal")) {
-        item.problem("principal", "absent; expected the name of the token's holder");
-      }
-      if (!item.has("rights")) {
-        item.problem("rights", "absent; expected a list such as [read, put]");
-      }
+      item.require("principal", "the name of the token's holder");
+      item.require("rights", "a list such as [read, put]");
       // A principal has two tokens during a rotation.
       List<Set<?>> grant = List.of(rights, networks);
       if (principal != null && !grants.computeIfAbsent(principal, first -> grant).equals(grant)) {

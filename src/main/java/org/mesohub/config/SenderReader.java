@@ -28,10 +28,9 @@ final class SenderReader {
           text -> ValueSyntax.ID.parse().apply(text).filter(id -> !StationKey.isTooLong(id)));
 
   private static final ValueSyntax<String> TAGS =
-      new ValueSyntax<>(
+      ValueSyntax.matching(
           "the name of a tag, or several, as in 'station | id + channel'",
-          text ->
-              Optional.of(text).filter(tags -> tags.matches("[\\w.-]+( *[|+] *[\\w.-]+){0,15}")));
+          "[\\w.-]+( *[|+] *[\\w.-]+){0,15}");
 
   private SenderReader() {}
 
@@ -73,9 +72,7 @@ final class SenderReader {
   }
 
   private static @Nullable String id(Section item, String name) {
-    if (!item.has(name)) {
-      item.problem(name, "absent; expected the id of the " + name + " that the key writes");
-    }
+    item.require(name, "the id of the " + name + " that the key writes");
     return item.optional(name, ID);
   }
 
@@ -119,10 +116,7 @@ final class SenderReader {
     HostPort listen = settings.listen();
     out.append("senders:\n");
     EffectiveConfig.line(
-        out,
-        1,
-        "listen",
-        listen == null ? "# no listener for consoles" : EffectiveConfig.quoted(listen.toString()));
+        out, 1, "listen", EffectiveConfig.quotedOr(listen, "# no listener for consoles"));
     out.append("  stations:").append(settings.consoles().isEmpty() ? " []\n" : "\n");
     for (SenderSettings.Console console : settings.consoles()) {
       StationKey station = console.station();

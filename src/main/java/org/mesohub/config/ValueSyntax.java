@@ -34,9 +34,7 @@ record ValueSyntax<T>(String expected, Function<String, Optional<T>> parse, bool
 
   /** Ids of nodes, clusters, networks and principals: short enough for keys, without blanks. */
   static final ValueSyntax<String> ID =
-      new ValueSyntax<>(
-          "1 to 64 letters, digits, or . _ - / +",
-          text -> text.matches("[\\p{L}\\p{N}._/+-]{1,64}") ? Optional.of(text) : Optional.empty());
+      matching("1 to 64 letters, digits, or . _ - / +", "[\\p{L}\\p{N}._/+-]{1,64}");
 
   /** The host is literal, because it becomes part of the pages' content security policy. */
   static final ValueSyntax<String> TILE_URL =
@@ -91,5 +89,9 @@ record ValueSyntax<T>(String expected, Function<String, Optional<T>> parse, bool
     return new ValueSyntax<>(
         "one of " + String.join(", ", words),
         text -> Stream.of(words).filter(text::equalsIgnoreCase).findAny());
+  }
+
+  static ValueSyntax<String> matching(String expected, String pattern) {
+    return new ValueSyntax<>(expected, text -> Optional.of(text).filter(t -> t.matches(pattern)));
   }
 }

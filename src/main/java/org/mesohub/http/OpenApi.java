@@ -1,13 +1,10 @@
 package org.mesohub.http;
 
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.mesohub.Internal;
-import org.mesohub.http.pages.StaticAssets;
+import org.mesohub.Resources;
 import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.web.table.OutputFormat;
 
@@ -17,15 +14,10 @@ public final class OpenApi {
   private OpenApi() {}
 
   public static String text() {
-    try {
-      return new String(
-              StaticAssets.resource("/org/mesohub/http/openapi.json"), StandardCharsets.UTF_8)
-          .replace("OUTPUT_FORMATS", String.join("\", \"", OutputFormat.names()))
-          .replace("{\"x-options\": \"stats\"}", parameters(false))
-          .replace("{\"x-options\": \"indices\"}", parameters(true));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.text(OpenApi.class, "openapi.json")
+        .replace("OUTPUT_FORMATS", String.join("\", \"", OutputFormat.names()))
+        .replace("{\"x-options\": \"stats\"}", parameters(false))
+        .replace("{\"x-options\": \"indices\"}", parameters(true));
   }
 
   private static String parameters(boolean ofIndices) {

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.concurrent.Futures;
 
 /**
  * The readiness check: a probe whose result is cached for a second and shared by concurrent
@@ -84,13 +85,7 @@ public final class Readiness {
   }
 
   private Future<Answer> run() {
-    Future<Void> probed;
-    try {
-      probed = probe.get();
-    } catch (RuntimeException e) {
-      probed = Future.failedFuture(e);
-    }
-    return probed
+    return Futures.attempt(probe)
         .timeout(PROBE_MS_MAX, TimeUnit.MILLISECONDS)
         .map(new Answer(true, ""))
         .otherwise(failure -> new Answer(false, reason(failure)));

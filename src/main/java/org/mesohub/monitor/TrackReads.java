@@ -32,8 +32,13 @@ import org.mesohub.query.Selection;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsRequest;
 
-/** Reads what is stale in the tracks of all stations. */
-final class TrackReads {
+/**
+ * Reads what is stale in the tracks of all stations.
+ *
+ * @param workers compute the statistics of several slices of the stations at a time
+ */
+record TrackReads(
+    PinnedReads snapshot, Collection<TrackedStation> all, ExecutorService workers, long nowMicros) {
   /** Bounds the state of one computation of statistics. */
   private static final int STATIONS_MAX = 2_500;
 
@@ -48,25 +53,6 @@ final class TrackReads {
     List<Long> group() {
       return List.of(lengthMicros, Math.floorDiv(endMicros, lengthMicros));
     }
-  }
-
-  private final PinnedReads snapshot;
-  private final Collection<TrackedStation> all;
-  private final ExecutorService workers;
-  private final long nowMicros;
-
-  /**
-   * @param workers compute the statistics of several slices of the stations at a time
-   */
-  TrackReads(
-      PinnedReads snapshot,
-      Collection<TrackedStation> all,
-      ExecutorService workers,
-      long nowMicros) {
-    this.snapshot = snapshot;
-    this.all = all;
-    this.workers = workers;
-    this.nowMicros = nowMicros;
   }
 
   /** All columns, with the values that statistics would use. */

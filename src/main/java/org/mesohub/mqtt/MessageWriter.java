@@ -18,8 +18,12 @@ import org.mesohub.api.PutSession;
 import org.mesohub.config.MqttSettings.Subscription;
 import org.mesohub.observation.ObservationBatch;
 
-/** Commits decoded messages, with one put for each subscription. */
-final class MessageWriter {
+/**
+ * Commits decoded messages, with one put for each subscription.
+ *
+ * @param aliases by other name, the stored name of a network
+ */
+record MessageWriter(NodeApi api, String url, Map<String, String> aliases) {
   static final String PRINCIPAL = "mqtt";
 
   /** The failures that a repetition would not cure. */
@@ -27,19 +31,6 @@ final class MessageWriter {
       Set.of(Reason.INVALID, Reason.TOO_LARGE, Reason.FORBIDDEN);
 
   private static final int SOURCE_BYTES_MAX = 256;
-
-  private final NodeApi api;
-  private final String url;
-  private final Map<String, String> aliases;
-
-  /**
-   * @param aliases by other name, the stored name of a network
-   */
-  MessageWriter(NodeApi api, String url, Map<String, String> aliases) {
-    this.api = api;
-    this.url = url;
-    this.aliases = aliases;
-  }
 
   /**
    * Succeeds when each message is committed or has a fault. Fails if they are to be written again,

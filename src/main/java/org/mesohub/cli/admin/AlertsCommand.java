@@ -1,17 +1,16 @@
 package org.mesohub.cli.admin;
 
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
-import org.mesohub.cli.terminal.ProtoJson;
 import org.mesohub.config.Units;
+import org.mesohub.grpc.MessageJson;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.AlertDestination;
 import org.mesohub.proto.v1.AlertRule;
@@ -34,11 +33,7 @@ import picocli.CommandLine.Parameters;
     description =
         "List the alert rules with their firing stations and undelivered messages, or send a test"
             + " message. The rules are under alerts in the configuration.")
-public final class AlertsCommand implements Callable<Integer> {
-
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
+public final class AlertsCommand extends ClientCommand {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
   @Mixin ListFormat format = new ListFormat();
 
@@ -54,7 +49,7 @@ public final class AlertsCommand implements Callable<Integer> {
   boolean json;
 
   public AlertsCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -71,7 +66,7 @@ public final class AlertsCommand implements Callable<Integer> {
         client.call(
             AlertServiceGrpcClient.List, ListAlertsRequest.newBuilder().setName(name).build());
     if (json) {
-      console.line(ProtoJson.object(response).toString());
+      console.line(MessageJson.object(response).toString());
     } else {
       ListOutput list =
           new ListOutput(
@@ -133,7 +128,7 @@ public final class AlertsCommand implements Callable<Integer> {
         client.call(
             AlertServiceGrpcClient.Test, TestAlertsRequest.newBuilder().setName(name).build());
     if (json) {
-      console.line(ProtoJson.object(response).toString());
+      console.line(MessageJson.object(response).toString());
     } else {
       ListOutput list = new ListOutput(format.value(console), "alert,destination,result,cause");
       for (AlertTestResult one : response.getResultsList()) {

@@ -1,24 +1,18 @@
 package org.mesohub.cli.admin;
 
-import java.util.concurrent.Callable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
 import org.mesohub.proto.v1.TransferLeadershipRequest;
 import org.mesohub.proto.v1.TransferLeadershipResponse;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The {@code leader} command: transfers leadership to another node. */
 @Command(name = "leader", description = "Change the cluster's leader: leader transfer NODE.")
-public final class LeaderCommand implements Callable<Integer> {
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
-
+public final class LeaderCommand extends ClientCommand {
   /** What can be done with a leader. */
   enum Action {
     TRANSFER
@@ -39,7 +33,7 @@ public final class LeaderCommand implements Callable<Integer> {
   String node = "";
 
   public LeaderCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override

@@ -48,7 +48,6 @@ public final class NodeCommand implements Runnable {
 
   @Command(
       name = "add",
-      mixinStandardHelpOptions = true,
       description = {
         "Add a node as a member, or update its addresses.",
         "Waits until the node is running, has caught up and has become a voter."
@@ -84,7 +83,6 @@ public final class NodeCommand implements Runnable {
 
   @Command(
       name = "remove",
-      mixinStandardHelpOptions = true,
       description = {
         "Remove a member: its chunks are first copied to other members, then it leaves the"
             + " voters.",
@@ -114,8 +112,7 @@ public final class NodeCommand implements Runnable {
     try {
       members = ConfigFile.members(file);
     } catch (ConfigException e) {
-      String all = String.valueOf(e.getMessage()).replace("\n", "\nmesohub: ");
-      throw new CliException(ExitCode.USAGE, all);
+      throw CliException.of(e);
     }
     if (members == null) {
       throw CliException.usage(
@@ -153,8 +150,7 @@ public final class NodeCommand implements Runnable {
           return ExitCode.OK;
         }
         if (e.status().equals(GrpcStatus.UNIMPLEMENTED.name())) {
-          throw new CliException(
-              ExitCode.REFUSED,
+          throw CliException.refused(
               "the node is standalone, or its release does not support membership changes;"
                   + " configure cluster.members first: docs/operations/membership.md, \"From one node to"
                   + " three\"");

@@ -12,7 +12,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ProtoJson;
+import org.mesohub.grpc.MessageJson;
 import org.mesohub.proto.v1.AddPeerRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerSettings;
@@ -43,24 +43,20 @@ public final class PeerCommand implements Runnable {
     throw CliException.usage("missing subcommand; see: mesohub peer --help");
   }
 
-  @Command(
-      name = "status",
-      mixinStandardHelpOptions = true,
-      description = "Show the state of each peer as this node sees it.")
+  @Command(name = "status", description = "Show the state of each peer as this node sees it.")
   int status(
       @Mixin ConnectionOptions connection,
       @Option(names = "--json", description = "Print one JSON object.") boolean json) {
     try (NodeClient client = connection.connect(console)) {
       PeersResponse peers =
           client.call(FederationServiceGrpcClient.Peers, PeersRequest.getDefaultInstance());
-      console.print(json ? ProtoJson.object(peers) + "\n" : PeerStatusText.of(peers));
+      console.print(json ? MessageJson.object(peers) + "\n" : PeerStatusText.of(peers));
       return ExitCode.OK;
     }
   }
 
   @Command(
       name = "add",
-      mixinStandardHelpOptions = true,
       description = {
         "Add a peer or replace its settings. Any node accepts the change, and it applies to all"
             + " nodes.",
@@ -115,31 +111,22 @@ public final class PeerCommand implements Runnable {
                     ? Objects.requireNonNullElse(authority, "")
                     : read("--authority", Path.of(authority)));
     try (NodeClient client = connection.connect(console)) {
-      console.line(
-          client
-              .change(
-                  FederationServiceGrpcClient.AddPeer,
-                  AddPeerRequest.newBuilder().setPeer(peer).build())
-              .getText());
+      var request = AddPeerRequest.newBuilder().setPeer(peer).build();
+      console.line(client.change(FederationServiceGrpcClient.AddPeer, request).getText());
       return ExitCode.OK;
     }
   }
 
   @Command(
       name = "remove",
-      mixinStandardHelpOptions = true,
       description =
           "Remove a peer that was added with 'peer add'. Responses in flight are completed.")
   int remove(
       @Mixin ConnectionOptions connection,
       @Parameters(paramLabel = "NAME", description = "Name of the peer.") String name) {
     try (NodeClient client = connection.connect(console)) {
-      console.line(
-          client
-              .change(
-                  FederationServiceGrpcClient.RemovePeer,
-                  RemovePeerRequest.newBuilder().setCluster(name).build())
-              .getText());
+      var request = RemovePeerRequest.newBuilder().setCluster(name).build();
+      console.line(client.change(FederationServiceGrpcClient.RemovePeer, request).getText());
       return ExitCode.OK;
     }
   }

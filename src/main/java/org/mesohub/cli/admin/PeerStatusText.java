@@ -77,7 +77,7 @@ final class PeerStatusText {
   }
 
   private static String where(PeerStatus peer) {
-    String links = Numbers.grouped(peer.getLinks()) + (peer.getLinks() == 1 ? " link" : " links");
+    String links = Numbers.count(peer.getLinks(), "link");
     String at =
         peer.getEndpoint().isEmpty()
             ? String.join(", ", peer.getEndpointsList())
@@ -112,12 +112,7 @@ final class PeerStatusText {
   private static String holdings(int networks, String firstDay, String lastDay) {
     return firstDay.isEmpty()
         ? "no rows"
-        : "%s %s, %s to %s"
-            .formatted(
-                Numbers.grouped(networks),
-                networks == 1 ? "network" : "networks",
-                firstDay,
-                lastDay);
+        : Numbers.count(networks, "network") + ", " + firstDay + " to " + lastDay;
   }
 
   private static String counts(List<PeerStatus> peers) {

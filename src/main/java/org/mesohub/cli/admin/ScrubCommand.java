@@ -2,12 +2,11 @@ package org.mesohub.cli.admin;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.Retries;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.terminal.DamageText;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
@@ -19,7 +18,6 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.ScrubRequest;
 import org.mesohub.proto.v1.ScrubResponse;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Has nodes read and check everything that they store. */
@@ -29,12 +27,8 @@ import picocli.CommandLine.Option;
       "Read every stored chunk and compare the store with the catalogue; in a cluster, fetch corrupt chunks from other members. Exits with 1 when chunks are lost.",
       "Nodes scrub once a day. This command shows the current or last round, or starts one."
     })
-public final class ScrubCommand implements Callable<Integer> {
+public final class ScrubCommand extends ClientCommand {
   private static final long PAUSE_MS = 1_000;
-
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
 
   @Option(names = "--now", description = "Start a round and wait until it finishes.")
   boolean now;
@@ -43,7 +37,7 @@ public final class ScrubCommand implements Callable<Integer> {
   boolean thisOnly;
 
   public ScrubCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   /** What came of a node. */
@@ -101,13 +95,7 @@ public final class ScrubCommand implements Callable<Integer> {
     console.report(who + line(state));
     boolean lost = DamageText.lost(state.getDamage()) > 0;
     if (lost) {
-      console.report(
-          (who
-                  + "damage: "
-                  + DamageText.summary(state.getDamage())
-                  + "\n"
-                  + DamageText.details(state.getDamage()))
-              .stripTrailing());
+      console.report(who + "damage: " + DamageText.full(state.getDamage()));
       console.message(who + "chunks are lost: " + DamageText.REMEDY);
     }
     if (!state.getFailure().isEmpty()) {

@@ -1,16 +1,15 @@
 package org.mesohub.cli.admin;
 
 import io.vertx.grpc.common.GrpcStatus;
-import java.util.concurrent.Callable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.terminal.DamageText;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
-import org.mesohub.cli.terminal.ProtoJson;
 import org.mesohub.cli.terminal.TextTable;
+import org.mesohub.grpc.MessageJson;
 import org.mesohub.proto.v1.AlertSummary;
 import org.mesohub.proto.v1.CacheStatus;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
@@ -23,23 +22,18 @@ import org.mesohub.proto.v1.PeersResponse;
 import org.mesohub.proto.v1.StatusRequest;
 import org.mesohub.proto.v1.StatusResponse;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
  * The {@code status} command: shows the identity and health of a node and of its cluster's members.
  */
 @Command(name = "status", description = "Show the status of a node and its cluster.")
-public final class StatusCommand implements Callable<Integer> {
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
-
+public final class StatusCommand extends ClientCommand {
   @Option(names = "--json", description = "Print one JSON object.")
   boolean json;
 
   public StatusCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -49,9 +43,9 @@ public final class StatusCommand implements Callable<Integer> {
           client.call(ObservationServiceGrpcClient.Status, StatusRequest.getDefaultInstance());
       ClusterStatusResponse cluster = cluster(client);
       if (json) {
-        var object = ProtoJson.object(status);
-        object.add("members", ProtoJson.object(cluster).get("members"));
-        object.add("leaders", ProtoJson.object(cluster).get("leaders"));
+        var object = MessageJson.object(status);
+        object.add("members", MessageJson.object(cluster).get("members"));
+        object.add("leaders", MessageJson.object(cluster).get("leaders"));
         object.addProperty("underReplicatedChunks", cluster.getUnderReplicatedChunks());
         console.line(object.toString());
       } else {

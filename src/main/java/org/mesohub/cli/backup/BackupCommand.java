@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.backup.folder.BackupCheck;
@@ -26,6 +25,7 @@ import org.mesohub.backup.folder.DurableFiles;
 import org.mesohub.backup.folder.Generations;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.DamageText;
@@ -51,15 +51,12 @@ import picocli.CommandLine.Parameters;
     description =
         "Back up a consistent snapshot to a folder or into another, empty cluster, without"
             + " blocking puts.")
-public final class BackupCommand implements Callable<Integer> {
+public final class BackupCommand extends ClientCommand {
   /** How often a node hears that the client is still there while files are checked. */
   private static final Duration STILL_HERE = Duration.ofMinutes(1);
 
-  private final Console console;
   private final DurableFiles disk = new DurableFiles();
   private long bytesPerSecond;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
 
   @Parameters(
       paramLabel = "DIR",
@@ -125,7 +122,7 @@ public final class BackupCommand implements Callable<Integer> {
   @Mixin QuietOption quiet = new QuietOption();
 
   public BackupCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -310,8 +307,7 @@ public final class BackupCommand implements Callable<Integer> {
     copy.catalogue(piece -> bytes.writeBytes(piece.toByteArray()));
     byte[] catalogue = bytes.toByteArray();
     if (!ByteString.copyFrom(ChunkId.of(catalogue).hash()).equals(copy.header().getCatalogueId())) {
-      throw new CliException(
-          ExitCode.REFUSED, "the received catalogue does not match its hash; try again");
+      throw CliException.refused("the received catalogue does not match its hash; try again");
     }
     return catalogue;
   }
@@ -387,13 +383,10 @@ public final class BackupCommand implements Callable<Integer> {
             + " of cluster "
             + header.getCluster()
             + ": "
-            + Numbers.grouped(header.getChunks())
-            + " chunks, "
-            + Numbers.bytes(header.getBytes())
+            + Numbers.chunks(header.getChunks(), header.getBytes())
             + ", of these "
-            + Numbers.grouped(fetched.size())
-            + " chunks, "
-            + Numbers.bytes(fetched.values().stream().mapToLong(Long::longValue).sum())
+            + Numbers.chunks(
+                fetched.size(), fetched.values().stream().mapToLong(Long::longValue).sum())
             + " fetched  "
             + target);
   }

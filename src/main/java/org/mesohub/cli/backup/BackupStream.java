@@ -15,7 +15,6 @@ import org.mesohub.backup.folder.BackupLabel;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.placement.Throttle;
 import org.mesohub.proto.v1.BackupBegin;
 import org.mesohub.proto.v1.BackupHeader;
@@ -57,8 +56,7 @@ final class BackupStream implements AutoCloseable {
     this.header = next(BackupResponse.PartCase.HEADER).getHeader();
     if (header.getFormat() != BackupLabel.FORMAT) {
       answers.close();
-      throw new CliException(
-          ExitCode.REFUSED,
+      throw CliException.refused(
           "the node sends backups of format "
               + header.getFormat()
               + "; this release supports format "
@@ -147,8 +145,7 @@ final class BackupStream implements AutoCloseable {
       byte[] bytes = message.getChunk().getData().toByteArray();
       ChunkId id = ChunkId.of(bytes);
       if (!ByteString.copyFrom(id.hash()).equals(message.getChunk().getId())) {
-        throw new CliException(
-            ExitCode.REFUSED, "a received chunk does not match its hash; try again");
+        throw CliException.refused("a received chunk does not match its hash; try again");
       }
       outstanding--;
       take.accept(id, bytes);
@@ -173,8 +170,7 @@ final class BackupStream implements AutoCloseable {
   }
 
   private static CliException unexpected() {
-    return new CliException(
-        ExitCode.REFUSED,
+    return CliException.refused(
         "the node violated the backup protocol; check that it runs the same release");
   }
 

@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.cli.Console;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
 import org.mesohub.cli.terminal.DamageText;
@@ -21,7 +20,6 @@ import org.mesohub.recovery.FolderAccess;
 import org.mesohub.recovery.OwnerGuard;
 import org.mesohub.recovery.offline.Recovery;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Makes a stopped node start again whose log, store file or quorum is lost. */
@@ -32,9 +30,7 @@ import picocli.CommandLine.Option;
       "Reports what it found and what would be lost, and keeps every file that it replaces."
           + " Exits with 1 when chunks are still lost afterwards."
     })
-public final class RecoverCommand implements Callable<Integer> {
-  private final Console console;
-
+public final class RecoverCommand extends ClientCommand {
   @Option(
       names = "--config",
       paramLabel = "FILE",
@@ -68,10 +64,8 @@ public final class RecoverCommand implements Callable<Integer> {
       description = "On a running node: the same as 'mesohub repair --drop-damaged'.")
   boolean dropDamaged;
 
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
-
   public RecoverCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -180,7 +174,7 @@ public final class RecoverCommand implements Callable<Integer> {
     try {
       return config == null ? ConfigFile.defaults() : ConfigFile.read(config);
     } catch (ConfigException e) {
-      throw CliException.usage(String.valueOf(e.getMessage()).replace("\n", "\nmesohub: "));
+      throw CliException.of(e);
     }
   }
 }

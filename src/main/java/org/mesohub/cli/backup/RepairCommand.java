@@ -10,13 +10,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.backup.folder.BackupFolder;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
 import org.mesohub.cli.terminal.DamageText;
@@ -33,7 +32,6 @@ import org.mesohub.proto.v1.RepairResponse;
 import org.mesohub.proto.v1.RestoreChunks;
 import org.mesohub.segment.ChunkId;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Finds lost chunks, refills them from a backup, and drops those that cannot be refilled. */
@@ -43,7 +41,7 @@ import picocli.CommandLine.Option;
       "Repair lost chunks while the node runs: refill them from a backup, or drop them.",
       "Without options it reads every chunk and reports. Exits with 1 while damage is left."
     })
-public final class RepairCommand implements Callable<Integer> {
+public final class RepairCommand extends ClientCommand {
   /** The node is silent while it reads every chunk, which takes hours on a full disk. */
   static final Duration PATIENCE = Duration.ofHours(24);
 
@@ -51,10 +49,6 @@ public final class RepairCommand implements Callable<Integer> {
   private static final int REFILL_CHUNKS_MAX = 64;
 
   private static final int REFILL_BYTES_MAX = 3 << 20;
-
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
 
   @Option(
       names = "--from",
@@ -80,7 +74,7 @@ public final class RepairCommand implements Callable<Integer> {
   boolean yes;
 
   public RepairCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -114,12 +108,7 @@ public final class RepairCommand implements Callable<Integer> {
         found = drop(client, found);
       }
       if (backup != null || dropDamaged) {
-        console.report(
-            ("damage now: "
-                    + DamageText.summary(found.getDamage())
-                    + "\n"
-                    + DamageText.details(found.getDamage()))
-                .stripTrailing());
+        console.report("damage now: " + DamageText.full(found.getDamage()));
       }
       return verdict(found.getDamage());
     }

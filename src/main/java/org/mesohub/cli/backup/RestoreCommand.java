@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.backup.folder.BackupCheck;
@@ -20,7 +19,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
@@ -39,11 +38,7 @@ import picocli.CommandLine.Parameters;
     name = "restore",
     description =
         "Restore a backup into a new cluster, keeping the rows that feeds have put there. The whole backup is verified first.")
-public final class RestoreCommand implements Callable<Integer> {
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
-
+public final class RestoreCommand extends ClientCommand {
   @Parameters(paramLabel = "DIR", description = "Folder written by 'backup'.")
   @Nullable Path folder;
 
@@ -70,7 +65,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Mixin QuietOption quiet = new QuietOption();
 
   public RestoreCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -198,9 +193,7 @@ public final class RestoreCommand implements Callable<Integer> {
         + " rows on "
         + Numbers.grouped(restored.getDays())
         + " days, "
-        + Numbers.grouped(restored.getChunks())
-        + " chunks, "
-        + Numbers.bytes(restored.getBytes())
+        + Numbers.chunks(restored.getChunks(), restored.getBytes())
         + "  "
         + node;
   }

@@ -2,13 +2,11 @@ package org.mesohub.cli.backup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.vertx.grpc.client.GrpcClientRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.RequestStream;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.BackupChunk;
 import org.mesohub.proto.v1.BackupHeader;
 import org.mesohub.proto.v1.BackupServiceGrpcClient;
@@ -45,10 +43,7 @@ final class RestoreStream implements AutoCloseable {
   RestoreStream(NodeClient client, BackupHeader header, boolean merge, LongConsumer sent) {
     this.client = client;
     this.sent = sent;
-    GrpcClientRequest<RestoreRequest, RestoreResponse> request =
-        client.await(
-            client.<RestoreRequest, RestoreResponse>open(BackupServiceGrpcClient.Restore),
-            client.silenceMax());
+    var request = client.begin(BackupServiceGrpcClient.Restore);
     CompletableFuture<RestoreResponse> answer =
         client.answer(request).toCompletionStage().toCompletableFuture();
     this.messages = new RequestStream<>(client, request, answer, IN_FLIGHT_MAX);
@@ -94,8 +89,7 @@ final class RestoreStream implements AutoCloseable {
   private void send(RestoreRequest.Builder message, int bytes) {
     if (!messages.send(message.build(), () -> sent.accept(bytes))) {
       answer();
-      throw new CliException(
-          ExitCode.REFUSED, "the node reported a finished restore before all data was sent");
+      throw CliException.refused("the node reported a finished restore before all data was sent");
     }
   }
 

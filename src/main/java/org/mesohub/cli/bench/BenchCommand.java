@@ -8,13 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
-import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.CacheOption;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.CliException;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Option;
           + " data; puts add rows to network 'bench'.",
       "With several nodes in --node, requests are distributed round-robin."
     })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends ClientCommand {
   private static final double RATE_MAX = 1e6;
   private static final int ROWS_MAX = 65_536;
   private static final int OBJECT_BYTES_MAX = 64 << 20;
@@ -46,9 +45,6 @@ public final class BenchCommand implements Callable<Integer> {
 
   private static final int CONNECTIONS_MAX = 100;
 
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin CacheOption cache = new CacheOption();
   @Mixin BenchWorkloadOptions load = new BenchWorkloadOptions();
 
@@ -127,7 +123,7 @@ public final class BenchCommand implements Callable<Integer> {
   List<Path> compare = List.of();
 
   public BenchCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override

@@ -104,7 +104,7 @@ final class BenchStats {
     return out.append(table.render()).toString();
   }
 
-  private static void line(StringBuilder out, String format, Object... values) {
+  static void line(StringBuilder out, String format, Object... values) {
     out.append(String.format(Locale.ROOT, format, values)).append('\n');
   }
 

@@ -32,14 +32,11 @@ record BenchTargets(List<Long> days, List<String> stations, List<String> network
 
   static BenchTargets of(NodeClient client) {
     var days = new ArrayList<Long>();
-    try (var answer =
-        ResponseReader.open(
-            client, ObservationServiceGrpcClient.Days, DaysRequest.getDefaultInstance())) {
-      for (DaysResponse some = answer.next(); some != null; some = answer.next()) {
-        some.getDaysList()
-            .forEach(
-                day -> days.add(java.time.LocalDate.parse(day.getDay()).toEpochDay() * Day.MICROS));
-      }
+    var listed = DaysResponse.newBuilder();
+    client.forEach(
+        ObservationServiceGrpcClient.Days, DaysRequest.getDefaultInstance(), listed::mergeFrom);
+    for (var day : listed.getDaysList()) {
+      days.add(java.time.LocalDate.parse(day.getDay()).toEpochDay() * Day.MICROS);
     }
     var stations = new ArrayList<String>();
     var networks = new TreeSet<String>();
@@ -90,7 +87,7 @@ record BenchTargets(List<Long> days, List<String> stations, List<String> network
         .build();
   }
 
-  private static <T> T any(List<T> list, Random random) {
+  static <T> T any(List<T> list, Random random) {
     return list.get(random.nextInt(list.size()));
   }
 }

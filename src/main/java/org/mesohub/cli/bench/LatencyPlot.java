@@ -1,5 +1,7 @@
 package org.mesohub.cli.bench;
 
+import static org.mesohub.cli.bench.BenchStats.line;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -180,9 +182,5 @@ final class LatencyPlot {
         y,
         anchor,
         text);
-  }
-
-  private static void line(StringBuilder out, String format, Object... values) {
-    out.append(String.format(Locale.ROOT, format, values)).append('\n');
   }
 }

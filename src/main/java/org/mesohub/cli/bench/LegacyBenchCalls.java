@@ -1,5 +1,7 @@
 package org.mesohub.cli.bench;
 
+import static org.mesohub.cli.bench.BenchTargets.any;
+
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -150,20 +153,12 @@ public final class LegacyBenchCalls implements BenchCalls {
         .map(answered -> 0L);
   }
 
-  private static <T> T any(List<T> list, Random random) {
-    return list.get(random.nextInt(list.size()));
-  }
-
   private static String time(long micros) {
     return TIME.format(Instant.ofEpochSecond(Math.floorDiv(micros, 1_000_000)));
   }
 
-  /** Takes the text of some rows. */
-  private interface Rows {
-    void take(String text);
-  }
-
-  private Future<Long> get(BenchCall call, long from, long to, String params, @Nullable Rows rows) {
+  private Future<Long> get(
+      BenchCall call, long from, long to, String params, @Nullable Consumer<String> rows) {
     var request =
         Request.newBuilder()
             .setFromSender(SENDER)
@@ -179,7 +174,7 @@ public final class LegacyBenchCalls implements BenchCalls {
         CommunicationServiceGrpcClient.getHandler, request, answer -> taken(answer, rows));
   }
 
-  private static long taken(Response answer, @Nullable Rows rows) {
+  private static long taken(Response answer, @Nullable Consumer<String> rows) {
     if (answer.getCode() == StatusCode.Failed) {
       throw CallException.lost("refused: " + answer.getMsg());
     }
@@ -188,7 +183,7 @@ public final class LegacyBenchCalls implements BenchCalls {
       return 0;
     }
     if (rows != null) {
-      rows.take(data.toStringUtf8());
+      rows.accept(data.toStringUtf8());
     }
     return count(data.toByteArray());
   }

@@ -7,20 +7,9 @@ import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.PutResponse;
 
 /** Issues the requests of a load test by {@code mesohub.v1}. */
-final class NativeBenchCalls implements BenchCalls {
-  private final BenchTargets targets;
-  private final BenchRows rows;
-  private final BenchObjects objects;
-  private final BenchQuerySampler choice;
-
-  NativeBenchCalls(
-      BenchTargets targets, BenchRows rows, BenchObjects objects, BenchQuerySampler choice) {
-    this.targets = targets;
-    this.rows = rows;
-    this.objects = objects;
-    this.choice = choice;
-  }
-
+record NativeBenchCalls(
+    BenchTargets targets, BenchRows rows, BenchObjects objects, BenchQuerySampler choice)
+    implements BenchCalls {
   @Override
   public Future<Long> run(BenchMix.Op op, BenchCall call) {
     return switch (op) {

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.config.HostPort;
 
 /**
@@ -23,12 +24,7 @@ public final class ClientPreload {
     if (done == null) {
       done =
           CompletableFuture.runAsync(
-              ClientPreload::initialize,
-              task -> {
-                var thread = new Thread(task, "mesohub-preload");
-                thread.setDaemon(true);
-                thread.start();
-              });
+              ClientPreload::initialize, task -> Threads.daemon("mesohub-preload", task).start());
     }
   }
 

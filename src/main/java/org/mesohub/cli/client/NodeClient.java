@@ -29,11 +29,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.config.HostPort;
 import org.mesohub.grpc.StatusText;
 import org.mesohub.tls.ClusterTrust;
@@ -320,9 +320,22 @@ public final class NodeClient implements AutoCloseable {
       }
       throw new IllegalStateException("a call failed unexpectedly", e.getCause());
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CliException(ExitCode.INTERRUPTED, "interrupted");
+      throw CliException.interrupted();
     }
+  }
+
+  /** Passes each message of a response stream to the action, on the calling thread. */
+  public <Q, R> void forEach(ServiceMethod<R, Q> method, Q request, Consumer<R> action) {
+    try (var messages = ResponseReader.open(this, method, request)) {
+      for (R message = messages.next(); message != null; message = messages.next()) {
+        action.accept(message);
+      }
+    }
+  }
+
+  /** Opens a call, and waits until it can be written to. */
+  public <Q, R> GrpcClientRequest<Q, R> begin(ServiceMethod<R, Q> method) {
+    return await(open(method), silenceMax);
   }
 
   /** Closes the connection; whatever is under way is cancelled. */

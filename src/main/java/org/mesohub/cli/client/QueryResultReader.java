@@ -7,9 +7,11 @@ import org.mesohub.api.ApiException;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.Column;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryHeader;
+import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.query.AnswerBatch;
 
@@ -32,6 +34,10 @@ public final class QueryResultReader implements AutoCloseable {
     }
     this.header = given;
     this.columns = BatchCodec.columns(given.getColumnsList());
+  }
+
+  public static QueryResultReader query(NodeClient client, QueryRequest request) {
+    return open(client, ObservationServiceGrpcClient.Query, request);
   }
 
   /** Asks, and waits for the header. */

@@ -8,7 +8,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.query.ReadProfile;
 
 /**
@@ -73,8 +72,7 @@ public final class ResponseReader<R> implements AutoCloseable {
       waiting = waiting == null ? arrived.poll(nanos, TimeUnit.NANOSECONDS) : waiting;
       return waiting != null;
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CliException(ExitCode.INTERRUPTED, "interrupted");
+      throw CliException.interrupted();
     }
   }
 

@@ -3,7 +3,6 @@ package org.mesohub.cli.client;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.concurrent.Backoff;
 
 /**
@@ -42,8 +41,7 @@ public final class Retries {
     try {
       Thread.sleep(millis);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CliException(ExitCode.INTERRUPTED, "interrupted");
+      throw CliException.interrupted();
     }
   }
 

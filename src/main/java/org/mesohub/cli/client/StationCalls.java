@@ -6,7 +6,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.proto.v1.ListEditsRequest;
@@ -63,12 +62,7 @@ public final class StationCalls {
         client,
         () -> {
           var all = ListEditsResponse.newBuilder();
-          try (var pages =
-              ResponseReader.open(client, StationServiceGrpcClient.ListEdits, request)) {
-            for (ListEditsResponse page = pages.next(); page != null; page = pages.next()) {
-              all.mergeFrom(page);
-            }
-          }
+          client.forEach(StationServiceGrpcClient.ListEdits, request, all::mergeFrom);
           return all.build();
         });
   }
@@ -123,8 +117,7 @@ public final class StationCalls {
       if (!e.status().equals("UNIMPLEMENTED")) {
         throw e;
       }
-      throw new CliException(
-          ExitCode.REFUSED,
+      throw CliException.refused(
           "the release of the node at %s has no %s; upgrade the node"
               .formatted(client.node(), feature));
     }

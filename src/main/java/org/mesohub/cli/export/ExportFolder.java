@@ -105,7 +105,7 @@ final class ExportFolder implements AutoCloseable {
       String top = root.relativize(path).getName(0).toString();
       if (!own.contains(path)
           && (top.startsWith("month=") || path.toString().endsWith(".parquet"))) {
-        throw refused(
+        throw CliException.refused(
             "%s is not part of this export, but readers would include it; move it, or export to a new folder"
                 .formatted(path));
       }
@@ -120,11 +120,9 @@ final class ExportFolder implements AutoCloseable {
     }
     return ManifestJson.read(new String(Files.readAllBytes(path), StandardCharsets.UTF_8))
         .orElseThrow(
-            () -> refused(path + " is damaged or from a newer version; export to a new folder"));
-  }
-
-  private static CliException refused(String message) {
-    return new CliException(ExitCode.REFUSED, message);
+            () ->
+                CliException.refused(
+                    path + " is damaged or from a newer version; export to a new folder"));
   }
 
   /** The months for which a manifest has a file. */
@@ -141,7 +139,7 @@ final class ExportFolder implements AutoCloseable {
   void requireRoomForPackage(@Nullable Manifest old) {
     for (String name : new TreeSet<>(DataPackage.FILES)) {
       if (Files.exists(root.resolve(name), NOFOLLOW_LINKS) && !packageFiles(old).contains(name)) {
-        throw refused(
+        throw CliException.refused(
             "%s is not part of this export, and --package would replace it; move it, or export to a new folder"
                 .formatted(root.resolve(name)));
       }

@@ -147,6 +147,6 @@ final class ExportSource {
   }
 
   private QueryResultReader open(QueryRequest.Builder request) {
-    return QueryResultReader.open(client, ObservationServiceGrpcClient.Query, request.build());
+    return QueryResultReader.query(client, request.build());
   }
 }

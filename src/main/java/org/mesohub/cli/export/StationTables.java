@@ -23,7 +23,6 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.ListEditsRequest;
-import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.ShowRequest;
@@ -212,7 +211,7 @@ final class StationTables {
             .setRaw(query.getRaw())
             .build();
     Map<StationKey, String[]> found = new HashMap<>();
-    try (var result = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, request)) {
+    try (var result = QueryResultReader.query(client, request)) {
       if (result.columns().isEmpty()) {
         return Map.of();
       }

@@ -57,13 +57,12 @@ public final class ObjectDownload {
 
   /** Writes the whole object, and fails when it is not what was put. */
   void whole(String id, OutputStream out) throws IOException {
-    var hash = new BlockHashes();
-    range(id, 0, 0, new HashingStream(out, hash));
+    var hash = new HashingStream(out);
+    range(id, 0, 0, hash);
     ObjectInfo read = java.util.Objects.requireNonNull(object);
     ChunkId found = hash.finish();
     if (!read.getTreeHash().equals(ByteString.copyFrom(found.hash()))) {
-      throw new CliException(
-          ExitCode.REFUSED,
+      throw CliException.refused(
           id
               + ": the downloaded data has the tree hash "
               + found
@@ -118,13 +117,25 @@ public final class ObjectDownload {
     object = found;
   }
 
-  /** Hashes bytes by blocks. */
-  private static final class BlockHashes {
+  /** Computes the tree hash of the bytes that pass through it. */
+  private static final class HashingStream extends OutputStream {
+    private final OutputStream out;
     private final TreeHash hash = new TreeHash();
     private final byte[] block = new byte[TreeHash.BLOCK_BYTES];
     private int filled;
 
-    void add(byte[] bytes, int from, int length) {
+    HashingStream(OutputStream out) {
+      this.out = out;
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+      write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+      out.write(bytes, from, length);
       int next = from;
       while (next < from + length) {
         int part = Math.min(from + length - next, block.length - filled);
@@ -143,27 +154,6 @@ public final class ObjectDownload {
         hash.add(ChunkId.of(java.util.Arrays.copyOf(block, filled)));
       }
       return hash.hash();
-    }
-  }
-
-  private static final class HashingStream extends OutputStream {
-    private final OutputStream out;
-    private final BlockHashes hash;
-
-    HashingStream(OutputStream out, BlockHashes hash) {
-      this.out = out;
-      this.hash = hash;
-    }
-
-    @Override
-    public void write(int value) throws IOException {
-      write(new byte[] {(byte) value}, 0, 1);
-    }
-
-    @Override
-    public void write(byte[] bytes, int from, int length) throws IOException {
-      hash.add(bytes, from, length);
-      out.write(bytes, from, length);
     }
   }
 }

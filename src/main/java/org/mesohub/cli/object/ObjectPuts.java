@@ -94,7 +94,7 @@ public final class ObjectPuts {
           try (InputStream in = source.open(console)) {
             return upload.send(header, in);
           } catch (IOException e) {
-            throw new CliException(ExitCode.USAGE, "cannot be read: " + e.getMessage());
+            throw CliException.usage("cannot be read: " + e.getMessage());
           } catch (CallException e) {
             bytesDone.addAndGet(-now.get());
             if (upload.durable() > durable[0]) {

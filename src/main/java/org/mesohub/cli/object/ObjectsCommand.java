@@ -3,11 +3,10 @@ package org.mesohub.cli.object;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RangeOptions;
@@ -16,7 +15,7 @@ import org.mesohub.cli.option.StaleOption;
 import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.cli.terminal.Numbers;
-import org.mesohub.cli.terminal.ProtoJson;
+import org.mesohub.grpc.MessageJson;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.ListObjectsRequest;
@@ -35,10 +34,7 @@ import picocli.CommandLine.Parameters;
     name = "objects",
     description =
         "List objects (files stored unparsed). Ordered by day when a time range is given.")
-public final class ObjectsCommand implements Callable<Integer> {
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
+public final class ObjectsCommand extends ClientCommand {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
   @Mixin ListFormat format = new ListFormat();
   @Mixin StaleOption stale = new StaleOption();
@@ -58,7 +54,7 @@ public final class ObjectsCommand implements Callable<Integer> {
   String mediaType = "";
 
   public ObjectsCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -108,7 +104,7 @@ public final class ObjectsCommand implements Callable<Integer> {
 
   /** An object for scripts. */
   static JsonObject json(ObjectInfo object) {
-    JsonObject json = ProtoJson.object(object);
+    JsonObject json = MessageJson.object(object);
     json.addProperty("treeHash", ObjectPuts.hex(object));
     return json;
   }

@@ -2,7 +2,6 @@ package org.mesohub.cli.object;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +11,6 @@ import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.RequestStream;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.PutObjectCommit;
 import org.mesohub.proto.v1.PutObjectHeader;
@@ -64,10 +62,7 @@ public final class UploadAttempt {
    * @throws CliException when the stream cannot be read; the upload is left as it is
    */
   public PutObjectResponse send(PutObjectHeader header, InputStream in) {
-    GrpcClientRequest<PutObjectRequest, PutObjectResponse> request =
-        client.await(
-            client.<PutObjectRequest, PutObjectResponse>open(ObjectServiceGrpcClient.Put),
-            client.silenceMax());
+    var request = client.begin(ObjectServiceGrpcClient.Put);
     request.response().onComplete(this::answered, this::failed);
     try (var pieces = new RequestStream<>(client, request, stored, PIECES_IN_FLIGHT_MAX)) {
       request.write(PutObjectRequest.newBuilder().setHeader(header).build());
@@ -80,7 +75,7 @@ public final class UploadAttempt {
       pump(in, pieces, first.getDurable());
       return pieces.answer(client.silenceMax().multipliedBy(ANSWER_PATIENCE_FACTOR));
     } catch (IOException e) {
-      throw new CliException(ExitCode.USAGE, "cannot be read: " + e.getMessage());
+      throw CliException.usage("cannot be read: " + e.getMessage());
     }
   }
 

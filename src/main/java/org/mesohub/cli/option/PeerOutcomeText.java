@@ -41,7 +41,7 @@ public final class PeerOutcomeText {
   }
 
   private static String rows(PeerOutcome peer) {
-    return Numbers.grouped(peer.getRows()) + (peer.getRows() == 1 ? " row" : " rows");
+    return Numbers.count(peer.getRows(), "row");
   }
 
   /** Tells what is to be told, and gives the exit code. */

@@ -11,7 +11,6 @@ import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.Column;
 import org.mesohub.proto.v1.Condition;
-import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.query.Conditions;
 import org.mesohub.query.InvalidQueryException;
@@ -107,9 +106,7 @@ public final class WhereArgument {
 
   /** Null after a failure that the query itself will report. */
   private static @Nullable List<Column> columns(NodeClient client, QueryRequest.Builder probe) {
-    try (var result =
-        QueryResultReader.open(
-            client, ObservationServiceGrpcClient.Query, probe.setLimit(1).build())) {
+    try (var result = QueryResultReader.query(client, probe.setLimit(1).build())) {
       return result.columns();
     } catch (CallException e) {
       if (e.isRequestWrong() && String.valueOf(e.getMessage()).startsWith("unknown variable")) {

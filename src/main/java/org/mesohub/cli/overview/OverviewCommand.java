@@ -6,14 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.BboxArgument;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StationOptions;
@@ -41,10 +40,7 @@ import picocli.CommandLine.Option;
     description =
         "Show which stations are ok, late, silent or suspect, with their current values, today's"
             + " extremes and rain, battery and open findings. Those that need attention come first.")
-public final class OverviewCommand implements Callable<Integer>, RefusesOptions {
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
+public final class OverviewCommand extends ClientCommand implements RefusesOptions {
   @Mixin StationOptions stations = new StationOptions();
   @Mixin ScopeOption scope = new ScopeOption();
   @Mixin OutputOptions output = new OutputOptions();
@@ -101,7 +97,7 @@ public final class OverviewCommand implements Callable<Integer>, RefusesOptions 
   @Nullable Integer waitSeconds;
 
   public OverviewCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -188,10 +184,9 @@ public final class OverviewCommand implements Callable<Integer>, RefusesOptions 
       return "no active station matches; 'mesohub stations' lists all, including retired ones";
     }
     int shown = overview.rows().size();
-    return "%s %s: %s%s"
+    return "%s: %s%s"
         .formatted(
-            Numbers.grouped(all),
-            all == 1 ? "station" : "stations",
+            Numbers.count(all, "station"),
             overview.counts().entrySet().stream()
                 .map(count -> Numbers.grouped(count.getValue()) + " " + count.getKey())
                 .collect(Collectors.joining(", ")),

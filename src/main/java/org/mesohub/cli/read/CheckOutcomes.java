@@ -1,5 +1,7 @@
 package org.mesohub.cli.read;
 
+import static org.mesohub.cli.terminal.Numbers.count;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,9 +111,5 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
     return stations.size() > NAMED_MAX
         ? count(stations.size(), "station")
         : stations.stream().map(StationKey::toString).collect(Collectors.joining(", "));
-  }
-
-  static String count(long number, String noun) {
-    return Numbers.grouped(number) + " " + noun + (number == 1 ? "" : "s");
   }
 }

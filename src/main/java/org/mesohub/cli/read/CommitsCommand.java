@@ -4,11 +4,10 @@ import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
@@ -17,7 +16,7 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
-import org.mesohub.cli.terminal.ProtoJson;
+import org.mesohub.grpc.MessageJson;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.CommitInfo;
 import org.mesohub.proto.v1.CommitsRequest;
@@ -33,15 +32,11 @@ import picocli.CommandLine.Option;
     description =
         "List commits, newest first, with time, principal, source and row counts. Each put of a"
             + " shared commit has its own line. Commits of stations, flags and adjustments count edits.")
-public final class CommitsCommand implements Callable<Integer> {
-
+public final class CommitsCommand extends ClientCommand {
   private static final String HEADING =
       "commit:number,time:time,kind,principal,source,stored:number,corrected:number,"
           + "unchanged:number,rejected:number,deleted:number,put,reverts,reverted_by:number";
 
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
   @Mixin ListFormat format = new ListFormat();
 
@@ -79,7 +74,7 @@ public final class CommitsCommand implements Callable<Integer> {
   boolean json;
 
   public CommitsCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -155,7 +150,7 @@ public final class CommitsCommand implements Callable<Integer> {
   }
 
   private static JsonObject json(CommitInfo commit) {
-    JsonObject object = ProtoJson.object(commit);
+    JsonObject object = MessageJson.object(commit);
     object.addProperty("time", Timestamps.format(commit.getTimeUs()));
     return object;
   }

@@ -2,11 +2,10 @@ package org.mesohub.cli.read;
 
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RangeOptions;
@@ -26,10 +25,7 @@ import picocli.CommandLine.Mixin;
 
 /** Lists days. */
 @Command(name = "days", description = "List UTC days with rows.")
-public final class DaysCommand implements Callable<Integer> {
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
+public final class DaysCommand extends ClientCommand {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
   @Mixin ListFormat format = new ListFormat();
   @Mixin StaleOption stale = new StaleOption();
@@ -37,7 +33,7 @@ public final class DaysCommand implements Callable<Integer> {
   @Mixin RangeOptions range = new RangeOptions();
 
   public DaysCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package org.mesohub.cli.read;
 
-import static org.mesohub.cli.read.CheckOutcomes.count;
+import static org.mesohub.cli.terminal.Numbers.count;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,10 @@ package org.mesohub.cli.read;
 
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListFormat;
@@ -19,15 +18,12 @@ import picocli.CommandLine.Mixin;
 
 /** Lists formats. */
 @Command(name = "formats", description = "List the file formats that put reads.")
-public final class FormatsCommand implements Callable<Integer> {
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
+public final class FormatsCommand extends ClientCommand {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
   @Mixin ListFormat format = new ListFormat();
 
   public FormatsCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override

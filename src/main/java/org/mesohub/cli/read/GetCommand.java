@@ -18,7 +18,6 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.format.RowStyle;
-import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.query.HistoryColumns;
@@ -120,7 +119,7 @@ public final class GetCommand implements Callable<Integer> {
       var notices = new ReadNotices(console, client, query, zone, output.quiet);
       var contents = new ResultContents(query);
       if (count) {
-        try (QueryResultReader answer = open(client, query)) {
+        try (QueryResultReader answer = QueryResultReader.query(client, query)) {
           print(answer.header().getCount() + "\n");
           answer.next(); // no rows, but the outcomes of peers
           explain.print(console, answer.serverTiming());
@@ -185,23 +184,18 @@ public final class GetCommand implements Callable<Integer> {
     read.output.write(console, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static QueryResultReader open(NodeClient client, QueryRequest query) {
-    return QueryResultReader.open(client, ObservationServiceGrpcClient.Query, query);
-  }
-
   private QueryEnd write(
       NodeClient client, QueryRequest query, ResultWriter writer, ResultContents contents)
       throws IOException {
     boolean showProgress = !read.output.isTerminal(console) && !read.output.quiet;
-    try (QueryResultReader answer = open(client, query);
+    try (QueryResultReader answer = QueryResultReader.query(client, query);
         var meter =
             new ProgressMeter(
                 console,
                 showProgress,
                 seconds -> ProgressText.download(contents.rows(), seconds))) {
       if (deletions && !answer.columns().contains(HistoryColumns.DELETED)) {
-        throw new CliException(
-            ExitCode.REFUSED, "--deletions: the node's release cannot show them; upgrade it");
+        throw CliException.refused("--deletions: the node's release cannot show them; upgrade it");
       }
       writer.write(answer, principal ? principals() : null);
       if (showProgress && console.errTerminal()) {

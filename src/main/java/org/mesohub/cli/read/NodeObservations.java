@@ -241,7 +241,7 @@ final class NodeObservations implements Observations {
   }
 
   private QueryEnd read(QueryRequest request, Consumer<ObservationBatch> rows) {
-    try (var result = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, request)) {
+    try (var result = QueryResultReader.query(client, request)) {
       for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
         rows.accept(batch.rows());
       }

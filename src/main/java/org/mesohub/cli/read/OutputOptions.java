@@ -119,7 +119,7 @@ public final class OutputOptions {
     try {
       return path == null ? toConsole(console, rows, content) : toFile(path, content);
     } catch (InvalidQueryException e) {
-      throw new CliException(ExitCode.REFUSED, "--format " + e.getMessage());
+      throw CliException.refused("--format " + e.getMessage());
     }
   }
 

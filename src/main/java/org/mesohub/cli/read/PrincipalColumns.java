@@ -54,12 +54,7 @@ final class PrincipalColumns {
       columns.add(names(DELETER, deleted.unscaled(), rows.rows()));
     }
     columns.addAll(rows.columns());
-    return new AnswerBatch(
-        new ObservationBatch(
-            rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns),
-        batch.flags(),
-        batch.origins(),
-        origin);
+    return new AnswerBatch(rows.withColumns(columns), batch.flags(), batch.origins(), origin);
   }
 
   private ColumnVector names(Column column, long[] commits, int rows) {

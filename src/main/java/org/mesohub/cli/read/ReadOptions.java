@@ -9,7 +9,6 @@ import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StaleOption;
 import org.mesohub.cli.option.WhereArgument;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Mixin;
@@ -43,8 +42,8 @@ public final class ReadOptions {
   /** Fails if a node has ignored {@code --as-of}, as older releases do in some calls. */
   public static void requireCommit(long requested, long read) {
     if (requested != 0 && requested != read) {
-      throw new CliException(
-          ExitCode.REFUSED, "--as-of: the node's release supports it only for get; upgrade it");
+      throw CliException.refused(
+          "--as-of: the node's release supports it only for get; upgrade it");
     }
   }
 

@@ -11,14 +11,12 @@ import java.util.stream.IntStream;
 import org.mesohub.analysis.ResultSummary;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.quality.Target;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.query.VariableNames;
@@ -120,11 +118,11 @@ public final class ResultContents {
         .addAllVariables(variables)
         .setFallback(fallback);
     var lines = new ArrayList<String>();
-    try (var messages =
-        ResponseReader.open(client, ObservationServiceGrpcClient.Query, query.build())) {
-      for (QueryResponse one = messages.next(); one != null; one = messages.next()) {
-        lines.addAll(one.getEnd().getNoticesList());
-      }
+    try {
+      client.forEach(
+          ObservationServiceGrpcClient.Query,
+          query.build(),
+          one -> lines.addAll(one.getEnd().getNoticesList()));
     } catch (CallException e) {
       // A hint must not change the exit code.
     }

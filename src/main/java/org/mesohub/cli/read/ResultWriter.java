@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.CsvWriter;
@@ -130,8 +129,8 @@ public final class ResultWriter {
       }
       throw e;
     } catch (FormatException e) {
-      throw new CliException(
-          ExitCode.REFUSED, "--format " + format + ": " + e.getMessage() + "; try --format csv");
+      throw CliException.refused(
+          "--format " + format + ": " + e.getMessage() + "; try --format csv");
     }
   }
 
@@ -197,8 +196,7 @@ public final class ResultWriter {
     String[] texts = Stream.of(old.dictionary()).map(change).toArray(String[]::new);
     columns.set(
         index, new ColumnVector.Texts(old.column(), rows.rows(), old.states(), old.codes(), texts));
-    return new ObservationBatch(
-        rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns);
+    return rows.withColumns(columns);
   }
 
   private List<Column> shown(List<Column> columns) {

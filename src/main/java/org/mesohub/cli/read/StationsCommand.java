@@ -3,7 +3,6 @@ package org.mesohub.cli.read;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.ResultSummary;
 import org.mesohub.cli.Console;
@@ -11,7 +10,7 @@ import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.BboxArgument;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.ScopeOption;
@@ -44,10 +43,7 @@ import picocli.CommandLine.Option;
     description =
         "List stations that have rows or appear in a stored station list, with position, period"
             + " of record, row count and metadata.")
-public final class StationsCommand implements Callable<Integer> {
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
+public final class StationsCommand extends ClientCommand {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
   @Mixin ListFormat format = new ListFormat();
   @Mixin StaleOption stale = new StaleOption();
@@ -84,14 +80,14 @@ public final class StationsCommand implements Callable<Integer> {
       paramLabel = "ID",
       split = ",",
       description = "Only stations in these states.")
-  java.util.List<String> states = new java.util.ArrayList<>();
+  List<String> states = new ArrayList<>();
 
   @Option(
       names = "--country",
       paramLabel = "ID",
       split = ",",
       description = "Only stations in these countries.")
-  java.util.List<String> countries = new java.util.ArrayList<>();
+  List<String> countries = new ArrayList<>();
 
   @Option(
       names = "--name",
@@ -105,7 +101,7 @@ public final class StationsCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       description = "Only stations with values for all of these variables.")
-  java.util.List<String> variables = new java.util.ArrayList<>();
+  List<String> variables = new ArrayList<>();
 
   @Option(
       names = "--unplaced",
@@ -120,7 +116,7 @@ public final class StationsCommand implements Callable<Integer> {
   boolean moves;
 
   public StationsCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -150,7 +146,7 @@ public final class StationsCommand implements Callable<Integer> {
       try {
         return list(client, request.build(), listing);
       } catch (CallException e) {
-        if (!isDataLoss(e)) {
+        if (!e.status().equals("DATA_LOSS")) {
           throw e;
         }
         return listReadable(client, request.setSkipDamaged(true).build(), listing);
@@ -158,15 +154,11 @@ public final class StationsCommand implements Callable<Integer> {
     }
   }
 
-  private static boolean isDataLoss(CallException e) {
-    return e.status().equals("DATA_LOSS");
-  }
-
   private int listReadable(NodeClient client, StationsRequest request, ListOutput listing) {
     try {
       return list(client, request, listing);
     } catch (CallException e) {
-      if (!isDataLoss(e)) {
+      if (!e.status().equals("DATA_LOSS")) {
         throw e;
       }
       listing.print(console, guard.value());

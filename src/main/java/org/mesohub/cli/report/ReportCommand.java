@@ -6,14 +6,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.SelectionOptions;
@@ -39,7 +38,7 @@ import picocli.CommandLine.Option;
     name = "report",
     description =
         "A printable climate summary of one station for a month or a year: daily values, totals, departures, records, coverage and flags.")
-public final class ReportCommand implements Callable<Integer> {
+public final class ReportCommand extends ClientCommand {
   /** Named as on the command line. */
   enum Format {
     table,
@@ -47,8 +46,6 @@ public final class ReportCommand implements Callable<Integer> {
     xlsx,
     json
   }
-
-  private final Console console;
 
   @Option(
       names = {"--station", "-s"},
@@ -108,11 +105,10 @@ public final class ReportCommand implements Callable<Integer> {
       description = "Write to this file instead of to standard output.")
   @Nullable Path path;
 
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin ScopeOption scope = new ScopeOption();
 
   public ReportCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -224,11 +220,7 @@ public final class ReportCommand implements Callable<Integer> {
       }
       return;
     }
-    try {
-      console.out().write(bytes);
-    } catch (IOException e) {
-      throw Console.notWritten(e);
-    }
+    console.write(bytes);
   }
 
   private static String text(Report report) {

@@ -18,7 +18,6 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.quality.InapplicableRuleException;
 import org.mesohub.quality.RulePeriod;
@@ -62,8 +61,7 @@ final class CoveredValues {
         .setFromUs(read.fromMicros())
         .setToUs(read.toMicros());
     var covered = new CoveredValues(edit, run.text());
-    try (var result =
-        QueryResultReader.open(run.client(), ObservationServiceGrpcClient.Query, request.build())) {
+    try (var result = QueryResultReader.query(run.client(), request.build())) {
       for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
         covered.add(batch.rows());
       }
@@ -130,11 +128,10 @@ final class CoveredValues {
 
   private String summary(boolean isIncomplete) {
     boolean isPlain = variables.isEmpty() || variables.equals(Set.of(target.variable()));
-    return "  covers %s%s stored value%s%s%s"
+    return "  covers %s%s%s%s"
         .formatted(
             isIncomplete ? "at least " : "",
-            Numbers.grouped(count),
-            count == 1 ? "" : "s",
+            Numbers.count(count, "stored value"),
             isPlain ? "" : " of " + String.join(", ", variables),
             example);
   }

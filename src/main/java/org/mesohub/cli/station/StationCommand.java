@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -50,7 +49,6 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "show",
-      mixinStandardHelpOptions = true,
       description =
           "Show a station's fields, sensors and notes with their periods, its former ids, and the"
               + " flags and adjustments in force.")
@@ -60,7 +58,6 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "set",
-      mixinStandardHelpOptions = true,
       description =
           "Set or clear fields, identifiers, attributes and sensors. Without --from and --to it"
               + " corrects all times.")
@@ -99,7 +96,6 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "move",
-      mixinStandardHelpOptions = true,
       description =
           "Record a move. Rows before --from keep the old position and elevation, and later ones"
               + " take the new. A date without --zone is the station's local day.")
@@ -129,8 +125,7 @@ public final class StationCommand implements Runnable {
               .stations()
               .stream()
               .noneMatch(KnownStation::hasRows)) {
-        throw new CliException(
-            ExitCode.REFUSED,
+        throw CliException.refused(
             known.key() + " is mobile, and its rows are at another cluster; record the move there");
       }
       // A date that the records already have in UTC corrects or continues that record.
@@ -184,7 +179,6 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "rename",
-      mixinStandardHelpOptions = true,
       description =
           "Give a station a new id. Both ids find all its rows and records, and rows that are put"
               + " with the old one continue them. If a station has the new id, the two are joined, and each one's edits stay with its own rows.")
@@ -239,7 +233,6 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "release",
-      mixinStandardHelpOptions = true,
       description =
           "Free a former id for another station. Rows under it before --from stay with the renamed"
               + " station, and later ones are a new station's.")
@@ -265,10 +258,7 @@ public final class StationCommand implements Runnable {
     }
   }
 
-  @Command(
-      name = "note",
-      mixinStandardHelpOptions = true,
-      description = "Add a note, dated now unless --from or --to is given.")
+  @Command(name = "note", description = "Add a note, dated now unless --from or --to is given.")
   void note(
       @Mixin StationArguments station,
       @Parameters(index = "1", arity = "0..1", paramLabel = "TEXT", description = "The note.")
@@ -296,7 +286,6 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "retire",
-      mixinStandardHelpOptions = true,
       description = "Mark a station as inactive, from now unless --from is given. Its rows stay.")
   void retire(
       @Mixin StationArguments station,
@@ -321,7 +310,6 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "remove",
-      mixinStandardHelpOptions = true,
       description =
           "Remove a station's fields, sensors and notes. Its rows, flags, adjustments and former"
               + " ids stay.")
@@ -338,10 +326,7 @@ public final class StationCommand implements Runnable {
     }
   }
 
-  @Command(
-      name = "withdraw",
-      mixinStandardHelpOptions = true,
-      description = "Undo edits by the ids that their commands printed.")
+  @Command(name = "withdraw", description = "Undo edits by the ids that their commands printed.")
   void withdraw(
       @Parameters(arity = "1..*", paramLabel = "ID", description = "Of a command, or of one edit.")
           List<String> ids,
@@ -405,8 +390,7 @@ public final class StationCommand implements Runnable {
   private KnownStation existing(EditRun run, StationKey key) {
     List<KnownStation> found = find(run, key);
     if (found.isEmpty()) {
-      throw new CliException(
-          ExitCode.REFUSED,
+      throw CliException.refused(
           "station '%s' is not known; see 'mesohub stations'"
               .formatted(StationArguments.selector(key)));
     }

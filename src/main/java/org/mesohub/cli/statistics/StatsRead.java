@@ -20,7 +20,6 @@ import org.mesohub.cli.read.ReadNotices;
 import org.mesohub.cli.read.ReadOptions;
 import org.mesohub.cli.read.ResultContents;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.observation.TimeRange;
@@ -177,8 +176,7 @@ final class StatsRead {
     if (OverStations.isRequested(request.getBy())
         && header.getColumnsList().stream()
             .noneMatch(one -> one.getName().equals(OverStations.STATIONS.name()))) {
-      throw new CliException(
-          ExitCode.REFUSED, "--by: the node's release does not support it; upgrade it");
+      throw CliException.refused("--by: the node's release does not support it; upgrade it");
     }
     List<IndexColumn> indices = indexColumns(request, header);
     List<String> names = indices.stream().map(IndexColumn::name).toList();
@@ -232,8 +230,7 @@ final class StatsRead {
         new IndexRequest(StatisticsCodec.options(request), SelectionOptions.nowMicros()).columns();
     List<String> names = header.getColumnsList().stream().map(StatsHeader.Column::getName).toList();
     if (!names.equals(parsed.stream().map(IndexColumn::name).toList())) {
-      throw new CliException(
-          ExitCode.REFUSED,
+      throw CliException.refused(
           "--index: the node has other columns for these indices; use a client of its release");
     }
     return parsed;

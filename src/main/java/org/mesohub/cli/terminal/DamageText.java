@@ -106,4 +106,9 @@ public final class DamageText {
       text.append(Numbers.grouped(count)).append(' ').append(what).append('\n');
     }
   }
+
+  /** The summary, followed by the details. */
+  public static String full(DamageReport damage) {
+    return (summary(damage) + "\n" + details(damage)).stripTrailing();
+  }
 }

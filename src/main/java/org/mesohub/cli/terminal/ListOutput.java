@@ -1,7 +1,6 @@
 package org.mesohub.cli.terminal;
 
 import com.google.gson.JsonObject;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -69,11 +68,7 @@ public final class ListOutput {
   }
 
   public void print(Console console, FormulaGuard guard) {
-    try {
-      console.out().write(render(guard));
-    } catch (IOException e) {
-      throw Console.notWritten(e);
-    }
+    console.write(render(guard));
   }
 
   public byte[] render(FormulaGuard guard) {

@@ -46,4 +46,14 @@ public final class Numbers {
         ? String.format(Locale.ROOT, "%dh%02dm", seconds / 3_600, seconds % 3_600 / 60)
         : String.format(Locale.ROOT, "%dd%02dh", seconds / 86_400, seconds % 86_400 / 3_600);
   }
+
+  /** Such as "1 row" or "1,200 rows". */
+  public static String count(long number, String noun) {
+    return grouped(number) + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  /** Such as "1,200 chunks, 3.4 MiB". */
+  public static String chunks(long count, long bytes) {
+    return grouped(count) + " chunks, " + bytes(bytes);
+  }
 }

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleFunction;
 import org.mesohub.cli.Console;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.format.ControlCodes;
 
 /** Repaints a progress line on standard error while work runs; silent without a terminal. */
@@ -32,8 +33,7 @@ public final class ProgressMeter implements AutoCloseable {
     this.err = console.err();
     this.visible = wanted && console.errTerminal();
     this.line = line;
-    this.painter = new Thread(this::paint, "progress");
-    painter.setDaemon(true);
+    this.painter = Threads.daemon("progress", this::paint);
     this.onExit = new Thread(this::stop, "progress-end");
     if (visible) {
       Runtime.getRuntime().addShutdownHook(onExit);

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
@@ -13,7 +12,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.Retries;
 import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.object.ObjectPuts;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.IdempotencyOptions;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.terminal.CliException;
@@ -41,13 +40,10 @@ import picocli.CommandLine.Option;
     name = "delete",
     description =
         "Delete rows by station, network and time. Earlier commits stay readable with get --as-of, unless --purge erases them.")
-public final class DeleteCommand implements Callable<Integer> {
+public final class DeleteCommand extends ClientCommand {
   /** A purge responds when it has rewritten its days, which can take hours. */
   private static final Duration PURGE_PATIENCE = Duration.ofHours(24);
 
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin SelectionOptions keys = new SelectionOptions();
   @Mixin IdempotencyOptions tokens = new IdempotencyOptions();
 
@@ -79,7 +75,7 @@ public final class DeleteCommand implements Callable<Integer> {
   @Nullable String object;
 
   public DeleteCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override

@@ -62,7 +62,7 @@ record FollowRun(
         return follow(client, follower, destination, receipts, stop);
       }
     } catch (CheckpointFolder.InUseException e) {
-      throw new CliException(ExitCode.REFUSED, String.valueOf(e.getMessage()));
+      throw CliException.refused(String.valueOf(e.getMessage()));
     } catch (StopSignal.Stopped e) {
       return ExitCode.INTERRUPTED;
     }

@@ -188,10 +188,10 @@ public final class GenerateCommand implements Callable<Integer> {
   private void report(List<String> faults) {
     if (!quiet.quiet) {
       console.line(
-          Numbers.grouped(rowsWritten)
-              + (rowsWritten == 1 ? " row in " : " rows in ")
-              + Numbers.grouped(filesWritten)
-              + (filesWritten == 1 ? " file in " : " files in ")
+          Numbers.count(rowsWritten, "row")
+              + " in "
+              + Numbers.count(filesWritten, "file")
+              + " in "
               + output);
       if (!faults.isEmpty()) {
         console.line("Planted faults:");

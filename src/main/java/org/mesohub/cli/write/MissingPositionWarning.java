@@ -46,13 +46,9 @@ record MissingPositionWarning(long stations, long rows) {
   private String text(long put) {
     return "%s put without a position; the store has no coordinates for %s (%s): excluded from maps and --bbox until a station list with %s is put; see mesohub stations --unplaced"
         .formatted(
-            counted(put, "row"),
-            counted(stations, "station"),
-            counted(rows, "row"),
+            Numbers.count(put, "row"),
+            Numbers.count(stations, "station"),
+            Numbers.count(rows, "row"),
             stations == 1 ? "it" : "them");
-  }
-
-  private static String counted(long count, String what) {
-    return Numbers.grouped(count) + " " + what + (count == 1 ? "" : "s");
   }
 }

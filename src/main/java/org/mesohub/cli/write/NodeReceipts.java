@@ -1,7 +1,6 @@
 package org.mesohub.cli.write;
 
 import io.vertx.core.Future;
-import io.vertx.grpc.client.GrpcClientRequest;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.feed.Receipts;
@@ -38,8 +37,7 @@ record NodeReceipts(NodeClient client) implements Receipts.Store {
   private PutResponse putNothing(PutToken token, boolean dryRun) {
     PutHeader header =
         PutHeader.newBuilder().setSource(SOURCE).setToken(token).setDryRun(dryRun).build();
-    GrpcClientRequest<PutRequest, PutResponse> request =
-        client.await(client.open(ObservationServiceGrpcClient.Put), client.silenceMax());
+    var request = client.begin(ObservationServiceGrpcClient.Put);
     Future<PutResponse> response = client.answer(request);
     request.write(PutRequest.newBuilder().setHeader(header).build());
     request.end(PutRequest.newBuilder().setBatch(ColumnBatch.getDefaultInstance()).build());

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,7 +21,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.Retries;
 import org.mesohub.cli.object.ObjectOptions;
 import org.mesohub.cli.object.ObjectPuts;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.IdempotencyOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
@@ -49,7 +48,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Store files, folders or URLs, each file as one put. An interrupted put is retried, and"
             + " nothing is stored twice.")
-public final class PutCommand implements Callable<Integer> {
+public final class PutCommand extends ClientCommand {
   /** More only makes the node wait for its disk. */
   private static final int PARALLEL_MAX = 64;
 
@@ -59,7 +58,6 @@ public final class PutCommand implements Callable<Integer> {
   /** A larger file shares no commit, and would stall its series beyond the idle timeout. */
   private static final long SERIES_FILE_BYTES_MAX = 16 << 20;
 
-  private final Console console;
   private final UndoHint undo = new UndoHint();
   private final AtomicLong bytesSent = new AtomicLong();
   private final AtomicLong rows = new AtomicLong();
@@ -67,7 +65,6 @@ public final class PutCommand implements Callable<Integer> {
   private final AtomicInteger filesDone = new AtomicInteger();
   private final SeenMessages printed = new SeenMessages();
 
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin PutOptionsGroup options = new PutOptionsGroup();
   @Mixin IdempotencyOptions tokens = new IdempotencyOptions();
   @Mixin ObjectOptions objects = new ObjectOptions();
@@ -122,7 +119,7 @@ public final class PutCommand implements Callable<Integer> {
   @Mixin QuietOption quiet = new QuietOption();
 
   public PutCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -447,7 +444,7 @@ public final class PutCommand implements Callable<Integer> {
                 done.getStored() + done.getUnchanged() + done.getCorrected() - rowsNow.get());
             return done;
           } catch (IOException e) {
-            throw new CliException(ExitCode.USAGE, "cannot be read: " + e.getMessage());
+            throw CliException.usage("cannot be read: " + e.getMessage());
           } catch (CallException e) {
             bytesSent.addAndGet(-sentNow.get());
             rows.addAndGet(-rowsNow.get());
@@ -467,23 +464,16 @@ public final class PutCommand implements Callable<Integer> {
 
   /** One failure of several files is a partial failure; if all failed alike, their common code. */
   private static int exitCode(List<Integer> results) {
-    int worst = ExitCode.OK;
-    boolean allAlike = true;
-    int first = -1;
-    for (int code : results) {
-      allAlike &= first < 0 || code == first;
-      first = code;
-      worst = Math.max(worst, code);
-    }
-    return allAlike ? worst : worst == ExitCode.INDETERMINATE ? worst : ExitCode.PARTIAL;
+    int worst = results.stream().reduce(ExitCode.OK, Math::max);
+    boolean allAlike = results.stream().allMatch(code -> code == worst);
+    return allAlike || worst == ExitCode.INDETERMINATE ? worst : ExitCode.PARTIAL;
   }
 
   private static int code(Future<Integer> result) {
     try {
       return result.get();
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CliException(ExitCode.INTERRUPTED, "interrupted");
+      throw CliException.interrupted();
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException known
           ? known

@@ -1,7 +1,7 @@
 package org.mesohub.cli.write;
 
 import org.mesohub.cli.Console;
-import org.mesohub.cli.terminal.ProtoJson;
+import org.mesohub.grpc.MessageJson;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.Reject;
 
@@ -14,7 +14,7 @@ final class PutReport {
 
   static void print(Console console, String file, PutResponse done, boolean json, boolean dryRun) {
     if (json) {
-      var object = ProtoJson.object(done);
+      var object = MessageJson.object(done);
       object.addProperty("file", file);
       console.report(object.toString());
       return;

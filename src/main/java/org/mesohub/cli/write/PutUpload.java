@@ -1,7 +1,6 @@
 package org.mesohub.cli.write;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.vertx.grpc.client.GrpcClientRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -12,14 +11,17 @@ import java.util.function.LongConsumer;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.RequestStream;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.PutResponse;
 
-/** One attempt at sending one file as one put. Runs on a thread that may block. */
-public final class PutUpload {
+/**
+ * One attempt at sending one file as one put. Runs on a thread that may block.
+ *
+ * @param sent told the size of each piece once it is on the wire
+ */
+public record PutUpload(NodeClient client, LongConsumer sent) {
   /** Big enough to make per-message costs vanish, small enough to share the connection fairly. */
   private static final int PIECE_BYTES = 256 << 10;
 
@@ -38,27 +40,13 @@ public final class PutUpload {
    */
   private static final int ANSWER_PATIENCE_FACTOR = 60;
 
-  private final NodeClient client;
-  private final LongConsumer sent;
-
-  /**
-   * @param sent told the size of each piece once it is on the wire
-   */
-  public PutUpload(NodeClient client, LongConsumer sent) {
-    this.client = client;
-    this.sent = sent;
-  }
-
   /**
    * Sends the header and the stream, gives the node's answer.
    *
    * @throws CliException when the stream cannot be read; the put is cancelled
    */
   public PutResponse send(PutHeader header, InputStream in) {
-    GrpcClientRequest<PutRequest, PutResponse> request =
-        client.await(
-            client.<PutRequest, PutResponse>open(ObservationServiceGrpcClient.Put),
-            client.silenceMax());
+    var request = client.begin(ObservationServiceGrpcClient.Put);
     CompletableFuture<PutResponse> answer =
         client.answer(request).toCompletionStage().toCompletableFuture();
     try (var pieces = new RequestStream<>(client, request, answer, PIECES_IN_FLIGHT_MAX)) {
@@ -68,7 +56,7 @@ public final class PutUpload {
       }
       return pieces.answer(patience(client));
     } catch (IOException e) {
-      throw new CliException(ExitCode.USAGE, "cannot be read: " + e.getMessage());
+      throw CliException.usage("cannot be read: " + e.getMessage());
     }
   }
 

@@ -1,14 +1,13 @@
 package org.mesohub.cli.write;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.Retries;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
 import org.mesohub.cli.terminal.ExitCode;
@@ -18,7 +17,6 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.RevertRequest;
 import org.mesohub.proto.v1.RevertResponse;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code revert} command: reports what would change, then commits it. */
@@ -28,13 +26,9 @@ import picocli.CommandLine.Option;
         "Undo a commit, a put or all puts of a source with one new commit: remove the rows that it"
             + " added and restore the values that it changed or deleted. Later changes stay."
             + " Station lists, station edits, flags and adjustments are withdrawn.")
-public final class RevertCommand implements Callable<Integer> {
+public final class RevertCommand extends ClientCommand {
   /** The node sends nothing while it reads, as at the end of a put. */
   private static final int TIMEOUTS = 60;
-
-  private final Console console;
-
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
 
   @Option(
       names = "--commit",
@@ -72,7 +66,7 @@ public final class RevertCommand implements Callable<Integer> {
   int retries = 6;
 
   public RevertCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -227,8 +221,7 @@ public final class RevertCommand implements Callable<Integer> {
     }
     String edits =
         ofEdits.formatted(
-            Numbers.grouped(outcome.getEdits())
-                + (outcome.getEdits() == 1 ? " edit" : " edits")
+            Numbers.count(outcome.getEdits(), "edit")
                 + " of station records, flags or adjustments");
     boolean hasRows = outcome.getRemoved() + outcome.getRestored() + outcome.getCorrected() > 0;
     return hasRows ? rows + ", and " + edits : edits;

@@ -1,6 +1,5 @@
 package org.mesohub.cli.write;
 
-import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +15,6 @@ import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.RequestStream;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.grpc.StatusText;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PutHeader;
@@ -77,10 +75,7 @@ final class SeriesUpload {
   }
 
   private boolean run() throws IOException {
-    GrpcClientRequest<PutRequest, PutResponse> request =
-        client.await(
-            client.<PutRequest, PutResponse>open(ObservationServiceGrpcClient.PutFiles),
-            client.silenceMax());
+    var request = client.begin(ObservationServiceGrpcClient.PutFiles);
     request.response().onComplete(this::listen, failure -> end(false));
     try (var stream = new RequestStream<>(client, request, ended, PutUpload.PIECES_IN_FLIGHT_MAX)) {
       for (Input file : files) {
@@ -153,8 +148,7 @@ final class SeriesUpload {
       }
       return next.orElse(null);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CliException(ExitCode.INTERRUPTED, "interrupted");
+      throw CliException.interrupted();
     }
   }
 }

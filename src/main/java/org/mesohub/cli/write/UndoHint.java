@@ -30,7 +30,7 @@ final class UndoHint {
     }
     String rest =
         "\nthat leaves %s stored separately or by an earlier attempt: use revert --put; see mesohub commits"
-            .formatted(others == 1 ? "1 file" : Numbers.grouped(others) + " files");
+            .formatted(Numbers.count(others, "file"));
     return Optional.of(
         "undo with: mesohub revert --all-sources --commit " + commits + (others == 0 ? "" : rest));
   }

@@ -13,7 +13,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +23,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.Retries;
 import org.mesohub.cli.object.MediaTypes;
 import org.mesohub.cli.object.UploadAttempt;
-import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
@@ -55,7 +54,7 @@ import picocli.CommandLine.Parameters;
           + " Safe to stop at any time: no file is stored twice.",
       "With --follow, files stay where they are, and lines are stored as they are appended."
     })
-public final class WatchCommand implements Callable<Integer> {
+public final class WatchCommand extends ClientCommand {
   /** Tokens expire after a day; then this says that the file was stored before. */
   private static final String EXPIRED = "FAILED_PRECONDITION";
 
@@ -74,8 +73,6 @@ public final class WatchCommand implements Callable<Integer> {
     any
   }
 
-  private final Console console;
-
   /** Rows of the last look that came without a position. */
   private long withoutPosition;
 
@@ -85,7 +82,6 @@ public final class WatchCommand implements Callable<Integer> {
   /** The last that was told. */
   private MissingPositionWarning unplaced = MissingPositionWarning.NONE;
 
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin PutOptionsGroup options = new PutOptionsGroup();
 
   @Parameters(
@@ -131,7 +127,7 @@ public final class WatchCommand implements Callable<Integer> {
   boolean once;
 
   public WatchCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -158,8 +154,7 @@ public final class WatchCommand implements Callable<Integer> {
         FileLock lock = lock(channel);
         NodeClient client = connection.connect(console)) {
       if (lock == null) {
-        throw new CliException(
-            ExitCode.REFUSED, "another mesohub watch is already watching " + folder);
+        throw CliException.refused("another mesohub watch is already watching " + folder);
       }
       var watched = new WatchedFolder(folder, console::message);
       var receipts =
@@ -203,7 +198,7 @@ public final class WatchCommand implements Callable<Integer> {
     try {
       return Files.newInputStream(file);
     } catch (AccessDeniedException e) {
-      throw new CliException(ExitCode.USAGE, "cannot be read: " + e.getMessage());
+      throw CliException.usage("cannot be read: " + e.getMessage());
     }
   }
 
@@ -366,7 +361,7 @@ public final class WatchCommand implements Callable<Integer> {
             .map(reject -> PutReport.rejectLine(file.path().toString(), reject))
             .collect(Collectors.joining("\n"));
     if (PutReport.isUnreadable(done)) {
-      throw new CliException(ExitCode.REFUSED, "no row could be read\n" + rejects);
+      throw CliException.refused("no row could be read\n" + rejects);
     }
     withoutPosition += done.getWithoutPosition();
     PutReport.print(
@@ -396,8 +391,7 @@ public final class WatchCommand implements Callable<Integer> {
       if (!e.status().equals("NOT_FOUND")) {
         throw e.kind().retryable()
             ? e
-            : new CliException(
-                ExitCode.REFUSED,
+            : CliException.refused(
                 "an earlier version of the file is stored and cannot be replaced: "
                     + e.getMessage());
       }

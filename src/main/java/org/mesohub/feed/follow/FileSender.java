@@ -16,27 +16,13 @@ import org.mesohub.feed.follow.FeedTarget.Status;
 import org.mesohub.feed.follow.FeedTarget.Upload;
 
 /** Puts the next piece of a file, and advances its checkpoint after the node has stored it. */
-final class FileSender {
+record FileSender(
+    FollowedPaths paths,
+    CheckpointFolder store,
+    FeedTarget destination,
+    long settleNanos,
+    Consumer<String> messages) {
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-  private final FollowedPaths paths;
-  private final CheckpointFolder store;
-  private final FeedTarget destination;
-  private final long settleNanos;
-  private final Consumer<String> messages;
-
-  FileSender(
-      FollowedPaths paths,
-      CheckpointFolder store,
-      FeedTarget destination,
-      long settleNanos,
-      Consumer<String> messages) {
-    this.paths = paths;
-    this.store = store;
-    this.destination = destination;
-    this.settleNanos = settleNanos;
-    this.messages = messages;
-  }
 
   /**
    * Makes at most one step; returns whether it advanced.

@@ -1,6 +1,5 @@
 package org.mesohub.http.body;
 
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -10,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.SendBudget;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.http.Outflow;
 import org.mesohub.http.Responses;
 import org.mesohub.http.StallWatch;
@@ -99,18 +99,10 @@ public final class BodyPump {
         awaitDrain();
       } else {
         pending = true;
-        pull().onComplete(this::writeOrFail, this::fail);
+        Futures.attempt(body::next).onComplete(this::writeOrFail, this::fail);
       }
     }
     running = false;
-  }
-
-  private Future<@Nullable Buffer> pull() {
-    try {
-      return body.next();
-    } catch (RuntimeException e) {
-      return Future.failedFuture(e);
-    }
   }
 
   private void awaitDrain() {

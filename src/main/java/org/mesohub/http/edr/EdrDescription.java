@@ -1,11 +1,9 @@
 package org.mesohub.http.edr;
 
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import org.mesohub.http.pages.StaticAssets;
+import org.mesohub.Resources;
+import org.mesohub.http.OpenApi;
 
 /** The part of {@code openapi.json} below {@code /edr}, as a document of its own. Immutable. */
 final class EdrDescription {
@@ -24,12 +22,7 @@ final class EdrDescription {
   private final JsonObject document;
 
   EdrDescription() {
-    try {
-      document =
-          new JsonObject(Buffer.buffer(StaticAssets.resource("/org/mesohub/http/openapi.json")));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    document = new JsonObject(Resources.text(OpenApi.class, "openapi.json"));
     var paths = new JsonObject();
     for (var path : document.getJsonObject("paths")) {
       if (path.getKey().startsWith(ROOT)) {

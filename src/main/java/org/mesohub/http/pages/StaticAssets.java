@@ -138,7 +138,7 @@ public final class StaticAssets {
   }
 
   /** Reads a resource of the jar. Blocks. */
-  public static byte[] resource(String resource) throws IOException {
+  private static byte[] resource(String resource) throws IOException {
     try (InputStream in = StaticAssets.class.getResourceAsStream(resource)) {
       if (in == null) {
         throw new FileNotFoundException(resource + " is not in the jar");

@@ -37,7 +37,7 @@ import org.mesohub.web.pages.FieldRequest;
 import org.mesohub.web.pages.Reporting;
 
 /** Provides the data for the cluster status page. Thread-safe. */
-final class StatusPageData {
+record StatusPageData(Web web) {
   private static final int REJECTS_MAX = 50;
   private static final int SILENT_MAX = 200;
 
@@ -45,12 +45,6 @@ final class StatusPageData {
   private static final int DAYS_MAX = 3_660;
 
   private static final int DAMAGED_DAYS_MAX = 100;
-
-  private final Web web;
-
-  StatusPageData(Web web) {
-    this.web = web;
-  }
 
   /** The status of this node, its cluster and its peers; cheap enough to poll. */
   Future<JsonObject> cluster(NodeApi node) {

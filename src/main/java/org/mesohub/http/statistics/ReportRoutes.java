@@ -28,7 +28,7 @@ import org.mesohub.web.report.ReportXlsx;
 import org.mesohub.web.table.XlsxWriter;
 
 /** Serves {@code /report.html}, {@code /report.xlsx} and {@code /report.json}. */
-public final class ReportRoutes {
+public record ReportRoutes(NetworkDescriptions networks) {
 
   public static final HttpInterface<ReportRoutes> INTERFACE =
       new HttpInterface<>(
@@ -48,12 +48,6 @@ public final class ReportRoutes {
               Endpoint.get(
                   "/report.json",
                   (routes, e) -> routes.serve(e, ReportJson.MEDIA_TYPE, ReportJson::of))));
-
-  private final NetworkDescriptions networks;
-
-  private ReportRoutes(NetworkDescriptions networks) {
-    this.networks = networks;
-  }
 
   private void serve(Exchange exchange, String mediaType, Function<Report, byte[]> render) {
     ReportRequest request = ReportParams.request(exchange.params(), exchange.nowMicros());

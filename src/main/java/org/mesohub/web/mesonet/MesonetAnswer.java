@@ -283,7 +283,7 @@ public final class MesonetAnswer {
     } else if (request.isOrdered()) {
       waiting.putAll(held);
     } else {
-      held.forEach((key, series) -> write(key, series, out));
+      held.forEach((key, series) -> write(found(key), series, out));
       places.clear();
       cells = 0;
     }
@@ -342,8 +342,8 @@ public final class MesonetAnswer {
     if (request.isOrdered() && !group.isEmpty()) {
       writeInOrder(group.get(group.size() - 1), out);
     }
-    latest.forEach((key, values) -> write(key, values.series(), out));
-    waiting.forEach((key, series) -> write(key, series, out));
+    latest.forEach((key, values) -> write(found(key), values.series(), out));
+    waiting.forEach((key, series) -> write(found(key), series, out));
     extremes.clear();
     extremesCells = 0;
     latest.clear();
@@ -389,10 +389,6 @@ public final class MesonetAnswer {
   /** The sources of the rows written so far. */
   public AnswerSources sources() {
     return sources;
-  }
-
-  private void write(StationKey key, StationColumns series, ByteBuilder out) {
-    write(found(key), series, out);
   }
 
   private Found found(StationKey key) {

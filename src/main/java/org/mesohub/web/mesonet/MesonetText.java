@@ -1,5 +1,6 @@
 package org.mesohub.web.mesonet;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -119,9 +120,7 @@ public final class MesonetText {
 
   /** All variables that may be asked for. */
   public static ByteBuilder variables() {
-    var out = new ByteBuilder(8_192);
-    out.append("{\"VARIABLES\":[");
-    int objects = 0;
+    var objects = new ArrayList<String>();
     var units = MesonetUnits.parse(Params.parse(null));
     for (Map.Entry<String, Named> entry : VariableDictionary.names(Sensor.SOURCE).entrySet()) {
       Named named = entry.getValue();
@@ -132,19 +131,15 @@ public final class MesonetText {
           named.variable().kind() == ValueKind.TEXT
               ? "text"
               : MesonetUnits.label(units.of(named.variable()));
-      out.append(objects++ == 0 ? "" : ",\n");
-      out.append(
+      objects.add(
           "{%s:{\"long_name\":%s,\"unit\":%s,\"vid\":\"%d\"}}"
               .formatted(
                   JsonText.quote(entry.getKey()),
                   JsonText.quote(named.variable().id().replace('_', ' ')),
                   JsonText.quote(unit),
-                  objects));
+                  objects.size() + 1));
     }
-    out.append("],");
-    summary(out, objects, Map.of());
-    out.append("}\n");
-    return out;
+    return list("VARIABLES", objects, Map.of());
   }
 
   /** The checks that values may fail. Throws {@link org.mesohub.query.InvalidQueryException}. */
@@ -153,13 +148,10 @@ public final class MesonetText {
     params.choice("output", "json");
     Choice names = Choice.of(params.list("shortname"));
     Choice ids = Choice.of(params.list("id"));
-    var out = new ByteBuilder(512);
-    out.append("{\"QCTYPES\":[");
-    int objects = 0;
+    var objects = new ArrayList<String>();
     for (Checks.Check check : Checks.Check.values()) {
       if (names.has(check.shortName) && ids.has(check.id)) {
-        out.append(objects++ == 0 ? "" : ",\n");
-        out.append(
+        objects.add(
             "{\"SOURCE_ID\":%s,\"SHORTNAME\":%s,\"ID\":%s,\"NAME\":%s}"
                 .formatted(
                     JsonText.quote(check.sourceId),
@@ -168,10 +160,7 @@ public final class MesonetText {
                     JsonText.quote(check.longName)));
       }
     }
-    out.append("],");
-    summary(out, objects, Map.of());
-    out.append("}\n");
-    return out;
+    return list("QCTYPES", objects, Map.of());
   }
 
   /** Kinds of networks. Throws {@link org.mesohub.query.InvalidQueryException}. */
@@ -179,14 +168,11 @@ public final class MesonetText {
     params.allow(Set.of("token", "apikey", "id", "output"));
     params.choice("output", "json");
     Choice ids = Choice.of(params.list("id"));
-    var out = new ByteBuilder(2_048);
-    out.append("{\"MNETCAT\":[");
-    int objects = 0;
+    var objects = new ArrayList<String>();
     for (int i = 0; i < NETWORK_TYPES.size(); i++) {
       String id = Integer.toString(i + 1);
       if (ids.has(id)) {
-        out.append(objects++ == 0 ? "" : ",\n");
-        out.append(
+        objects.add(
             "{\"PERIOD_OF_RECORD\":{\"start\":null,\"end\":null},\"DESCRIPTION\":%s,\"ID\":\"%s\",\"NAME\":%s}"
                 .formatted(
                     JsonText.quote(NETWORK_TYPES.get(i).getValue()),
@@ -194,10 +180,7 @@ public final class MesonetText {
                     JsonText.quote(NETWORK_TYPES.get(i).getKey())));
       }
     }
-    out.append("],");
-    summary(out, objects, Map.of());
-    out.append("}\n");
-    return out;
+    return list("MNETCAT", objects, Map.of());
   }
 
   /** Networks of stations, with how many report. */
@@ -214,15 +197,15 @@ public final class MesonetText {
         byId.computeIfAbsent(site.key().network(), NetworkSummary::new).add(site, nowMicros);
       }
     }
-    var out = new ByteBuilder(256 * (1 + byId.size()));
-    out.append("{\"MNET\":[");
-    int objects = 0;
-    for (NetworkSummary network : wanted.sorted(byId.values())) {
-      out.append(objects++ == 0 ? "" : ",\n");
-      out.append(network.json(wanted.times()));
-    }
-    out.append("],");
-    summary(out, objects, notes);
+    List<NetworkSummary> shown = wanted.sorted(byId.values());
+    return list("MNET", shown.stream().map(one -> one.json(wanted.times())).toList(), notes);
+  }
+
+  /** A response that consists of one array of JSON objects and the summary. */
+  private static ByteBuilder list(String name, List<String> objects, Map<String, String> notes) {
+    var out = new ByteBuilder(256 * (1 + objects.size()));
+    out.append("{\"" + name + "\":[" + String.join(",\n", objects) + "],");
+    summary(out, objects.size(), notes);
     out.append("}\n");
     return out;
   }

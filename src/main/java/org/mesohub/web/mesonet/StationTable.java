@@ -14,14 +14,8 @@ import org.mesohub.station.Period;
 import org.mesohub.web.Site;
 
 /** Writes the series of one station as {@code output=csv}: notes, names, units, a line per time. */
-final class StationTable {
+record StationTable(MesonetRequest request) {
   private static final Pattern PLAIN = Pattern.compile("[^\",\\r\\n]*");
-
-  private final MesonetRequest request;
-
-  StationTable(MesonetRequest request) {
-    this.request = request;
-  }
 
   /** Fails when the requested id has observations in several networks. */
   static void requireOne(Set<StationKey> stations) {

@@ -315,14 +315,7 @@ public final class Field {
   }
 
   private static void texts(ByteBuilder out, String name, List<String> texts) {
-    out.append(",\"" + name + "\":[");
-    String separator = "";
-    for (String text : texts) {
-      out.append(separator);
-      out.append(JsonText.quote(text));
-      separator = ",";
-    }
-    out.append(']');
+    array(out, name, texts, text -> out.append(JsonText.quote(text)));
   }
 
   private static void numbers(
@@ -330,12 +323,12 @@ public final class Field {
     array(out, name, dots, dot -> Compact.append(out, number.applyAsDouble(dot)));
   }
 
-  private static void array(ByteBuilder out, String name, List<Dot> dots, Consumer<Dot> append) {
+  private static <T> void array(ByteBuilder out, String name, List<T> items, Consumer<T> append) {
     out.append(",\"" + name + "\":[");
     String separator = "";
-    for (Dot dot : dots) {
+    for (T item : items) {
       out.append(separator);
-      append.accept(dot);
+      append.accept(item);
       separator = ",";
     }
     out.append(']');

@@ -21,9 +21,10 @@ public final class GeoJsonWriter implements TableWriter {
 
   public GeoJsonWriter(List<TableColumn> columns) {
     this.columns = columns;
-    this.longitude = index("longitude");
-    this.latitude = index("latitude");
-    this.altitude = index("altitude");
+    List<String> names = columns.stream().map(TableColumn::name).toList();
+    this.longitude = names.indexOf("longitude");
+    this.latitude = names.indexOf("latitude");
+    this.altitude = names.indexOf("altitude");
     if (longitude < 0 || latitude < 0) {
       throw new InvalidQueryException(
           "Requests for GeoJSON data must include the longitude and latitude variables.");
@@ -33,15 +34,6 @@ public final class GeoJsonWriter implements TableWriter {
         properties.add(i);
       }
     }
-  }
-
-  private int index(String name) {
-    for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).name().equals(name)) {
-        return i;
-      }
-    }
-    return -1;
   }
 
   @Override
