@@ -29,8 +29,7 @@ public final class AddressLimiter {
   public void admit(String address, long nowNanos) {
     long waitNanos = tryAcquire(address, nowNanos);
     if (waitNanos > 0) {
-      throw new ApiException(
-          ApiException.Reason.OVERLOADED,
+      throw ApiException.overloaded(
           "%s exceeds the rate limit of %d anonymous requests per minute: try again in %d ms, or send a token"
               .formatted(address, perMinute, 1 + waitNanos / 1_000_000));
     }

@@ -81,8 +81,7 @@ final class KnownNetworks {
     var networks = new HashSet<>(local);
     for (FederationApi.PeerState peer : peers) {
       if (peer.dial().equals("contract")) {
-        throw new ApiException(
-            ApiException.Reason.INVALID,
+        throw ApiException.invalid(
             "cluster %s cannot list its networks, so an anonymous query must name the networks that it reads, or use scope local"
                 .formatted(peer.cluster()));
       }

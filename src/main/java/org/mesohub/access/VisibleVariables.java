@@ -50,9 +50,7 @@ final class VisibleVariables {
                 left.isEmpty()
                     ? Future.succeededFuture()
                     : Future.failedFuture(
-                        new ApiException(
-                            ApiException.Reason.INVALID,
-                            Suggestions.unknownVariable(left.get(0), List.of()))));
+                        ApiException.invalid(Suggestions.unknownVariable(left.get(0), List.of()))));
   }
 
   /** None if a peer has failed: it may have any of them, and the read reports the failure. */

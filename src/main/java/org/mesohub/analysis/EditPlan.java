@@ -1,5 +1,7 @@
 package org.mesohub.analysis;
 
+import static org.mesohub.api.ApiException.invalid;
+
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -304,9 +306,5 @@ public final class EditPlan {
                     Stream.concat(warnings.stream(), done.warnings().stream())
                         .distinct()
                         .toList()));
-  }
-
-  private static ApiException invalid(String message) {
-    return new ApiException(Reason.INVALID, message);
   }
 }

@@ -1,5 +1,7 @@
 package org.mesohub.analysis;
 
+import static org.mesohub.api.ApiException.invalid;
+
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
@@ -9,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerAdjustments;
 import org.mesohub.observation.Column;
@@ -288,9 +289,5 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
               result.close();
               return result.header().columns();
             });
-  }
-
-  private static ApiException invalid(String message) {
-    return new ApiException(Reason.INVALID, message);
   }
 }

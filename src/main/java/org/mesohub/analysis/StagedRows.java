@@ -47,8 +47,7 @@ final class StagedRows {
   /** Encodes the next rows on a worker; at the end there are none. */
   <T> Future<T> next(Source source, Function<List<StatisticsRow>, T> encode) {
     if (closed) {
-      return Future.failedFuture(
-          new ApiException(ApiException.Reason.UNAVAILABLE, "the request was cancelled"));
+      return Future.failedFuture(ApiException.unavailable("the request was cancelled"));
     }
     return ended || hasRows
         ? vertx.executeBlocking(() -> encode.apply(page()), false)

@@ -148,8 +148,7 @@ public final class StoredNames {
                 Future.failedFuture(
                     listed.failed()
                         ? cause
-                        : new ApiException(
-                            ApiException.Reason.INVALID,
+                        : ApiException.invalid(
                             Derived.named(name).isPresent()
                                 ? "condition on %s: it is not stored; add the option derive"
                                     .formatted(name)

@@ -1,6 +1,7 @@
 package org.mesohub.api;
 
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * An expected failure, mapped by each adapter to its own status. The message is for the client and
@@ -48,6 +49,27 @@ public final class ApiException extends RuntimeException {
   public ApiException(Reason reason, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.reason = reason;
+  }
+
+  @Internal(shared = true)
+  public static ApiException invalid(String message) {
+    return new ApiException(Reason.INVALID, message);
+  }
+
+  @Internal(shared = true)
+  public static ApiException unavailable(String message) {
+    return new ApiException(Reason.UNAVAILABLE, message);
+  }
+
+  @Internal(shared = true)
+  public static ApiException overloaded(String message) {
+    return new ApiException(Reason.OVERLOADED, message);
+  }
+
+  @Internal(shared = true)
+  public static ApiException shuttingDown(@Nullable Throwable cause) {
+    return new ApiException(
+        Reason.UNAVAILABLE, "the node is shutting down; try another one", cause);
   }
 
   /** Whether a failure means that stored data is lost. */

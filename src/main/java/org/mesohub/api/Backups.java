@@ -28,7 +28,7 @@ public interface Backups {
 
   /** Repair of lost chunks. */
   default Repairs repairs() {
-    throw new ApiException(ApiException.Reason.INVALID, "this node cannot repair lost chunks");
+    throw ApiException.invalid("this node cannot repair lost chunks");
   }
 
   /** Opens a restore, which has no effect before {@link Restore#header}. */

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Predicate;
 import org.mesohub.Internal;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.segment.RevertDiff;
@@ -29,7 +28,7 @@ public interface Commits {
 
         private <T> Future<T> unsupported() {
           return Future.failedFuture(
-              new ApiException(Reason.INVALID, "this node cannot list or revert commits"));
+              ApiException.invalid("this node cannot list or revert commits"));
         }
       };
 

@@ -80,8 +80,7 @@ public interface FederationApi {
    */
   @Internal(shared = true)
   default Future<SplitRead> split(RelayedQuery query, @Nullable String caller, Reach reach) {
-    return Future.failedFuture(
-        new ApiException(ApiException.Reason.INVALID, "statistics: query the rows instead"));
+    return Future.failedFuture(ApiException.invalid("statistics: query the rows instead"));
   }
 
   /** Lists stations for a peer. TOKEN_CONFLICT and {@code reach} are as in {@link #answer}. */

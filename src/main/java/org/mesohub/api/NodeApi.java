@@ -48,8 +48,7 @@ public interface NodeApi {
    */
   @Internal(shared = true)
   default Future<Erased> erase(Selection selection, boolean dryRun) {
-    return Future.failedFuture(
-        new ApiException(ApiException.Reason.INVALID, "this node cannot purge rows"));
+    return Future.failedFuture(ApiException.invalid("this node cannot purge rows"));
   }
 
   /** Starts a query on a linearizable snapshot. */
@@ -168,8 +167,7 @@ public interface NodeApi {
 
   /** The fingerprints of this cluster's days in a range. */
   default Future<DayFingerprints> fingerprints(TimeRange range) {
-    return Future.failedFuture(
-        new ApiException(ApiException.Reason.INVALID, "fingerprints: this node has none"));
+    return Future.failedFuture(ApiException.invalid("fingerprints: this node has none"));
   }
 
   /** Merges {@link #stations} with the lists of the peers within {@link #reaching reach}. */

@@ -18,8 +18,7 @@ public interface Overflow {
 
         @Override
         public PutOutcome put(Surplus put) {
-          throw new ApiException(
-              ApiException.Reason.OVERLOADED, "no other cluster accepts overflow puts");
+          throw ApiException.overloaded("no other cluster accepts overflow puts");
         }
       };
 

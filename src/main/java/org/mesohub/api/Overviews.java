@@ -28,8 +28,7 @@ public interface Overviews {
         }
 
         private <T> Future<T> unsupported() {
-          return Future.failedFuture(
-              new ApiException(ApiException.Reason.INVALID, "this node has no overview"));
+          return Future.failedFuture(ApiException.invalid("this node has no overview"));
         }
       };
 

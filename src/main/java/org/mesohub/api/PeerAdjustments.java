@@ -37,9 +37,7 @@ public final class PeerAdjustments {
                           .toList();
               for (PeerOutcome peer : result.peers()) {
                 if (found.isEmpty() && peer.isIncomplete()) {
-                  throw new ApiException(
-                      ApiException.Reason.UNAVAILABLE,
-                      "cluster " + peer.cluster() + " did not respond");
+                  throw ApiException.unavailable("cluster " + peer.cluster() + " did not respond");
                 }
               }
               return found;

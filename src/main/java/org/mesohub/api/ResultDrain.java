@@ -63,6 +63,6 @@ public final class ResultDrain {
 
   /** The failure of a result that was closed early, which must not look like its end. */
   public static ApiException cancelled() {
-    return new ApiException(ApiException.Reason.UNAVAILABLE, "the request was cancelled");
+    return ApiException.unavailable("the request was cancelled");
   }
 }

@@ -21,8 +21,7 @@ import org.mesohub.statistics.Workspace;
 public interface SplitRead {
   /** The failure that makes the cluster which the client called aggregate rows. */
   static ApiException declined(String cause) {
-    return new ApiException(
-        ApiException.Reason.INVALID, "statistics: " + cause + "; query the rows instead");
+    return ApiException.invalid("statistics: " + cause + "; query the rows instead");
   }
 
   /** The part of this cluster, with the stored names of its networks; null if it has none. */

@@ -9,7 +9,6 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.mesohub.Internal;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -46,8 +45,7 @@ public interface StationEdits {
         }
 
         private <T> Future<T> unsupported() {
-          return Future.failedFuture(
-              new ApiException(Reason.INVALID, "this node has no station records"));
+          return Future.failedFuture(ApiException.invalid("this node has no station records"));
         }
       };
 

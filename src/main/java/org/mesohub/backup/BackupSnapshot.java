@@ -88,8 +88,7 @@ final class BackupSnapshot implements Backups.Copy {
     CatalogueState state = plan == null ? source : plan.state();
     byte[] catalogue = Snapshots.encode(state.withRegisters(state.registers().only(OF_ROWS)));
     if (catalogue.length > Restores.BYTES_MAX) {
-      throw new ApiException(
-          Reason.INVALID,
+      throw ApiException.invalid(
           "the catalogue takes "
               + catalogue.length
               + " bytes, more than the "
@@ -136,8 +135,7 @@ final class BackupSnapshot implements Backups.Copy {
   public Future<byte[]> chunk(ChunkId id) {
     return chunks.containsKey(id)
         ? ApiErrors.translated(read(id)).map(this::counted)
-        : Future.failedFuture(
-            new ApiException(Reason.INVALID, "chunk " + id + " is not part of this backup"));
+        : Future.failedFuture(ApiException.invalid("chunk " + id + " is not part of this backup"));
   }
 
   private Future<byte[]> read(ChunkId id) {

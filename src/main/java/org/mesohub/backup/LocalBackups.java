@@ -98,8 +98,7 @@ public final class LocalBackups implements Backups {
     if (copies.incrementAndGet() > COPIES_MAX) {
       copies.decrementAndGet();
       return Future.failedFuture(
-          new ApiException(
-              Reason.OVERLOADED,
+          ApiException.overloaded(
               COPIES_MAX + " backups are already in progress; try again when one has finished"));
     }
     Future<Copy> opened =

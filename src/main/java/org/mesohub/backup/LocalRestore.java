@@ -93,8 +93,7 @@ final class LocalRestore implements Backups.Restore {
     }
     if (!enter()) {
       return Future.failedFuture(
-          new ApiException(
-              Reason.OVERLOADED, "another restore is in progress; nothing was changed"));
+          ApiException.overloaded("another restore is in progress; nothing was changed"));
     }
     header = copy;
     return ApiErrors.translated(parts.catalogue().linearizable().mapEmpty());
@@ -119,7 +118,7 @@ final class LocalRestore implements Backups.Restore {
     byte[] bytes = received.toByteArray();
     received = new ByteArrayOutputStream(0);
     if (!ChunkId.of(bytes).equals(copy.catalogueId())) {
-      throw refusal("the catalogue does not match the hash in the header");
+      throw ApiException.invalid("the catalogue does not match the hash in the header");
     }
     try {
       copied = Snapshots.decode(bytes);
@@ -134,12 +133,11 @@ final class LocalRestore implements Backups.Restore {
   private void requireRestorable(CatalogueState here, CatalogueState backup) {
     String refusal = RestoreOverlay.refusal(here, backup, mergeAllowed);
     if (refusal != null) {
-      throw refusal(refusal);
+      throw ApiException.invalid(refusal);
     }
     int level = here.commit() == 0 ? 0 : RestoreOverlay.FEATURE_LEVEL;
     if (parts.featureLevel().getAsInt() < Math.max(level, Snapshots.levelOf(backup))) {
-      throw new ApiException(
-          Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "a node is unreachable, or runs a release that cannot read this backup"
               + (level == 0 ? "" : " into a catalogue that is not empty")
               + "; nothing was changed: try again when all run this release");
@@ -159,11 +157,12 @@ final class LocalRestore implements Backups.Restore {
         .shortage()
         .ifPresent(
             text -> {
-              throw new ApiException(Reason.OVERLOADED, text);
+              throw ApiException.overloaded(text);
             });
     for (Blob chunk : chunks) {
       if (!ChunkId.of(chunk.bytes()).equals(chunk.id())) {
-        throw refusal("chunk " + chunk.id() + " does not match its hash; nothing was changed");
+        throw ApiException.invalid(
+            "chunk " + chunk.id() + " does not match its hash; nothing was changed");
       }
       hold(chunk.id());
       RunUpload.awaitRemoval(parts.catalogue()::state, chunk.id());
@@ -215,7 +214,8 @@ final class LocalRestore implements Backups.Restore {
   private synchronized void needs(Collection<ChunkId> ids) {
     for (ChunkId id : ids) {
       if (!held.contains(id)) {
-        throw refusal("chunk " + id + " of the catalogue was not sent; nothing was changed");
+        throw ApiException.invalid(
+            "chunk " + id + " of the catalogue was not sent; nothing was changed");
       }
     }
   }
@@ -241,10 +241,9 @@ final class LocalRestore implements Backups.Restore {
               }
               return Future.failedFuture(
                   applied.hasConflict()
-                      ? new ApiException(
-                          Reason.UNAVAILABLE,
+                      ? ApiException.unavailable(
                           applied.getConflict().getWhat() + "; nothing was changed, try again")
-                      : refusal(applied.getRefused().getMessage()));
+                      : ApiException.invalid(applied.getRefused().getMessage()));
             });
   }
 
@@ -262,8 +261,7 @@ final class LocalRestore implements Backups.Restore {
               == page.size();
     }
     if (!whole) {
-      throw new ApiException(
-          Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "chunks of the restore were removed concurrently; nothing was changed, try again");
     }
     return now.condemnEpoch();
@@ -350,7 +348,7 @@ final class LocalRestore implements Backups.Restore {
 
   private synchronized void hold(ChunkId id) {
     if (closed) {
-      throw new ApiException(Reason.UNAVAILABLE, "the restore was aborted");
+      throw ApiException.unavailable("the restore was aborted");
     }
     if (held.add(id)) {
       parts.leases().hold(id);
@@ -396,11 +394,7 @@ final class LocalRestore implements Backups.Restore {
                 false));
   }
 
-  private static ApiException refusal(String message) {
-    return new ApiException(Reason.INVALID, message);
-  }
-
   private static <T> Future<T> invalid(String message) {
-    return Future.failedFuture(refusal(message));
+    return Future.failedFuture(ApiException.invalid(message));
   }
 }

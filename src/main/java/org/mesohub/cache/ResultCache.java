@@ -267,8 +267,7 @@ public final class ResultCache {
         .compose(
             part -> {
               if (taken.get() == DONE) {
-                return Future.failedFuture(
-                    new ApiException(ApiException.Reason.UNAVAILABLE, "the request was cancelled"));
+                return Future.failedFuture(ApiException.unavailable("the request was cancelled"));
               }
               boolean isBroken = broken.asMap().remove(key) != null;
               if (part == null || isBroken) {

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.cache.ComputedResponse.Position;
+import org.mesohub.concurrent.Futures;
 
 /**
  * One response computation shared by identical concurrent requests. It advances when the fastest
@@ -137,12 +138,9 @@ final class SingleFlight {
     synchronized (this) {
       asked = source;
     }
-    Future<@Nullable Page> next;
-    try {
-      next = asked == null ? start.get().compose(this::begun) : asked.next();
-    } catch (RuntimeException e) {
-      next = Future.failedFuture(e);
-    }
+    Future<@Nullable Page> next =
+        Futures.<@Nullable Page>attempt(
+            () -> asked == null ? start.get().compose(this::begun) : asked.next());
     next.onComplete(this::arrived, this::failed);
   }
 
@@ -367,8 +365,7 @@ final class SingleFlight {
       leave(this);
       if (!resumable && (at > 0 || !guest)) {
         return Future.failedFuture(
-            new ApiException(
-                ApiException.Reason.UNAVAILABLE,
+            ApiException.unavailable(
                 "this client read too slowly and fell behind a response shared with identical"
                     + " requests; try again"));
       }

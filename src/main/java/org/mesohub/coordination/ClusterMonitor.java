@@ -328,8 +328,7 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     Members members = membership.now();
     if (!nodeId.isEmpty() && members.member(nodeId).isEmpty()) {
       return Future.failedFuture(
-          new ApiException(
-              ApiException.Reason.INVALID,
+          ApiException.invalid(
               "there is no member "
                   + nodeId
                   + "; members are "

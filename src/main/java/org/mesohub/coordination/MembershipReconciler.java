@@ -1,5 +1,7 @@
 package org.mesohub.coordination;
 
+import static org.mesohub.api.ApiException.invalid;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -221,8 +223,7 @@ public final class MembershipReconciler implements AutoCloseable {
   private Roster agreed() {
     Roster roster = catalogue.state().roster();
     if (roster.isNone()) {
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "the member list is not committed yet: all members must run this release and have"
               + " responded once; see status, then try again");
     }
@@ -237,18 +238,13 @@ public final class MembershipReconciler implements AutoCloseable {
     }
   }
 
-  private static ApiException invalid(String why) {
-    return new ApiException(ApiException.Reason.INVALID, why);
-  }
-
   private void become(Roster next) {
     Applied answer = catalogue.propose(Rosters.entry(next));
     if (answer.hasRefused()) {
       throw invalid(answer.getRefused().getMessage());
     }
     if (answer.hasConflict()) {
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE, answer.getConflict().getWhat() + "; try again");
+      throw ApiException.unavailable(answer.getConflict().getWhat() + "; try again");
     }
   }
 

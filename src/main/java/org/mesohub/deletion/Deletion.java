@@ -87,16 +87,14 @@ public final class Deletion {
    */
   public static void check(Selection selection) {
     if (selection.bbox() != null || !selection.where().isEmpty()) {
-      throw new ApiException(
-          ApiException.Reason.INVALID,
+      throw ApiException.invalid(
           "rows are deleted by station, network and time only; remove the conditions and the"
               + " bounding box");
     }
     if (selection.range().equals(TimeRange.ALL)
         && selection.stations().isEmpty()
         && selection.networks().isEmpty()) {
-      throw new ApiException(
-          ApiException.Reason.INVALID,
+      throw ApiException.invalid(
           "a deletion needs a station, a network or a time range; to delete everything, give the"
               + " whole time range explicitly");
     }
@@ -119,8 +117,7 @@ public final class Deletion {
       Selection selection, PutOptions.@Nullable Token token, boolean dryRun) {
     DeleteOutcome outcome = attempt(selection, token, dryRun, Optimistic.ATTEMPTS_MAX);
     if (outcome == null) {
-      throw new ApiException(
-          ApiException.Reason.OVERLOADED,
+      throw ApiException.overloaded(
           "repeated write conflicts with other commits to the same days; nothing was deleted, try"
               + " again");
     }

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
 import org.mesohub.api.Commits;
@@ -204,8 +203,8 @@ final class FederatedNode implements NodeApi {
   }
 
   private static ApiException historyIsLocal() {
-    return new ApiException(
-        Reason.INVALID, "scope: history and commits are local to each cluster; use scope local");
+    return ApiException.invalid(
+        "scope: history and commits are local to each cluster; use scope local");
   }
 
   @Override

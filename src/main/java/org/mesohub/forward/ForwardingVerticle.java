@@ -465,8 +465,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     if (own != null) {
       own.runOnContext(
           v -> {
-            started(publisher)
-                .end(new ApiException(Reason.UNAVAILABLE, "this node is shutting down"));
+            started(publisher).end(ApiException.unavailable("this node is shutting down"));
             PeerConnections connections = peers.get();
             if (connections != null) {
               connections.leave();
@@ -660,7 +659,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private static <T> T started(AtomicReference<@Nullable T> component) {
     T value = component.get();
     if (value == null) {
-      throw new ApiException(Reason.UNAVAILABLE, "this node is still starting; try again");
+      throw ApiException.unavailable("this node is still starting; try again");
     }
     return value;
   }

@@ -54,8 +54,7 @@ public interface LocalCommits {
    * UNAVAILABLE when it cannot be applied now.
    */
   default void deleteCopies(Tombstone deletion) {
-    throw new ApiException(
-        ApiException.Reason.UNAVAILABLE, "this store does not apply deletions of other clusters");
+    throw ApiException.unavailable("this store does not apply deletions of other clusters");
   }
 
   /** The edits that were committed after a commit, in {@link Edit#ORDER}; blocks. */

@@ -1,6 +1,6 @@
 package org.mesohub.grpc;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.common.CodecException;

@@ -79,8 +79,7 @@ public final class LeaderPuts {
     }
     Member leader = leadership.leader().orElse(null);
     return leader == null
-        ? Future.failedFuture(
-            new ApiException(Reason.UNAVAILABLE, leadership.unknown() + ": try again"))
+        ? Future.failedFuture(ApiException.unavailable(leadership.unknown() + ": try again"))
         : proxy.put(leader, principal, address, source, rows);
   }
 

@@ -32,7 +32,7 @@ public final class ListCodec {
         || id.isEmpty()
         || StationKey.isTooLong(network)
         || StationKey.isTooLong(id)) {
-      throw new ApiException(ApiException.Reason.INVALID, "a station has an invalid name");
+      throw ApiException.invalid("a station has an invalid name");
     }
     Description description =
         Description.from(

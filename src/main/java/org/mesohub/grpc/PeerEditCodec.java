@@ -1,6 +1,6 @@
 package org.mesohub.grpc;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -130,7 +130,7 @@ public final class PortGuard {
   @Internal
   public void enter(String caller) {
     if (!calls.tryTake(caller, 1)) {
-      throw new ApiException(ApiException.Reason.OVERLOADED, TOO_MANY);
+      throw ApiException.overloaded(TOO_MANY);
     }
   }
 

@@ -157,15 +157,12 @@ public final class Committer implements AutoCloseable {
 
   @Internal
   public static ApiException tooMany() {
-    return new ApiException(
-        ApiException.Reason.OVERLOADED,
-        "too many puts are waiting to commit; try again in a second");
+    return ApiException.overloaded("too many puts are waiting to commit; try again in a second");
   }
 
   @Internal
   public static ApiException shuttingDown() {
-    return new ApiException(
-        ApiException.Reason.UNAVAILABLE,
+    return ApiException.unavailable(
         "the node is shutting down; nothing was stored, try another node");
   }
 

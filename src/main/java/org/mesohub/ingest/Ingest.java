@@ -488,8 +488,7 @@ public final class Ingest implements AutoCloseable {
       if (!overflow.canRedirect(options)) {
         requireCapacity();
       } else if (!space.lends()) {
-        throw new ApiException(
-            ApiException.Reason.OVERLOADED,
+        throw ApiException.overloaded(
             "the node has no disk space to buffer a large put until another cluster has stored it;"
                 + " nothing was stored: put it in parts, or free space");
       }

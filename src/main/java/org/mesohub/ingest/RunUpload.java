@@ -193,8 +193,7 @@ public final class RunUpload {
     long deadline = System.nanoTime() + COLLECT_TIMEOUT_MS * 1_000_000;
     while (catalogue.get().condemned().contains(id)) {
       if (System.nanoTime() > deadline) {
-        throw new ApiException(
-            ApiException.Reason.UNAVAILABLE,
+        throw ApiException.unavailable(
             "chunk "
                 + id
                 + " is needed again but is being garbage-collected; try again in a minute");

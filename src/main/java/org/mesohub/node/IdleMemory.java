@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import org.mesohub.concurrent.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,9 +55,7 @@ public final class IdleMemory {
   }
 
   static void watch(Duration quiet) {
-    var thread = new Thread(() -> run(quiet), "mesohub-idle-memory");
-    thread.setDaemon(true);
-    thread.start();
+    Threads.daemon("mesohub-idle-memory", () -> run(quiet)).start();
   }
 
   private static void run(Duration quiet) {

@@ -263,30 +263,20 @@ final class NodeMetrics {
         .toList()
         .forEach(registry::remove);
     for (String cluster : clusters) {
-      Tags peer = Tags.of("peer", cluster);
-      Gauge.builder(
-              PEERS + "current",
-              federation,
-              f -> value(f, cluster, state -> state.current() ? 1 : 0))
-          .tags(peer)
-          .strongReference(true)
-          .register(registry);
-      peerCounter("asked", peer, federation, cluster, Counts::asked);
-      peerCounter("avoided", peer, federation, cluster, Counts::avoided);
-      peerCounter("in.vain", peer, federation, cluster, Counts::inVain);
-      peerCounter("failed", peer, federation, cluster, Counts::failed);
-      peerCounter("rows", peer, federation, cluster, Counts::rows);
-      peerCounter("repeated", peer, federation, cluster, Counts::repeated);
-      peerCounter("hedged", peer, federation, cluster, Counts::hedged);
-      syncGauges(PUSHES, peer, federation, cluster, PeerState::push);
-      syncGauges(PULLS, peer, federation, cluster, PeerState::pull);
-      peerGauge(
-          OVERFLOWS + "puts", peer, federation, cluster, PeerState::overflow, Overflowing::puts);
-      peerGauge(
-          OVERFLOWS + "rows", peer, federation, cluster, PeerState::overflow, Overflowing::rows);
+      peerGauge(PEERS + "current", federation, cluster, state -> state, s -> s.current() ? 1 : 0);
+      peerCounter("asked", federation, cluster, Counts::asked);
+      peerCounter("avoided", federation, cluster, Counts::avoided);
+      peerCounter("in.vain", federation, cluster, Counts::inVain);
+      peerCounter("failed", federation, cluster, Counts::failed);
+      peerCounter("rows", federation, cluster, Counts::rows);
+      peerCounter("repeated", federation, cluster, Counts::repeated);
+      peerCounter("hedged", federation, cluster, Counts::hedged);
+      syncGauges(PUSHES, federation, cluster, PeerState::push);
+      syncGauges(PULLS, federation, cluster, PeerState::pull);
+      peerGauge(OVERFLOWS + "puts", federation, cluster, PeerState::overflow, Overflowing::puts);
+      peerGauge(OVERFLOWS + "rows", federation, cluster, PeerState::overflow, Overflowing::rows);
       peerGauge(
           OVERFLOWS + "days",
-          peer,
           federation,
           cluster,
           PeerState::overflow,
@@ -296,20 +286,17 @@ final class NodeMetrics {
 
   private void syncGauges(
       String name,
-      Tags peer,
       FederationApi federation,
       String cluster,
       Function<PeerState, @Nullable Passed> direction) {
-    peerGauge(name + "behind", peer, federation, cluster, direction, Passed::behind);
-    peerGauge(
-        name + "waiting", peer, federation, cluster, direction, p -> p.trouble().isEmpty() ? 0 : 1);
-    peerGauge(name + "rows", peer, federation, cluster, direction, Passed::rows);
+    peerGauge(name + "behind", federation, cluster, direction, Passed::behind);
+    peerGauge(name + "waiting", federation, cluster, direction, p -> p.trouble().isEmpty() ? 0 : 1);
+    peerGauge(name + "rows", federation, cluster, direction, Passed::rows);
   }
 
   /** Registers a gauge of an optional part of a peer's state; NaN while the part is absent. */
   private <T> void peerGauge(
       String name,
-      Tags peer,
       FederationApi federation,
       String cluster,
       Function<PeerState, @Nullable T> part,
@@ -325,22 +312,18 @@ final class NodeMetrics {
                       T present = part.apply(state);
                       return present == null ? Double.NaN : value.applyAsDouble(present);
                     }))
-        .tags(peer)
+        .tag("peer", cluster)
         .strongReference(true)
         .register(registry);
   }
 
   private void peerCounter(
-      String name,
-      Tags peer,
-      FederationApi federation,
-      String cluster,
-      ToDoubleFunction<Counts> field) {
+      String name, FederationApi federation, String cluster, ToDoubleFunction<Counts> field) {
     FunctionCounter.builder(
             PEERS + name,
             federation,
             f -> value(f, cluster, state -> field.applyAsDouble(state.counts())))
-        .tags(peer)
+        .tag("peer", cluster)
         .register(registry);
   }
 

@@ -6,7 +6,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.ObjectApi.Upload;
 import org.mesohub.segment.ChunkId;
 
@@ -46,8 +45,7 @@ final class ActiveUploads {
       if (isSilent(same, SILENT_NANOS)) {
         close(same);
       }
-      throw new ApiException(
-          Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "the same upload is in progress on another connection; try again when it has finished,"
               + " or with another token");
     }
@@ -55,8 +53,7 @@ final class ActiveUploads {
       open.values().stream()
           .filter(other -> isSilent(other, IDLE_NANOS))
           .forEach(ActiveUploads::close);
-      throw new ApiException(
-          Reason.OVERLOADED,
+      throw ApiException.overloaded(
           "%d uploads are in progress; the limit is %d, lower for a single client; nothing was stored, try again when one has finished"
               .formatted(open.size(), max));
     }

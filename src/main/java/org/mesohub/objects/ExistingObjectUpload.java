@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.ObjectApi.Stored;
 import org.mesohub.api.ObjectApi.Upload;
 import org.mesohub.segment.ChunkId;
@@ -37,8 +36,7 @@ record ExistingObjectUpload(Stored stored, boolean same) implements Upload {
   public Future<Stored> commit(@Nullable ChunkId hash) {
     if (hash == null) {
       return Future.failedFuture(
-          new ApiException(
-              Reason.INVALID,
+          ApiException.invalid(
               "hash: the object already exists; send the tree hash of its content to check that"
                   + " it is identical"));
     }

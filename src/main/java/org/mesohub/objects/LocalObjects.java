@@ -1,5 +1,7 @@
 package org.mesohub.objects;
 
+import static org.mesohub.api.ApiException.invalid;
+
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -120,7 +122,7 @@ public final class LocalObjects implements ObjectApi {
                   .shortage()
                   .ifPresent(
                       text -> {
-                        throw new ApiException(Reason.OVERLOADED, text);
+                        throw ApiException.overloaded(text);
                       });
               uploads.enter(name, wanted.caller());
               return parts
@@ -173,8 +175,7 @@ public final class LocalObjects implements ObjectApi {
   private void check(Wanted wanted) {
     if (parts.catalogue().state().objects().isNone()
         && parts.featureLevel().getAsInt() < Snapshots.WITH_OBJECTS) {
-      throw new ApiException(
-          Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "a node of the cluster is unreachable, or runs a release without object support: try"
               + " again when all run this release");
     }
@@ -200,10 +201,6 @@ public final class LocalObjects implements ObjectApi {
               + TOKEN_LENGTH_MAX
               + " characters");
     }
-  }
-
-  private static ApiException invalid(String message) {
-    return new ApiException(Reason.INVALID, message);
   }
 
   @Override
@@ -307,8 +304,7 @@ public final class LocalObjects implements ObjectApi {
     return Optimistic.retry(Optimistic.ATTEMPTS_MAX, attempt -> tryDelete(id))
         .orElseThrow(
             () ->
-                new ApiException(
-                    Reason.OVERLOADED,
+                ApiException.overloaded(
                     "repeated write conflicts on the object index; nothing was deleted, try again"));
   }
 

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.ObjectApi.Stored;
 import org.mesohub.api.ObjectApi.Upload;
 import org.mesohub.catalog.StoredObject;
@@ -172,9 +171,8 @@ final class ObjectUpload implements Upload {
 
   private ApiException ended() {
     return closed
-        ? new ApiException(
-            Reason.UNAVAILABLE, "another connection has resumed the upload: put again")
-        : new ApiException(Reason.INVALID, "the upload has ended already");
+        ? ApiException.unavailable("another connection has resumed the upload: put again")
+        : ApiException.invalid("the upload has ended already");
   }
 
   /**
@@ -226,8 +224,7 @@ final class ObjectUpload implements Upload {
     }
     if (System.nanoTime() > deadlineNanos) {
       return Future.failedFuture(
-          new ApiException(
-              Reason.UNAVAILABLE,
+          ApiException.unavailable(
               "chunk "
                   + id
                   + " is needed again but is being garbage-collected; try again in a minute"));
@@ -348,8 +345,7 @@ final class ObjectUpload implements Upload {
     }
     if (resumed && hash == null) {
       return Future.failedFuture(
-          new ApiException(
-              Reason.INVALID,
+          ApiException.invalid(
               "hash: a resumed upload must send the tree hash of the whole object"));
     }
     if (filled > 0 || size == 0) {

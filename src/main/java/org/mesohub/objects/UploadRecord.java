@@ -131,15 +131,13 @@ final class UploadRecord {
     blocks.forEach(block -> add(block.id));
     if (sizeSaid != ObjectApi.UNKNOWN && sizeSaid != size) {
       end();
-      throw new ApiException(
-          Reason.INVALID,
+      throw ApiException.invalid(
           "received %,d bytes, but %,d were declared; nothing was stored: put the current file again"
               .formatted(size, sizeSaid));
     }
     if (expected != null && !expected.equals(hash.hash())) {
       end();
-      throw new ApiException(
-          Reason.INVALID,
+      throw ApiException.invalid(
           "the received bytes have the tree hash %s, not %s; nothing was stored: put them again from the beginning"
               .formatted(hash.hash(), expected));
     }
@@ -308,8 +306,7 @@ final class UploadRecord {
         upload.release();
       }
     }
-    throw new ApiException(
-        Reason.OVERLOADED, "repeated write conflicts with other object changes; try again");
+    throw ApiException.overloaded("repeated write conflicts with other object changes; try again");
   }
 
   /** Condemnations as of a state in which these are stored, after something came between. */
@@ -317,15 +314,13 @@ final class UploadRecord {
     CatalogueState now = parts.catalogue().state();
     StoredObjects.Upload known = now.objects().uploads().get(name);
     if ((known == null ? 0 : known.content().size()) != saved) {
-      throw new ApiException(
-          Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "another connection resumed or finished the upload; put again to resume it");
     }
     if (!Collections.disjoint(now.condemned(), held)
         || Blocking.await(parts.store().present(held), STORE_TIMEOUT_MS, "the store").size()
             < held.size()) {
-      throw new ApiException(
-          Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "part of the uploaded data was garbage-collected; put again to resume the upload");
     }
     return now.condemnEpoch();

@@ -34,8 +34,7 @@ public final class Blocking {
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one", e);
+      throw ApiException.shuttingDown(e);
     }
   }
 
@@ -45,8 +44,7 @@ public final class Blocking {
       Thread.sleep(millis);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one", e);
+      throw ApiException.shuttingDown(e);
     }
   }
 }

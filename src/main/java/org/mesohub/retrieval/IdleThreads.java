@@ -2,8 +2,7 @@ package org.mesohub.retrieval;
 
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import org.mesohub.concurrent.Threads;
 
 /** Compute thread pools whose threads exit when idle, which frees their working memory. */
 public final class IdleThreads {
@@ -13,19 +12,6 @@ public final class IdleThreads {
 
   /** At most so many daemon threads; what comes beyond waits, without a bound. */
   public static ExecutorService pool(int threads, String name) {
-    var pool =
-        new ThreadPoolExecutor(
-            threads,
-            threads,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            work -> {
-              var thread = new Thread(work, name);
-              thread.setDaemon(true);
-              return thread;
-            });
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
+    return Threads.pool(name, threads, IDLE_SECONDS, new LinkedBlockingQueue<>());
   }
 }

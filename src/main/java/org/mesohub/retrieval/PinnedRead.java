@@ -54,9 +54,7 @@ final class PinnedRead implements PreparedRead {
   public Future<AnswerStream> begin() {
     synchronized (this) {
       if (closed) {
-        return Future.failedFuture(
-            new ApiException(
-                ApiException.Reason.UNAVAILABLE, "this read was cancelled; try again"));
+        return Future.failedFuture(ApiException.unavailable("this read was cancelled; try again"));
       }
       users++;
     }

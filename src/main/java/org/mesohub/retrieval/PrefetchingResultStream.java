@@ -135,8 +135,7 @@ final class PrefetchingResultStream implements AnswerStream {
     long cells = (long) batch.rows() * (batch.columns().size() + 1);
     if (!heap.growTo(Math.min(CHARGE_MAX, BATCHES_HELD * cells * CellLimits.CELL_BYTES))
         && refusable) {
-      throw new ApiException(
-          ApiException.Reason.OVERLOADED,
+      throw ApiException.overloaded(
           "the work in progress leaves no heap for this query; try again later, or select fewer rows");
     }
     refusable = false;

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -17,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.concurrent.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +74,7 @@ public final class Preparer implements AutoCloseable {
   private final LoadDetector load;
   private final List<Step> steps = new CopyOnWriteArrayList<>();
   private final Map<Step, Long> failedNanos = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService thread = daemon("mesohub-prepare");
+  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-prepare");
 
   /** Since when loads have deferred or cancelled every turn of a step. */
   private final Map<Step, Long> deferredNanos = new HashMap<>();
@@ -86,16 +86,6 @@ public final class Preparer implements AutoCloseable {
     this.activity = activity;
     this.nanos = nanos;
     this.load = new LoadDetector();
-  }
-
-  /** One thread that does not keep the process alive. */
-  static ScheduledExecutorService daemon(String name) {
-    return Executors.newSingleThreadScheduledExecutor(
-        work -> {
-          var thread = new Thread(work, name);
-          thread.setDaemon(true);
-          return thread;
-        });
   }
 
   /** Steps take turns in the order in which they were added. */

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.concurrent.Backoff;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.query.TileStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +54,7 @@ public final class TileCache implements TileStore, AutoCloseable {
   private final LongSupplier nanos;
   private final TileSchedule schedule;
   private final LongAdder built = new LongAdder();
-  private final ScheduledExecutorService thread = Preparer.daemon("mesohub-tiles");
+  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-tiles");
 
   /** The length of the last pause; 0 before the first. */
   private long pauseNanos;

@@ -34,8 +34,7 @@ final class LagErrors {
   /** Refuses a look at a state so far behind the log that it would tell of chunks long gone. */
   static void checkReplayed(ReplicatedLog.LogStatus log) {
     if (log.commitIndex() - log.appliedIndex() > BACKLOG_MAX) {
-      throw new ApiException(
-          Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "this node has applied %d of the %d entries of its log; try again when it has caught up"
               .formatted(log.appliedIndex(), log.commitIndex()));
     }

@@ -7,6 +7,7 @@ import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
@@ -65,14 +66,10 @@ public record LocalCommitsAdapter(
 
   @Override
   public boolean set(String register, long basis, ByteString value) {
-    Applied applied;
-    try {
-      applied = catalogue.propose(Registers.entry(register, basis, value));
-    } catch (RuntimeException e) {
-      throw ApiErrors.toApi(e);
-    }
+    Applied applied =
+        withApiErrors(() -> catalogue.propose(Registers.entry(register, basis, value)));
     if (applied.hasRefused()) {
-      throw new ApiException(ApiException.Reason.INVALID, applied.getRefused().getMessage());
+      throw ApiException.invalid(applied.getRefused().getMessage());
     }
     return !applied.hasConflict();
   }
@@ -87,43 +84,38 @@ public record LocalCommitsAdapter(
 
   @Override
   public List<Edit> editsAfter(long commit) {
-    try {
-      return ingest.editsAfter(commit);
-    } catch (RuntimeException e) {
-      throw ApiErrors.toApi(e);
-    }
+    return withApiErrors(() -> ingest.editsAfter(commit));
   }
 
   @Override
   public boolean takeEdits(List<Edit> edits, String from) {
-    try {
-      return ingest.takeEdits(edits, from);
-    } catch (RuntimeException e) {
-      throw ApiErrors.toApi(e);
-    }
+    return withApiErrors(() -> ingest.takeEdits(edits, from));
   }
 
   @Override
   public void deleteCopies(Tombstone deletion) {
     int needed = deletion.retracts() ? Snapshots.WITH_REVERTS : Snapshots.WITH_PEER_DELETIONS;
     if (featureLevel.getAsInt() < needed) {
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "a member of this cluster cannot apply deletions of other clusters: upgrade all members");
     }
     var copies = new CopyDeletion(catalogue, engine, pins);
-    boolean applied;
+    boolean applied =
+        withApiErrors(
+            () ->
+                copies.tryApply(deletion)
+                    || ingest.committer().exclusively(() -> copies.tryApply(deletion)).join());
+    if (!applied) {
+      throw ApiException.unavailable(
+          "other commits conflicted with the deletion; it will be retried");
+    }
+  }
+
+  private static <T> T withApiErrors(Supplier<T> call) {
     try {
-      applied =
-          copies.tryApply(deletion)
-              || ingest.committer().exclusively(() -> copies.tryApply(deletion)).join();
+      return call.get();
     } catch (RuntimeException e) {
       throw ApiErrors.toApi(e);
-    }
-    if (!applied) {
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE,
-          "other commits conflicted with the deletion; it will be retried");
     }
   }
 }

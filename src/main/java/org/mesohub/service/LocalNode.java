@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -277,6 +278,8 @@ public final class LocalNode implements NodeApi {
       return Future.failedFuture(e);
     }
     Selection meant = parts.networks.canonical(selection);
+    Callable<DeleteOutcome> between =
+        () -> parts.deletion.by(principal).between(meant, token, dryRun);
     return translated(
         parts
             .vertx
@@ -285,16 +288,7 @@ public final class LocalNode implements NodeApi {
                 outcome ->
                     outcome != null
                         ? Future.succeededFuture(outcome)
-                        : onContext(
-                            parts
-                                .ingest
-                                .committer()
-                                .exclusively(
-                                    () ->
-                                        parts
-                                            .deletion
-                                            .by(principal)
-                                            .between(meant, token, dryRun))))
+                        : onContext(parts.ingest.committer().exclusively(between)))
             .compose(
                 outcome ->
                     dryRun || parts.damage.latest().isEmpty()
@@ -448,9 +442,7 @@ public final class LocalNode implements NodeApi {
   /** A leader asks the others all the same: it may have been one. */
   @Override
   public NodeApi allowing(Duration staleness) {
-    return parts.place.follows(staleness)
-        ? new LocalNode(parts.stale(), self, overviews, skipsDamage, startedNanos)
-        : this;
+    return parts.place.follows(staleness) ? with(parts.stale()) : this;
   }
 
   @Override
@@ -460,22 +452,16 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public NodeApi relayed(int clusters) {
-    return new LocalNode(
-        parts.reading(parts.retrieval.relayed(clusters)),
-        self,
-        overviews,
-        skipsDamage,
-        startedNanos);
+    return with(parts.reading(parts.retrieval.relayed(clusters)));
   }
 
   @Override
   public NodeApi calledBy(Caller caller) {
-    return new LocalNode(
-        parts.reading(parts.retrieval.calledBy(caller)),
-        self,
-        overviews,
-        skipsDamage,
-        startedNanos);
+    return with(parts.reading(parts.retrieval.calledBy(caller)));
+  }
+
+  private LocalNode with(Parts other) {
+    return new LocalNode(other, self, overviews, skipsDamage, startedNanos);
   }
 
   /** Whether readers wait for others to end. */
@@ -593,12 +579,11 @@ public final class LocalNode implements NodeApi {
   private Future<Void> ledByOther() {
     Optional<String> trouble = parts.place.trouble();
     if (trouble.isPresent()) {
-      return Future.failedFuture(new ApiException(ApiException.Reason.UNAVAILABLE, trouble.get()));
+      return Future.failedFuture(ApiException.unavailable(trouble.get()));
     }
     return parts.catalogue.status().leaderId().isEmpty()
         ? Future.failedFuture(
-            new ApiException(
-                ApiException.Reason.UNAVAILABLE,
+            ApiException.unavailable(
                 "no leader is known: check that a majority of the members runs"))
         : Future.succeededFuture();
   }

@@ -1,5 +1,7 @@
 package org.mesohub.service;
 
+import static org.mesohub.api.ApiException.invalid;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.vertx.core.Future;
@@ -170,8 +172,7 @@ public final class PeerRegistry implements SharedPeers {
       throw invalid("the limit of " + others.size() + " peers is reached");
     }
     if (featureLevel.getAsInt() < Snapshots.WITH_REGISTERS) {
-      throw new ApiException(
-          Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "a node of this cluster does not respond, or runs a release that cannot store peers in"
               + " the catalogue: see status, then try again; or add the peer under peers in the"
               + " configuration");
@@ -227,13 +228,9 @@ public final class PeerRegistry implements SharedPeers {
       throw invalid(answer.getRefused().getMessage());
     }
     if (answer.hasConflict()) {
-      throw new ApiException(
-          Reason.UNAVAILABLE, answer.getConflict().getWhat() + "; nothing was changed, try again");
+      throw ApiException.unavailable(
+          answer.getConflict().getWhat() + "; nothing was changed, try again");
     }
     return before != null;
-  }
-
-  private static ApiException invalid(String why) {
-    return new ApiException(Reason.INVALID, why);
   }
 }

@@ -204,8 +204,7 @@ final class Compaction {
         }
         between.run();
         if (Thread.currentThread().isInterrupted()) { // without rests nothing else would notice
-          throw new ApiException(
-              ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
+          throw ApiException.shuttingDown(null);
         }
         start = System.nanoTime();
         cpuStart = Rests.cpuNanos();

@@ -106,8 +106,7 @@ final class Sweeper implements AutoCloseable {
             : new IllegalStateException("garbage chunks could not be deleted", e.getCause());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new ApiException(
-            ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one", e);
+        throw ApiException.shuttingDown(e);
       }
     }
     return 0;

@@ -225,7 +225,7 @@ public final class Upkeep implements AutoCloseable {
             }
           });
     } catch (RejectedExecutionException e) {
-      done.completeExceptionally(shuttingDown());
+      done.completeExceptionally(ApiException.shuttingDown(null));
     }
     return done;
   }
@@ -240,16 +240,9 @@ public final class Upkeep implements AutoCloseable {
         thread);
   }
 
-  private static ApiException shuttingDown() {
-    return new ApiException(
-        ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
-  }
-
   private void requireLeadership() {
     if (cluster.reign() == 0) {
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE,
-          "this node is no longer the leader; try again at the leader");
+      throw ApiException.unavailable("this node is no longer the leader; try again at the leader");
     }
   }
 
@@ -302,8 +295,7 @@ public final class Upkeep implements AutoCloseable {
         if (rewritten.isEmpty()) {
           throw failure != null
               ? failure
-              : new ApiException(
-                  ApiException.Reason.OVERLOADED, "other changes to the same days came between");
+              : ApiException.overloaded("other changes to the same days came between");
         }
       }
       reclaim();
@@ -333,8 +325,7 @@ public final class Upkeep implements AutoCloseable {
         break;
       }
       if (collection.awaitsReaders() && System.nanoTime() - deadline > 0) {
-        throw new ApiException(
-            ApiException.Reason.UNAVAILABLE,
+        throw ApiException.unavailable(
             "a running query or backup still reads the old chunks, which are deleted when it ends");
       }
     }
@@ -557,6 +548,6 @@ public final class Upkeep implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     sweeper.close();
-    asked.forEach(done -> done.completeExceptionally(shuttingDown()));
+    asked.forEach(done -> done.completeExceptionally(ApiException.shuttingDown(null)));
   }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.segment.ChunkId;
 
 /** Writes chunks to a folder, several at once since each waits for the disk. */
@@ -25,13 +26,7 @@ public final class BackupWriter implements AutoCloseable {
   private final BackupFolder folder;
   private final LongConsumer written;
   private final ExecutorService threads =
-      Executors.newFixedThreadPool(
-          THREADS,
-          work -> {
-            var thread = new Thread(work, "backup-write");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newFixedThreadPool(THREADS, work -> Threads.daemon("backup-write", work));
   private final Semaphore room = new Semaphore(WAITING_MAX);
   private final Map<ChunkId, Long> sizes = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();

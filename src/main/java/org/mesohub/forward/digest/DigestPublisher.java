@@ -16,7 +16,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.FederationApi.Subscription;
@@ -208,7 +207,7 @@ public final class DigestPublisher {
     if (!allowed.equals(appliedPolicy)) {
       appliedPolicy = allowed;
       // A subscription fixes its hidden networks when it begins, so all must resubscribe.
-      end(new ApiException(Reason.UNAVAILABLE, "policies have changed"));
+      end(ApiException.unavailable("policies have changed"));
     }
     listeners.removeIf(listener -> listener.cancelled);
     hasListeners = !listeners.isEmpty();

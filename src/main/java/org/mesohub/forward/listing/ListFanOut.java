@@ -43,34 +43,15 @@ import org.mesohub.routing.Wanted;
  * Scatter-gather for lists of stations and days. Peers are chosen as for row queries; each returns
  * all that it has, and the outcome for each is reported.
  */
-public final class ListFanOut {
-  private final Vertx vertx;
-  private final FederationSettings settings;
-  private final WorkerExecutor workers;
-  private final InboundPeerGuard guard;
-  private final RoutePlanner planner;
-  private final SharingPolicies policies;
-  private final List<PeerTracker> trackers;
-  private final PeerListClient peers;
-
-  public ListFanOut(
-      Vertx vertx,
-      FederationSettings settings,
-      WorkerExecutor workers,
-      InboundPeerGuard guard,
-      RoutePlanner planner,
-      SharingPolicies policies,
-      List<PeerTracker> trackers,
-      PeerListClient peers) {
-    this.vertx = vertx;
-    this.settings = settings;
-    this.workers = workers;
-    this.guard = guard;
-    this.planner = planner;
-    this.policies = policies;
-    this.trackers = trackers;
-    this.peers = peers;
-  }
+public record ListFanOut(
+    Vertx vertx,
+    FederationSettings settings,
+    WorkerExecutor workers,
+    InboundPeerGuard guard,
+    RoutePlanner planner,
+    SharingPolicies policies,
+    List<PeerTracker> trackers,
+    PeerListClient peers) {
 
   /** Serves a list request from a client of this cluster. */
   public <T, R extends Message> Future<Listed<T>> list(

@@ -15,21 +15,12 @@ import org.mesohub.segment.ChunkId;
 /**
  * An {@code ObjectApi} decorator that falls back to other clusters for ids that are not stored
  * here. Puts and deletes are local.
+ *
+ * @param requester creates the context of each request, once the digests are confirmed
  */
-public final class FederatedObjects implements ObjectApi {
-  private final ObjectApi local;
-  private final ObjectLocator peers;
-  private final Supplier<Future<Requester>> requester;
-
-  /**
-   * @param requester creates the context of each request, once the digests are confirmed
-   */
-  public FederatedObjects(
-      ObjectApi local, ObjectLocator peers, Supplier<Future<Requester>> requester) {
-    this.local = local;
-    this.peers = peers;
-    this.requester = requester;
-  }
+public record FederatedObjects(
+    ObjectApi local, ObjectLocator peers, Supplier<Future<Requester>> requester)
+    implements ObjectApi {
 
   /** Builds a result from the peers that hold an object which is missing locally. */
   private interface RemoteRead<T> {

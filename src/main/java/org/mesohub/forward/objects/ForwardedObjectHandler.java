@@ -19,24 +19,9 @@ import org.mesohub.routing.Sharing;
 import org.mesohub.routing.Ticket;
 
 /** Serves object requests forwarded by other clusters, restricted to what they may read. */
-public final class ForwardedObjectHandler {
+public record ForwardedObjectHandler(
+    FederationSettings settings, NodeApi local, InboundPeerGuard guard, SharingPolicies policies) {
   private static final FoundObject NOT_FOUND = new FoundObject(null, List.of());
-
-  private final FederationSettings settings;
-  private final NodeApi local;
-  private final InboundPeerGuard guard;
-  private final SharingPolicies policies;
-
-  public ForwardedObjectHandler(
-      FederationSettings settings,
-      NodeApi local,
-      InboundPeerGuard guard,
-      SharingPolicies policies) {
-    this.policies = policies;
-    this.settings = settings;
-    this.local = local;
-    this.guard = guard;
-  }
 
   /**
    * Implements {@link org.mesohub.api.FederationApi#object}.

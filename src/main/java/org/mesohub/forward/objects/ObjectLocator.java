@@ -44,7 +44,12 @@ import org.mesohub.segment.ChunkId;
  * every peer that may hold objects at all; the version stored last wins, and its blocks come from
  * any peer that has it. A list request goes to those that may hold some of its days.
  */
-public final class ObjectLocator {
+public record ObjectLocator(
+    Vertx vertx,
+    FederationSettings settings,
+    WorkerExecutor workers,
+    List<PeerTracker> trackers,
+    PeerListClient lists) {
   /**
    * The routing header and time limits of an object request.
    *
@@ -70,30 +75,10 @@ public final class ObjectLocator {
               .toList();
       return failures.isEmpty()
           ? new ApiException(Reason.NOT_FOUND, "there is no object " + id)
-          : new ApiException(
-              Reason.UNAVAILABLE,
+          : ApiException.unavailable(
               "object %s was not found in this cluster, and some peers could not be checked: %s"
                   .formatted(id, String.join("; ", failures)));
     }
-  }
-
-  private final Vertx vertx;
-  private final FederationSettings settings;
-  private final WorkerExecutor workers;
-  private final List<PeerTracker> trackers;
-  private final PeerListClient lists;
-
-  public ObjectLocator(
-      Vertx vertx,
-      FederationSettings settings,
-      WorkerExecutor workers,
-      List<PeerTracker> trackers,
-      PeerListClient lists) {
-    this.vertx = vertx;
-    this.settings = settings;
-    this.workers = workers;
-    this.trackers = trackers;
-    this.lists = lists;
   }
 
   /** Creates the context, with a new request id, for a request from a client of this cluster. */
@@ -203,7 +188,7 @@ public final class ObjectLocator {
         if (!holders.isEmpty()
             || !object.id().equals(id)
             || (hash != null && !hash.equals(object.hash()))) {
-          throw new ApiException(Reason.INVALID, "object " + object.id() + " was not requested");
+          throw ApiException.invalid("object " + object.id() + " was not requested");
         }
         holders.add(new Holder(tracker, object));
       }

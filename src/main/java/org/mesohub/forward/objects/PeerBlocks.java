@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.ObjectApi.Blocks;
 import org.mesohub.api.ObjectApi.Item;
 import org.mesohub.api.ObjectApi.Part;
@@ -166,8 +165,7 @@ final class PeerBlocks implements Blocks {
     }
     if (closed || ++failures > holders.size()) {
       return Future.failedFuture(
-          new ApiException(
-              Reason.UNAVAILABLE,
+          ApiException.unavailable(
               "the download of object %s from cluster %s was interrupted: %s; resume after the last byte"
                   .formatted(object().id(), failed.object().cluster(), failure.getMessage())));
     }

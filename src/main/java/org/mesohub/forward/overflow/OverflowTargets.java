@@ -39,8 +39,7 @@ public record OverflowTargets(LocalCommits commits, Supplier<List<PeerTracker>> 
             Reason.UNAVAILABLE, "the node is shutting down; try another node", e);
       }
     }
-    throw new ApiException(
-        Reason.OVERLOADED,
+    throw ApiException.overloaded(
         "no other cluster accepts it either (" + String.join("; ", refusals) + ")");
   }
 }

@@ -47,8 +47,7 @@ public final class InboundPeerGuard {
     }
     long wait = rateLimits.tryTake(ticket.caller(), System.nanoTime());
     if (wait > 0) {
-      throw new ApiException(
-          Reason.OVERLOADED,
+      throw ApiException.overloaded(
           "%s exceeds %d queries per second (federation.queriesPerSecond): try again in %d ms"
               .formatted(ticket.caller(), rateLimits.perSecond(), 1 + wait / 1_000_000));
     }

@@ -16,21 +16,11 @@ import org.mesohub.api.PeerOutcome.State;
 /**
  * Sends peers requests whose responses are a few messages long. Any error becomes the peer's
  * outcome, never a failure.
+ *
+ * @param cluster the name of this cluster
+ * @param clients the peers' clients, by cluster name
  */
-public final class PeerListClient {
-  private final Vertx vertx;
-  private final String cluster;
-  private final Map<String, PeerClient> clients;
-
-  /**
-   * @param cluster the name of this cluster
-   * @param clients the peers' clients, by cluster name
-   */
-  public PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient> clients) {
-    this.vertx = vertx;
-    this.cluster = cluster;
-    this.clients = clients;
-  }
+public record PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient> clients) {
 
   /** The client of a peer; null if it is no longer a peer. */
   public @Nullable PeerClient client(PeerTracker tracker) {

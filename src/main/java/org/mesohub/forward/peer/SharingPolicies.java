@@ -162,8 +162,7 @@ public final class SharingPolicies implements PassedPolicies {
                       ByteString.copyFromUtf8(next));
             });
     if (!written) {
-      throw new ApiException(
-          Reason.UNAVAILABLE, "the access policy of these rows could not be recorded");
+      throw ApiException.unavailable("the access policy of these rows could not be recorded");
     }
   }
 

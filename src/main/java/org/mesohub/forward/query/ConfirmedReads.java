@@ -164,8 +164,7 @@ public final class ConfirmedReads {
           result -> {
             if (cancelled.get()) {
               result.close();
-              throw new ApiException(
-                  ApiException.Reason.UNAVAILABLE, "the read was cancelled; send it again");
+              throw ApiException.unavailable("the read was cancelled; send it again");
             }
             return result;
           });

@@ -262,8 +262,7 @@ public final class FanOut {
 
   private Future<AnswerStream> restart(Request request, FanOutPlan plan, Query part, Pass pass) {
     if (pass.restarts == RESTARTS_MAX) {
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "the clusters report ever more rules or renames of these stations; try again, or name all their ids");
     }
     return begin(

@@ -135,10 +135,10 @@ final class FederatedResult implements AnswerStream {
 
   private static Throwable translated(Throwable e) {
     if (e instanceof GridMerge.OverlapException) {
-      return new ApiException(ApiException.Reason.UNAVAILABLE, String.valueOf(e.getMessage()));
+      return ApiException.unavailable(String.valueOf(e.getMessage()));
     }
     return e instanceof InapplicableRuleException
-        ? new ApiException(ApiException.Reason.INVALID, String.valueOf(e.getMessage()))
+        ? ApiException.invalid(String.valueOf(e.getMessage()))
         : e;
   }
 

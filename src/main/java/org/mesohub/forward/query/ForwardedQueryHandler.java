@@ -36,22 +36,8 @@ import org.mesohub.routing.Visits;
  * Serves queries forwarded by other clusters: each once, with back-pressure, and restricted to what
  * they may read.
  */
-public final class ForwardedQueryHandler {
-  private final FederationSettings settings;
-  private final NodeApi local;
-  private final InboundPeerGuard guard;
-  private final SharingPolicies policies;
-
-  public ForwardedQueryHandler(
-      FederationSettings settings,
-      NodeApi local,
-      InboundPeerGuard guard,
-      SharingPolicies policies) {
-    this.policies = policies;
-    this.settings = settings;
-    this.local = local;
-    this.guard = guard;
-  }
+public record ForwardedQueryHandler(
+    FederationSettings settings, NodeApi local, InboundPeerGuard guard, SharingPolicies policies) {
 
   /**
    * Implements {@link org.mesohub.api.FederationApi#answer}.

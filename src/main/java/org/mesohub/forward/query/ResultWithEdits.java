@@ -71,8 +71,7 @@ final class ResultWithEdits extends ForwardingResult {
 
   private static List<Edit> bounded(List<Edit> sent) {
     if (sent.size() > QueryEdits.EDITS_MAX) {
-      throw new ApiException(
-          ApiException.Reason.INVALID,
+      throw ApiException.invalid(
           "%d rules and renames concern this query, and the limit between clusters is %d; select fewer stations, variables or days"
               .formatted(sent.size(), QueryEdits.EDITS_MAX));
     }
@@ -108,8 +107,7 @@ final class ResultWithEdits extends ForwardingResult {
   }
 
   private static ApiException tooOld(String cluster, String cause) {
-    return new ApiException(
-        ApiException.Reason.INVALID,
+    return ApiException.invalid(
         "cluster %1$s %2$s, and the cluster that queries it is too old to apply that; upgrade that cluster, or query %1$s directly"
             .formatted(cluster, cause));
   }

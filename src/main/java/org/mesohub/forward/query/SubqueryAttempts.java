@@ -40,7 +40,8 @@ import org.mesohub.station.Renames;
  * Creates the attempts of a sub-query to one peer. Each retry or hedge has a new request id,
  * because peers deduplicate requests.
  */
-public final class SubqueryAttempts {
+public record SubqueryAttempts(
+    Template template, Share share, PeerTracker peer, PeerClient client, WaitBudget budget) {
   /**
    * One call, not yet made.
    *
@@ -68,21 +69,6 @@ public final class SubqueryAttempts {
       boolean alone,
       AnswerSources sources,
       @Nullable SumGrid sums) {}
-
-  private final Template template;
-  private final Share share;
-  private final PeerTracker peer;
-  private final PeerClient client;
-  private final WaitBudget budget;
-
-  public SubqueryAttempts(
-      Template template, Share share, PeerTracker peer, PeerClient client, WaitBudget budget) {
-    this.template = template;
-    this.share = share;
-    this.peer = peer;
-    this.client = client;
-    this.budget = budget;
-  }
 
   Vertx vertx() {
     return template.vertx();

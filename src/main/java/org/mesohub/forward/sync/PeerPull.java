@@ -210,7 +210,7 @@ public final class PeerPull implements AutoCloseable {
       List<Edit> received =
           PeerEditCodec.read(message.getEdits().getEditsList(), tracker.cluster());
       if (!edits.take(tracker.cluster(), received, PassedCodec.sharing(message))) {
-        throw new ApiException(ApiException.Reason.UNAVAILABLE, EditExchange.tooOld(cluster));
+        throw ApiException.unavailable(EditExchange.tooOld(cluster));
       }
       return;
     }

@@ -13,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.FederationSettings.Peer;
@@ -67,8 +66,7 @@ public final class TunnelServer {
       TunnelSocket to = socket;
       return to == null
           ? Future.failedFuture(
-              new ApiException(
-                  Reason.INVALID,
+              ApiException.invalid(
                   "unexpected response: no request was sent through this tunnel yet"))
           : to.write(bytes);
     }
@@ -116,8 +114,7 @@ public final class TunnelServer {
     }
     if (tunnels.size() >= TUNNELS_MAX) {
       tunnel.remote.refuse(
-          new ApiException(
-              Reason.OVERLOADED,
+          ApiException.overloaded(
               "%d tunnels from %s are already open, which is the limit"
                   .formatted(TUNNELS_MAX, peer.cluster())));
       return;

@@ -6,7 +6,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.LinkEnd;
 
 /**
@@ -56,9 +55,7 @@ final class TunnelSocket implements LinkEnd {
     Promise<Void> writable = Promise.promise();
     context.runOnContext(
         v -> {
-          socket
-              .write(bytes)
-              .onFailure(e -> writable.tryFail(new ApiException(Reason.UNAVAILABLE, ENDED)));
+          socket.write(bytes).onFailure(e -> writable.tryFail(ApiException.unavailable(ENDED)));
           if (socket.writeQueueFull()) {
             socket.drainHandler(drained -> writable.tryComplete());
           } else {

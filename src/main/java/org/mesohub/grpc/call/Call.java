@@ -437,7 +437,7 @@ public final class Call {
 
   /** Fails the call as INVALID. */
   public void refuse(String message) {
-    fail(new ApiException(ApiException.Reason.INVALID, message));
+    fail(ApiException.invalid(message));
   }
 
   private void onDisconnect() {

@@ -101,7 +101,7 @@ public final class FramedRequest extends HttpServerRequestWrapper {
   private void onBytes(Buffer bytes, Handler<Buffer> handler) {
     deframer.feed(bytes, handler::handle);
     if (!updateCharge()) {
-      fail(new ApiException(ApiException.Reason.OVERLOADED, BUFFER_LIMIT));
+      fail(ApiException.overloaded(BUFFER_LIMIT));
     }
   }
 

@@ -1,6 +1,6 @@
 package org.mesohub.grpc.call;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
 import io.vertx.grpc.common.GrpcMessage;
@@ -10,7 +10,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.wire.MessageBytes;
@@ -94,15 +93,6 @@ public final class Inbound {
       action.run();
     } catch (RuntimeException e) {
       call.fail(e);
-    }
-  }
-
-  /** Calls a supplier, and converts an exception into a failed future. */
-  public static <T> Future<T> attempt(Supplier<Future<T>> action) {
-    try {
-      return action.get();
-    } catch (RuntimeException e) {
-      return Future.failedFuture(e);
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.admission.Turns;
 import org.mesohub.api.Caller;
+import org.mesohub.concurrent.Futures;
 
 /**
  * Limits concurrent downloads of local and remote objects, with fair queueing by caller. Each
@@ -35,7 +36,7 @@ public record ObjectReadLimiter(RelayTurns slots) {
             entered -> {
               call.cleanup(() -> queue.leave(caller));
               if (!call.isDone()) {
-                Inbound.attempt(open)
+                Futures.attempt(open)
                     .onComplete(
                         found -> {
                           call.cleanup(() -> close.accept(found));

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cache.Page;
 import org.mesohub.cache.Pages;
+import org.mesohub.concurrent.Futures;
 
 /**
  * Writes a response stream with back-pressure: requests further messages only when the client has
@@ -101,7 +102,7 @@ public final class Outbound {
         call.onDrain(this::run);
       } else {
         pending = true;
-        Inbound.attempt(next)
+        Futures.attempt(next)
             .onComplete(page -> Inbound.guarded(call, () -> write(page)), failed::accept);
       }
     }

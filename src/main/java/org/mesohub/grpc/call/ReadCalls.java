@@ -1,6 +1,6 @@
 package org.mesohub.grpc.call;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

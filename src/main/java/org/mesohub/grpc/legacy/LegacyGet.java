@@ -24,7 +24,6 @@ import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.call.ObjectReadLimiter;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ReadCalls;
-import org.mesohub.grpc.wire.Invalid;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.contract.DatFragment;
@@ -82,7 +81,7 @@ final class LegacyGet {
     Selection selection;
     try {
       if (!request.hasGetRequest()) {
-        throw Invalid.invalid("getHandler: the payload getRequest is missing");
+        throw ApiException.invalid("getHandler: the payload getRequest is missing");
       }
       selection = LegacySelection.of(request.getGetRequest().getQueryParams());
     } catch (ApiException e) {

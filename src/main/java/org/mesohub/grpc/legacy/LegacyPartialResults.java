@@ -32,8 +32,7 @@ public final class LegacyPartialResults {
 
   static Future<Void> failure(String cause, String localOnly) {
     return Future.failedFuture(
-        new ApiException(
-            ApiException.Reason.UNAVAILABLE,
+        ApiException.unavailable(
             "INCOMPLETE: %s; retry later, or %s to read this cluster only"
                 .formatted(
                     cause.substring(0, Math.min(cause.length(), CAUSE_CHARS_MAX)), localOnly)));

@@ -1,6 +1,6 @@
 package org.mesohub.grpc.legacy;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
 import java.util.Objects;
@@ -11,6 +11,7 @@ import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.MessageBytes;
@@ -108,7 +109,7 @@ final class LegacyPut {
   private Future<Void> writeRows(PutRequest put) {
     if (!rowsWritten.failed()) {
       rowsWritten =
-          Inbound.attempt(() -> rows().message(put.getDatFragment().getData().toByteArray()));
+          Futures.attempt(() -> rows().message(put.getDatFragment().getData().toByteArray()));
     }
     return rowsWritten;
   }
@@ -117,7 +118,7 @@ final class LegacyPut {
     ObjectApi.Upload upload = object;
     if (!objectWritten.failed()) {
       objectWritten =
-          Inbound.attempt(
+          Futures.attempt(
               () ->
                   upload == null
                       ? begin(put).compose(begun -> fragment(begun, put))

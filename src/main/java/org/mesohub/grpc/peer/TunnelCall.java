@@ -15,7 +15,6 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
-import org.mesohub.grpc.wire.Invalid;
 import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.v1.LinkHello;
 import org.mesohub.proto.v1.LinkMessage;
@@ -82,7 +81,7 @@ final class TunnelCall implements LinkEnd {
 
   private static LinkEnd open(Call call, LinkHello hello, FederationApi federation, LinkEnd end) {
     if (hello.getCluster().isEmpty() || hello.getNode().isEmpty()) {
-      throw Invalid.invalid(
+      throw ApiException.invalid(
           "hello: the first message of a tunnel must identify its cluster and node");
     }
     FederationService.negotiateProtocol(hello.getProtocolMin(), hello.getProtocolMax());
@@ -100,8 +99,7 @@ final class TunnelCall implements LinkEnd {
     context.runOnContext(
         ignored -> {
           if (call.isDone()) {
-            writable.fail(
-                new ApiException(ApiException.Reason.UNAVAILABLE, "the tunnel is closed"));
+            writable.fail(ApiException.unavailable("the tunnel is closed"));
             return;
           }
           call.write(

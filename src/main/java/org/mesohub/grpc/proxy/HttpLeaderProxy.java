@@ -25,26 +25,14 @@ import org.mesohub.placement.Member;
  * lead. The caller's token travels with the request and is checked by the leader. Confined to one
  * instance of the public port and its event loop.
  */
-public final class HttpLeaderProxy {
+public record HttpLeaderProxy(
+    Context context, RelayOptions options, LeaderProxyClient client, PortGuard guard) {
   /** Request headers that apply only to the client's connection. */
   private static final Set<String> DROPPED_HEADERS =
       Set.of("content-type", "content-length", "proxy-connection");
 
   private static final Set<String> HOP_BY_HOP =
       Set.of("host", "connection", "keep-alive", "transfer-encoding", "upgrade", "te");
-
-  private final RelayOptions options;
-  private final LeaderProxyClient client;
-  private final PortGuard guard;
-  private final Context context;
-
-  public HttpLeaderProxy(
-      Context context, RelayOptions options, LeaderProxyClient client, PortGuard guard) {
-    this.context = context;
-    this.options = options;
-    this.client = client;
-    this.guard = guard;
-  }
 
   /** Whether a request needs the leader and this node is not it. */
   public boolean handles(HttpServerRequest request) {

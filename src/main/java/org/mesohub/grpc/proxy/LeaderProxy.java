@@ -9,7 +9,6 @@ import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.Principal;
@@ -99,8 +98,7 @@ public final class LeaderProxy {
     try {
       Principal principal = authenticator.admit(request.headers(), call.right());
       if (waiting >= WAITING_MAX && !client.isLeaderAlive()) {
-        throw new ApiException(
-            Reason.UNAVAILABLE,
+        throw ApiException.unavailable(
             "no leader is known and "
                 + WAITING_MAX
                 + " calls are already waiting for one; nothing was stored, try again in a second");

@@ -163,7 +163,7 @@ final class LeaderProxyClient {
    */
   Window reserve(HttpServerRequest request, String caller) {
     if (!streams.tryTake(caller, 1)) {
-      throw new ApiException(ApiException.Reason.OVERLOADED, PortGuard.TOO_MANY);
+      throw ApiException.overloaded(PortGuard.TOO_MANY);
     }
     String path = String.valueOf(request.path());
     SendBudget.Account account = budget.open(caller, path, request.connection());

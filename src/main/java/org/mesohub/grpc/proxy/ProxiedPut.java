@@ -53,8 +53,7 @@ public final class ProxiedPut {
                 Future.failedFuture(
                     failure instanceof ApiException
                         ? failure
-                        : new ApiException(
-                            Reason.UNAVAILABLE,
+                        : ApiException.unavailable(
                             "the leader " + leader.id() + " cannot be reached: try again")));
   }
 

@@ -1,6 +1,6 @@
 package org.mesohub.grpc.service;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;

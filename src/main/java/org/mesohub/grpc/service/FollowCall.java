@@ -1,6 +1,6 @@
 package org.mesohub.grpc.service;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -65,8 +65,7 @@ final class FollowCall {
       Call call, NodeApi reader, Query query, long afterCommit, Shares followers) {
     String caller = call.caller().name();
     if (!followers.tryTake(caller, 1)) {
-      throw new ApiException(
-          ApiException.Reason.OVERLOADED,
+      throw ApiException.overloaded(
           "%d Follow streams are open; the limit is %d, lower for a single client; try again later"
               .formatted(followers.taken(), WebGuard.LISTENERS_MAX));
     }

@@ -104,7 +104,7 @@ public final class HealthService {
 
     void poll() {
       if (readiness.isStopping()) {
-        call.fail(new ApiException(ApiException.Reason.UNAVAILABLE, "the node is stopping"));
+        call.fail(ApiException.unavailable("the node is stopping"));
         return;
       }
       status()

@@ -1,6 +1,6 @@
 package org.mesohub.grpc.service;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.SendBudget;
@@ -33,7 +32,6 @@ import org.mesohub.grpc.call.ReadCalls;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
@@ -175,13 +173,7 @@ public final class ObservationReads {
   }
 
   void stations(Call call, StationsRequest request) {
-    var selection =
-        new Selection(
-            TimeRange.ALL,
-            RequestCodec.stations(request.getStationsList()),
-            Set.copyOf(request.getNetworksList()),
-            request.hasBbox() ? RequestCodec.box(request.getBbox()) : null,
-            List.of());
+    Selection selection = RequestCodec.stationSelection(request);
     StationSearch search = RequestCodec.search(request);
     reading(call, request.getMaxStalenessMs(), request.getScope())
         .listStations(selection)

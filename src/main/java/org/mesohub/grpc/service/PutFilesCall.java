@@ -1,6 +1,6 @@
 package org.mesohub.grpc.service;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -13,6 +13,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
@@ -77,7 +78,7 @@ final class PutFilesCall {
    * files' outcomes are sent.
    */
   private Future<Void> message(MessageBytes bytes) {
-    Future<Void> consumed = Inbound.attempt(() -> dispatch(bytes));
+    Future<Void> consumed = Futures.attempt(() -> dispatch(bytes));
     return consumed.succeeded()
         ? consumed
         : consumed.recover(

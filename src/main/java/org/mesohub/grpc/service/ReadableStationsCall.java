@@ -4,13 +4,11 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.Iterator;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.StationSearch;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.grpc.call.Call;
-import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
@@ -27,13 +25,7 @@ final class ReadableStationsCall {
   private ReadableStationsCall() {}
 
   static void handle(NodeApi node, Call call, StationsRequest request) {
-    var selection =
-        new Selection(
-            TimeRange.ALL,
-            RequestCodec.stations(request.getStationsList()),
-            Set.copyOf(request.getNetworksList()),
-            request.hasBbox() ? RequestCodec.box(request.getBbox()) : null,
-            List.of());
+    Selection selection = RequestCodec.stationSelection(request);
     StationSearch search = RequestCodec.search(request);
     NodeApi reader =
         request.getMaxStalenessMs() > 0
@@ -47,7 +39,7 @@ final class ReadableStationsCall {
                   found.stations().stream().filter(search::matches).iterator();
               Outbound.pumpLater(
                   call,
-                  () -> Inbound.attempt(() -> Future.succeededFuture(next(remaining, found))));
+                  () -> Futures.attempt(() -> Future.succeededFuture(next(remaining, found))));
             },
             call::fail);
   }

@@ -1,6 +1,6 @@
 package org.mesohub.grpc.web;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.Handler;
@@ -30,8 +30,14 @@ import org.mesohub.proto.v1.PutHeader;
 /**
  * Serves InfluxDB's write API, versions 1 and 2. Like an upload, a write is transcoded to a native
  * gRPC put. Messages never quote the URL, which may hold a token.
+ *
+ * @param grpc serves native calls
  */
-public final class InfluxTranscoder {
+public record InfluxTranscoder(
+    Principals principals,
+    GrpcMetrics metrics,
+    InfluxState state,
+    Handler<HttpServerRequest> grpc) {
   private static final String PING = "/ping";
   private static final String QUERY = "/query";
   private static final Set<String> WRITES = Set.of("/write", "/api/v2/write");
@@ -44,25 +50,6 @@ public final class InfluxTranscoder {
   private static final String NO_TOKEN = "?";
 
   private static final int FORM_BYTES_MAX = 16 << 10;
-
-  private final Principals principals;
-  private final GrpcMetrics metrics;
-  private final InfluxState state;
-  private final Handler<HttpServerRequest> grpc;
-
-  /**
-   * @param grpc serves native calls
-   */
-  public InfluxTranscoder(
-      Principals principals,
-      GrpcMetrics metrics,
-      InfluxState state,
-      Handler<HttpServerRequest> grpc) {
-    this.principals = principals;
-    this.metrics = metrics;
-    this.state = state;
-    this.grpc = grpc;
-  }
 
   /** Whether a path, with or without its query, is one of these routes. */
   public static boolean handles(@Nullable String uri) {

@@ -1,6 +1,6 @@
 package org.mesohub.grpc.web;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

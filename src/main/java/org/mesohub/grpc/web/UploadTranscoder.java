@@ -21,28 +21,17 @@ import org.mesohub.http.Credentials;
  * Serves {@code POST} and {@code PUT /observations} by transcoding each to a native gRPC put, so
  * that rights, limits, atomicity and proxying to the leader are the same. A request with
  * unacceptable headers is refused before the body is requested.
+ *
+ * @param grpc serves native calls
  */
-public final class UploadTranscoder {
+public record UploadTranscoder(
+    Principals principals, GrpcMetrics metrics, Handler<HttpServerRequest> grpc) {
   public static final String PATH = "/observations";
 
   /** Readers detect gzip by content, and limit what it decompresses to. */
   private static final Set<String> ENCODINGS = Set.of("", "identity", "gzip", "x-gzip");
 
   private static final String CURL = "curl --data-binary @FILE URL, or curl -T FILE URL/";
-
-  private final Principals principals;
-  private final GrpcMetrics metrics;
-  private final Handler<HttpServerRequest> grpc;
-
-  /**
-   * @param grpc serves native calls
-   */
-  public UploadTranscoder(
-      Principals principals, GrpcMetrics metrics, Handler<HttpServerRequest> grpc) {
-    this.principals = principals;
-    this.metrics = metrics;
-    this.grpc = grpc;
-  }
 
   public static boolean handles(HttpServerRequest request) {
     String path = request.path();

@@ -1,6 +1,6 @@
 package org.mesohub.grpc.wire;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import java.util.TreeSet;
 import org.mesohub.api.Commits;

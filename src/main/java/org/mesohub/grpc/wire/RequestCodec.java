@@ -1,6 +1,6 @@
 package org.mesohub.grpc.wire;
 
-import static org.mesohub.grpc.wire.Invalid.invalid;
+import static org.mesohub.api.ApiException.invalid;
 
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
@@ -94,6 +94,15 @@ public final class RequestCodec {
       stations.add(station);
     }
     return List.copyOf(stations);
+  }
+
+  public static Selection stationSelection(StationsRequest request) {
+    return new Selection(
+        TimeRange.ALL,
+        stations(request.getStationsList()),
+        Set.copyOf(request.getNetworksList()),
+        request.hasBbox() ? box(request.getBbox()) : null,
+        List.of());
   }
 
   public static StationSearch search(StationsRequest request) {

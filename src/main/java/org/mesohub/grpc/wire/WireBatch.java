@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.ColumnBatch;
@@ -164,7 +165,7 @@ public final class WireBatch implements WireReader.Fields {
 
   private static void checkEntries(String field, int count) {
     if (count > ENTRIES_MAX) {
-      throw Invalid.invalid(
+      throw ApiException.invalid(
           "batch."
               + field
               + ": more than "

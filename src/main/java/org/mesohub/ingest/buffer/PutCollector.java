@@ -244,8 +244,7 @@ public final class PutCollector implements RowSink {
   private void trackColumns(ObservationBatch batch) {
     batch.columns().forEach(cells -> columns.add(cells.column()));
     if (columns.size() > CellLimits.PUT_COLUMNS_MAX) {
-      throw new ApiException(
-          ApiException.Reason.INVALID, CellLimits.tooManyPutColumns(columns.size()));
+      throw ApiException.invalid(CellLimits.tooManyPutColumns(columns.size()));
     }
   }
 
@@ -558,8 +557,7 @@ public final class PutCollector implements RowSink {
   private void trackStations() {
     batches.forEach(batch -> stations.addAll(batch.stations()));
     if (stations.size() > STATIONS_MAX) {
-      throw new ApiException(
-          ApiException.Reason.INVALID,
+      throw ApiException.invalid(
           "the put has more than "
               + STATIONS_MAX
               + " different stations; nothing was stored, check that its columns are right or put"

@@ -103,8 +103,7 @@ public final class PutMemory {
             || !HeapPool.PROCESS.makeRoom(bytes - heldBytes)) {
           // Released at once, so that of several growing puts the last one can finish.
           release();
-          throw new ApiException(
-              ApiException.Reason.OVERLOADED,
+          throw ApiException.overloaded(
               "other puts hold the memory that reading this file needs, or other requests do; nothing was stored, try again later or put it in parts");
         }
         resize(bytes);

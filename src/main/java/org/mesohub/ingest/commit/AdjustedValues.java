@@ -54,8 +54,7 @@ public record AdjustedValues(long equal, long others, String example, String cau
   @Nullable ApiException refusal(String format) {
     return equal == 0 || equal < others || !mayBeDownload(format)
         ? null
-        : new ApiException(
-            ApiException.Reason.INVALID,
+        : ApiException.invalid(
             finding()
                 + ", and would be adjusted twice; nothing was stored: get the rows with --raw"
                 + " (&.raw=true); if these are new readings, put them together with more unchanged rows, or first delete the stored ones");

@@ -25,7 +25,12 @@ import org.mesohub.segment.VersionCursor;
  * puts of them would. After a failover the first puts find the key index loaded, chunks open and
  * code compiled. Proposes and stores nothing.
  */
-public final class FollowerCacheWarmer {
+public record FollowerCacheWarmer(
+    Committer committer,
+    CommitPreparer preparer,
+    QueryEngine engine,
+    Pins pins,
+    Supplier<CatalogueState> catalogue) {
   /** Number of most recently changed days to warm, as the likely targets of puts. */
   private static final int DAYS_MAX = 4;
 
@@ -34,25 +39,6 @@ public final class FollowerCacheWarmer {
 
   private static final long COMMITTER_TIMEOUT_MS = 10_000;
   private static final long INDEX_POLL_MS = 10;
-
-  private final Committer committer;
-  private final CommitPreparer preparer;
-  private final QueryEngine engine;
-  private final Pins pins;
-  private final Supplier<CatalogueState> catalogue;
-
-  public FollowerCacheWarmer(
-      Committer committer,
-      CommitPreparer preparer,
-      QueryEngine engine,
-      Pins pins,
-      Supplier<CatalogueState> catalogue) {
-    this.committer = committer;
-    this.preparer = preparer;
-    this.engine = engine;
-    this.pins = pins;
-    this.catalogue = catalogue;
-  }
 
   /**
    * Runs warm-up diffs on the recent days in rotation. Blocks.

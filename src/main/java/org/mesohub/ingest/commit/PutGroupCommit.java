@@ -121,8 +121,7 @@ public final class PutGroupCommit {
       }
       fail(
           pending,
-          new ApiException(
-              ApiException.Reason.OVERLOADED,
+          ApiException.overloaded(
               "repeated write conflicts with other commits to the same days; nothing was stored,"
                   + " try again"));
     } catch (RuntimeException e) {
@@ -384,8 +383,7 @@ public final class PutGroupCommit {
         job.fail(refusal);
       } else if (!seen.add(token)) {
         job.fail(
-            new ApiException(
-                ApiException.Reason.UNAVAILABLE,
+            ApiException.unavailable(
                 "a put with the same token is being committed; try again with the same token"));
       } else {
         fresh.add(job);

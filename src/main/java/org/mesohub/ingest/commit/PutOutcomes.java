@@ -181,8 +181,7 @@ public final class PutOutcomes {
               + " stored, then use a higher sequence");
     }
     if (verdict instanceof TokenWindow.Verdict.Full) {
-      return new ApiException(
-          ApiException.Reason.OVERLOADED,
+      return ApiException.overloaded(
           "more than "
               + TokenWindow.TOKENS_MAX
               + " puts with tokens in 24 hours; try again later, or put more rows at once");

@@ -170,8 +170,7 @@ public final class SourceCleanup {
       }
       SortedMap<TimeRange, List<StationKey>> deleted = ranges.finish();
       if (deleted == null) {
-        throw new ApiException(
-            ApiException.Reason.INVALID,
+        throw ApiException.invalid(
             ("--replace would have to delete %d rows of source %s that are scattered among other"
                     + " rows, in more than %d time ranges or %d stations; delete their stations and"
                     + " period with mesohub delete, then put the files of that period again")

@@ -60,8 +60,7 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
     boolean dated = writer.isSupported(state);
     var diff = new ListDiff(writer.described(state), dated ? list : undated(state, list, warnings));
     if (diff.stations() > IngestLimits.STATIONS_MAX) {
-      throw new ApiException(
-          ApiException.Reason.INVALID,
+      throw ApiException.invalid(
           "this list would raise the number of described stations to "
               + diff.stations()
               + ", and the limit is "

@@ -89,8 +89,7 @@ public final class LargePutLimiter {
         throw StreamingPutSession.ended();
       }
       if (!acquired && !tryAcquire(caller, token)) {
-        throw new ApiException(
-            ApiException.Reason.OVERLOADED,
+        throw ApiException.overloaded(
             ("%d large puts are in progress or queued, %d of them from this client"
                     + " (limits.putsMax is %d); nothing was stored, try again when one has finished")
                 .formatted(slots.taken(), slots.heldBy(caller), slotsMax));

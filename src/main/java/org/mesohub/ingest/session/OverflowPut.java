@@ -88,8 +88,7 @@ public final class OverflowPut {
     if (pending.incrementAndGet() > pendingMax) {
       pending.decrementAndGet();
       return Future.failedFuture(
-          new ApiException(
-              ApiException.Reason.OVERLOADED,
+          ApiException.overloaded(
               "this cluster is full, and too many overflow puts are waiting for another cluster;"
                   + " nothing was stored, try again later"));
     }

@@ -175,8 +175,7 @@ final class ParseGuard extends MeteredSink {
   private void abort(String work) {
     if (failure == null) {
       failure =
-          new ApiException(
-              ApiException.Reason.INVALID,
+          ApiException.invalid(
               ("the input of %,d bytes %s without yielding rows; nothing was stored: remove its"
                       + " empty or unreadable content, or unpack it and put it as text")
                   .formatted(received, work));
@@ -186,8 +185,7 @@ final class ParseGuard extends MeteredSink {
   private void requireAlive() {
     if (failure == null && cancelled) {
       failure =
-          new ApiException(
-              ApiException.Reason.UNAVAILABLE,
+          ApiException.unavailable(
               "the put was cancelled before its input was read; nothing was stored");
     }
     if (failure != null) {

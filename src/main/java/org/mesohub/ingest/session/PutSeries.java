@@ -159,8 +159,7 @@ public final class PutSeries {
 
     private void stop() {
       var failure =
-          new ApiException(
-              ApiException.Reason.UNAVAILABLE,
+          ApiException.unavailable(
               "an earlier file of the call failed; nothing was stored, put this file again");
       admitted.completeExceptionally(failure);
       result.completeExceptionally(failure);

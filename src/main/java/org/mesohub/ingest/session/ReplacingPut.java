@@ -89,8 +89,7 @@ public final class ReplacingPut {
 
   /** The refusal of a put because of {@code --replace}. */
   public static ApiException refusal(String why) {
-    return new ApiException(
-        ApiException.Reason.INVALID, "nothing was stored or removed: --replace " + why);
+    return ApiException.invalid("nothing was stored or removed: --replace " + why);
   }
 
   private CompletableFuture<Long> remove(

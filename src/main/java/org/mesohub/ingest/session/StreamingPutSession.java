@@ -15,6 +15,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.format.ContractText;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
@@ -175,7 +176,7 @@ public final class StreamingPutSession implements PutSession {
   }
 
   static ApiException ended() {
-    return new ApiException(ApiException.Reason.INVALID, "the put has ended already");
+    return ApiException.invalid("the put has ended already");
   }
 
   /** Fails the put permanently: {@link #finish} stores nothing. */
@@ -197,8 +198,7 @@ public final class StreamingPutSession implements PutSession {
     this.bytes += size;
     if (this.bytes > readerOptions.unpackedBytesMax()) {
       return fail(
-          new ApiException(
-              ApiException.Reason.INVALID,
+          ApiException.invalid(
               "the put is longer than "
                   + readerOptions.unpackedBytesMax()
                   + " bytes (limits.putBytesMax); nothing was stored, put it in parts"));
@@ -322,11 +322,7 @@ public final class StreamingPutSession implements PutSession {
 
   private Future<Prepared> prepareInline(List<Piece> remaining) {
     collector.disableSpilling();
-    try {
-      return Future.succeededFuture(prepare(remaining));
-    } catch (RuntimeException e) {
-      return Future.failedFuture(e);
-    }
+    return Futures.attempt(() -> Future.succeededFuture(prepare(remaining)));
   }
 
   private Future<PutOutcome> commitLocally(Prepared prepared) {
@@ -414,8 +410,7 @@ public final class StreamingPutSession implements PutSession {
       format = reader.format();
       reader = null; // its tables are not counted while the put waits for its commit
       if (!options.format().isEmpty() && !Profiles.yields(options.format(), format)) {
-        throw new ApiException(
-            ApiException.Reason.INVALID,
+        throw ApiException.invalid(
             "the input is "
                 + format
                 + ", not "

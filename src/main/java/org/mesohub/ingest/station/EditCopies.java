@@ -96,8 +96,7 @@ public record EditCopies(EditWriter writer) {
             .distinct()
             .count();
     if (more > 0 && described.keys().size() + more > IngestLimits.STATIONS_MAX) {
-      throw new ApiException(
-          ApiException.Reason.INVALID,
+      throw ApiException.invalid(
           "the station records of cluster %s would exceed the limit of %d described stations; replicate fewer networks"
               .formatted(from, IngestLimits.STATIONS_MAX));
     }

@@ -84,8 +84,7 @@ public record EditWriter(
             })
         .orElseThrow(
             () ->
-                new ApiException(
-                    Reason.OVERLOADED,
+                ApiException.overloaded(
                     "repeated write conflicts with other changes of stations; nothing was stored, try again"));
   }
 
@@ -125,8 +124,7 @@ public record EditWriter(
 
   private void requireSupport(CatalogueState state, List<Edit> edits) {
     if (!isSupported(state, edits)) {
-      throw new ApiException(
-          Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "not every member is known to support %s of stations; nothing was stored: start and upgrade all members"
               .formatted(
                   isSupported(state) ? "joins and released ids" : "dated records and rules"));

@@ -220,8 +220,7 @@ final class Editor {
       EditCheck.check(edit);
       return edit;
     } catch (IllegalArgumentException e) {
-      throw new ApiException(
-          Reason.INVALID, "%.140s: %s".formatted(edit.station(), e.getMessage()));
+      throw ApiException.invalid("%.140s: %s".formatted(edit.station(), e.getMessage()));
     }
   }
 

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -148,6 +147,6 @@ final class IdChanges {
   }
 
   private static ApiException invalid(String cause) {
-    return new ApiException(Reason.INVALID, "nothing was changed: " + cause);
+    return ApiException.invalid("nothing was changed: " + cause);
   }
 }

@@ -48,8 +48,7 @@ final class TargetResolver {
         || request.commit() < 0
         || request.upTo() < 0
         || (request.upTo() > 0 && !bySource)) {
-      throw new ApiException(
-          Reason.INVALID,
+      throw ApiException.invalid(
           "name either a commit or put to revert, or a source and optionally its last commit;"
               + " commit numbers are positive");
     }

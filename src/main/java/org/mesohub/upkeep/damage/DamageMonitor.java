@@ -298,8 +298,7 @@ public final class DamageMonitor implements AutoCloseable {
     CompletableFuture<Damage> waiting = queued.getAndSet(null);
     if (waiting != null) {
       waiting.completeExceptionally(
-          new ApiException(
-              ApiException.Reason.UNAVAILABLE, "the node is shutting down; try again later"));
+          ApiException.unavailable("the node is shutting down; try again later"));
     }
   }
 

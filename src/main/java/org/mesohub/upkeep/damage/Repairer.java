@@ -71,8 +71,7 @@ public final class Repairer {
   public void refill(List<Blob> chunks) {
     for (Blob chunk : chunks) {
       if (!ChunkId.of(chunk.bytes()).equals(chunk.id())) {
-        throw new ApiException(
-            ApiException.Reason.INVALID,
+        throw ApiException.invalid(
             "chunk " + chunk.id() + " does not match its hash; nothing was changed");
       }
     }
@@ -122,8 +121,7 @@ public final class Repairer {
         return dropped;
       }
     }
-    throw new ApiException(
-        ApiException.Reason.OVERLOADED,
+    throw ApiException.overloaded(
         "other commits kept changing the damaged days; run 'mesohub repair --drop-damaged' again");
   }
 
@@ -204,8 +202,7 @@ public final class Repairer {
 
   private void requireFeatureLevel() {
     if (parts.featureLevel.getAsInt() < Snapshots.WITH_DROPPED_DAMAGE) {
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE,
+      throw ApiException.unavailable(
           "a member is unreachable, or runs a release that cannot drop lost chunks; try again"
               + " when all run this release");
     }
