@@ -68,7 +68,11 @@ public record StationSearch(
                             .anyMatch(station.variables()::contains))
         && (!unplaced || (station.rows() > 0 && !station.hasPosition()))
         && (name.isEmpty()
-            || new SearchWords(name).matches(station.key().station(), station, station.history()))
+            || new SearchWords(name)
+                .matches(
+                    name.contains("/") ? station.key().toString() : station.key().station(),
+                    station,
+                    station.history()))
         && isNear(station);
   }
 

@@ -135,9 +135,7 @@ public final class Cli {
             if (made instanceof RefusesOptions restricted) {
               restricted.refuseIn(spec);
             }
-            spec.subcommands()
-                .values()
-                .forEach(below -> below.getCommandSpec().mixinStandardHelpOptions(true));
+
             root.addSubcommand(name, new CommandLine(spec.mixinStandardHelpOptions(true)));
           }
         });

@@ -3,6 +3,7 @@ package org.mesohub.config;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.TimeExpression;
 
 /**
  * How long superseded values stay readable after the commit that replaced them.
@@ -27,11 +28,11 @@ public record History(int days) {
     if (text.equals("none")) {
       return Optional.of(NONE);
     }
-    if (!text.matches("[0-9]{1,6}d")) {
-      return Optional.empty();
-    }
-    int days = Integer.parseInt(text.substring(0, text.length() - 1));
-    return days >= 1 && days <= DAYS_MAX ? Optional.of(new History(days)) : Optional.empty();
+    return TimeExpression.duration(text)
+        .filter(it -> it.equals(Duration.ofDays(it.toDays())))
+        .map(Duration::toDays)
+        .filter(days -> days >= 1 && days <= DAYS_MAX)
+        .map(days -> new History(days.intValue()));
   }
 
   /** The same as a time; null for always. */

@@ -20,7 +20,7 @@ public final class TimeExpression {
       "a time from 1800 to 2200 such as 2018-03-16, '2018-03-16 22:15', 2018-03-16T22:15:00Z, now"
           + " or now-6h";
 
-  private static final Pattern RELATIVE = Pattern.compile("now(?:([+-])(.+))?");
+  private static final Pattern RELATIVE = Pattern.compile("now(?:([+ -])(.+))?");
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,10}) *([A-Za-z]+)");
   private static final long MICROS_PER_SECOND = 1_000_000;
 

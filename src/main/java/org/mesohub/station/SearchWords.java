@@ -14,7 +14,7 @@ public final class SearchWords {
   private final List<String> words;
 
   public SearchWords(String text) {
-    words = List.of(SearchFold.of(text).strip().split("\\s+", -1));
+    words = List.of(SearchFold.of(text).strip().split("[\\s,]+", -1));
   }
 
   /**

@@ -33,5 +33,7 @@ class RainFlagsTest {
         .singleElement()
         .asString()
         .contains("amount_qc[]!text=" + stored);
+    assertThat(Collected.of(file + "\n").warnings.toString().contains("totals leave them out"))
+        .isEqualTo(stored.equals("V"));
   }
 }

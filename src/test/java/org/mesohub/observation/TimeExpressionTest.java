@@ -26,6 +26,9 @@ class TimeExpressionTest {
   })
   void options_settings_and_periods_share_their_durations(String text, long seconds) {
     assertThat(TimeExpression.micros("now-" + text, 0)).hasValue(-seconds * 1_000_000);
+    assertThat(TimeExpression.micros("now " + text, 0))
+        .as("+ in a URL")
+        .hasValue(seconds * 1_000_000);
     assertThat(Units.duration(text)).hasValue(Duration.ofSeconds(seconds));
     assertThat(Every.parse(text).seconds()).isEqualTo(seconds);
   }

@@ -7,7 +7,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchWordsTest {
   @ParameterizedTest
-  @CsvSource({"city salt, true", "SÁLT slc, true", "faa lake, true", "salt denver, false"})
+  @CsvSource({
+    "city salt, true",
+    "SÁLT slc, true",
+    "faa lake, true",
+    "'city, salt', true",
+    "salt denver, false"
+  })
   void every_word_must_occur_in_any_order(String text, boolean found) {
     Described station = () -> Description.of("", "", "", "Salt Lake City", "", "", "NWS/FAA");
     assertThat(new SearchWords(text).matches("KSLC", station, RecordHistory.NONE)).isEqualTo(found);

@@ -54,6 +54,7 @@ public final class CertCommand implements Runnable {
 
   @Command(
       name = AUTHORITY,
+      mixinStandardHelpOptions = true,
       description =
           "Create a CA: authority.pem for every node, and authority-key.pem, which must be kept"
               + " secret.")
@@ -82,7 +83,10 @@ public final class CertCommand implements Runnable {
     return ExitCode.OK;
   }
 
-  @Command(name = "node", description = "Create a node certificate: ID.pem and ID-key.pem.")
+  @Command(
+      name = "node",
+      mixinStandardHelpOptions = true,
+      description = "Create a node certificate: ID.pem and ID-key.pem.")
   int node(
       @Parameters(paramLabel = "ID", description = "Id of the node, as in cluster.members.")
           String id,

@@ -48,6 +48,7 @@ public final class NodeCommand implements Runnable {
 
   @Command(
       name = "add",
+      mixinStandardHelpOptions = true,
       description = {
         "Add a node as a member, or update its addresses.",
         "Waits until the node is running, has caught up and has become a voter."
@@ -83,6 +84,7 @@ public final class NodeCommand implements Runnable {
 
   @Command(
       name = "remove",
+      mixinStandardHelpOptions = true,
       description = {
         "Remove a member: its chunks are first copied to other members, then it leaves the"
             + " voters.",

@@ -43,7 +43,10 @@ public final class PeerCommand implements Runnable {
     throw CliException.usage("missing subcommand; see: mesohub peer --help");
   }
 
-  @Command(name = "status", description = "Show the state of each peer as this node sees it.")
+  @Command(
+      name = "status",
+      mixinStandardHelpOptions = true,
+      description = "Show the state of each peer as this node sees it.")
   int status(
       @Mixin ConnectionOptions connection,
       @Option(names = "--json", description = "Print one JSON object.") boolean json) {
@@ -57,6 +60,7 @@ public final class PeerCommand implements Runnable {
 
   @Command(
       name = "add",
+      mixinStandardHelpOptions = true,
       description = {
         "Add a peer or replace its settings. Any node accepts the change, and it applies to all"
             + " nodes.",
@@ -119,6 +123,7 @@ public final class PeerCommand implements Runnable {
 
   @Command(
       name = "remove",
+      mixinStandardHelpOptions = true,
       description =
           "Remove a peer that was added with 'peer add'. Responses in flight are completed.")
   int remove(

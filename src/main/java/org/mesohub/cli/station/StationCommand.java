@@ -49,6 +49,7 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "show",
+      mixinStandardHelpOptions = true,
       description =
           "Show a station's fields, sensors and notes with their periods, its former ids, and the"
               + " flags and adjustments in force.")
@@ -58,6 +59,7 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "set",
+      mixinStandardHelpOptions = true,
       description =
           "Set or clear fields, identifiers, attributes and sensors. Without --from and --to it"
               + " corrects all times.")
@@ -96,6 +98,7 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "move",
+      mixinStandardHelpOptions = true,
       description =
           "Record a move. Rows before --from keep the old position and elevation, and later ones"
               + " take the new. A date without --zone is the station's local day.")
@@ -179,6 +182,7 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "rename",
+      mixinStandardHelpOptions = true,
       description =
           "Give a station a new id. Both ids find all its rows and records, and rows that are put"
               + " with the old one continue them. If a station has the new id, the two are joined, and each one's edits stay with its own rows.")
@@ -233,6 +237,7 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "release",
+      mixinStandardHelpOptions = true,
       description =
           "Free a former id for another station. Rows under it before --from stay with the renamed"
               + " station, and later ones are a new station's.")
@@ -258,7 +263,10 @@ public final class StationCommand implements Runnable {
     }
   }
 
-  @Command(name = "note", description = "Add a note, dated now unless --from or --to is given.")
+  @Command(
+      name = "note",
+      mixinStandardHelpOptions = true,
+      description = "Add a note, dated now unless --from or --to is given.")
   void note(
       @Mixin StationArguments station,
       @Parameters(index = "1", arity = "0..1", paramLabel = "TEXT", description = "The note.")
@@ -286,6 +294,7 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "retire",
+      mixinStandardHelpOptions = true,
       description = "Mark a station as inactive, from now unless --from is given. Its rows stay.")
   void retire(
       @Mixin StationArguments station,
@@ -310,6 +319,7 @@ public final class StationCommand implements Runnable {
 
   @Command(
       name = "remove",
+      mixinStandardHelpOptions = true,
       description =
           "Remove a station's fields, sensors and notes. Its rows, flags, adjustments and former"
               + " ids stay.")
@@ -326,7 +336,10 @@ public final class StationCommand implements Runnable {
     }
   }
 
-  @Command(name = "withdraw", description = "Undo edits by the ids that their commands printed.")
+  @Command(
+      name = "withdraw",
+      mixinStandardHelpOptions = true,
+      description = "Undo edits by the ids that their commands printed.")
   void withdraw(
       @Parameters(arity = "1..*", paramLabel = "ID", description = "Of a command, or of one edit.")
           List<String> ids,

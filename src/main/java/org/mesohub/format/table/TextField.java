@@ -65,4 +65,10 @@ public final class TextField implements FieldReader {
   public boolean isMissing(String text) {
     return !verbatim && (isNull(text) || MISSING.contains(text) || codes.hasWord(text));
   }
+
+  /** Whether totals would leave out the amount that has this flag, as one of MADIS. */
+  public boolean marksMadis(String flag) {
+    return MadisAmounts.mayMark(column)
+        && MadisAmounts.isMark(MadisAmounts.stored(heading, column, flag));
+  }
 }

@@ -28,6 +28,8 @@ import org.mesohub.access.NetworkView;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.WorkingMemory.Reservation;
 import org.mesohub.analysis.LatestRange;
+import org.mesohub.analysis.MissingData;
+import org.mesohub.analysis.ResultSummary;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
@@ -302,7 +304,7 @@ public final class Exchange {
     return node;
   }
 
-  /** Unchecked: the caller must check the peers' outcomes, for example with {@link #require}. */
+  /** Unchecked, so not for routes: the caller must pass the peers' outcomes to {@link #require}. */
   public NodeApi node(Scope reach) {
     return node.reaching(new Reach(reach, Reach.NO_DEADLINE));
   }
@@ -651,5 +653,10 @@ public final class Exchange {
       response.putHeader("retry-after", "1");
     }
     Responses.end(rc.request(), errors.body().apply(rc, refusal));
+  }
+
+  /** The reasons for an empty result. None rests on a listing in which a peer has failed. */
+  public Future<List<String>> explain(Scope scope, Query query, ResultSummary result) {
+    return new MissingData(node(scope), query, false, result, ZoneOffset.UTC).explain();
   }
 }

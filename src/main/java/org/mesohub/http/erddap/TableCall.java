@@ -1,7 +1,6 @@
 package org.mesohub.http.erddap;
 
 import io.vertx.core.Future;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.DerivedReads;
-import org.mesohub.analysis.MissingData;
 import org.mesohub.analysis.ResultSummary;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.ReadableStations;
@@ -240,7 +238,7 @@ final class TableCall {
     exchange.then(
         keys.selection().range().isEmpty()
             ? Future.succeededFuture(List.of("no row can meet all constraints"))
-            : new MissingData(exchange.node(scope), keys, false, result, ZoneOffset.UTC).explain(),
+            : exchange.explain(scope, keys, result),
         lines -> {
           String text = notFound.getMessage() + " Reason: " + String.join(". ", lines);
           exchange.refuse(

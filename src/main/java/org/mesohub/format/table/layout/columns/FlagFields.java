@@ -134,6 +134,7 @@ public final class FlagFields {
 
     private final SortedSet<String> unknown = new TreeSet<>();
     private final SortedSet<String> assumed = new TreeSet<>();
+    private final SortedSet<String> unsummed = new TreeSet<>();
 
     Flags(int index, TextField texts, Map<String, Verdict> codes, boolean isExported) {
       this.index = index;
@@ -186,6 +187,10 @@ public final class FlagFields {
         return Verdict.PASSED.flag(code);
       }
       Verdict verdict = Verdict.of(cell, atSynoptic);
+      if (verdict == Verdict.PASSED && texts.marksMadis(cell)) {
+        add(unsummed, cell);
+        return cell;
+      }
       boolean isLetter = Character.isLetter(cell.charAt(0));
       if (keepsVerdict && isLetter && verdict != Verdict.UNKNOWN) {
         return cell;
@@ -208,6 +213,9 @@ public final class FlagFields {
     public void finish() {
       report(unknown, "have no known meaning, so their values pass");
       report(assumed, "are read as those of MADIS or Synoptic, so their values fail");
+      report(
+          unsummed,
+          "are read as those of MADIS, whose amounts have no known period, so totals leave them out");
     }
 
     private void report(Set<String> shown, String consequence) {
