@@ -37,12 +37,10 @@ public final class Audit {
     fields.values().removeIf(""::equals);
     LoggingEventBuilder event = LOG.atInfo();
     for (Map.Entry<String, Object> field : fields.entrySet()) {
+      Object value = field.getValue();
       event =
           event.addKeyValue(
-              field.getKey(),
-              field.getValue() instanceof Number
-                  ? field.getValue()
-                  : truncated(field.getValue().toString()));
+              field.getKey(), value instanceof Number ? value : truncated(value.toString()));
     }
     event.log("audit");
   }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.mesohub.api.DayFingerprints;
@@ -76,7 +75,7 @@ final class VisibleDays {
       return Future.succeededFuture(entry);
     }
     var key = new Key(day.getKey(), entry.version(), context);
-    Selection rows = view.select(selection(day.getKey()), entry.networks());
+    Selection rows = view.select(Selection.ALL.withRange(day.getKey().range()), entry.networks());
     // Versions are of this cluster alone, so they outlive changes at peers.
     var ownKey = new Key(day.getKey(), entry.version(), "list " + view.key());
     return count(key, () -> node.count(rows, 0), peers)
@@ -103,7 +102,7 @@ final class VisibleDays {
             all.days(),
             day -> {
               var key = new Key(day.day(), day.version(), context + day.fingerprint());
-              Selection rows = selection(day.day());
+              Selection rows = Selection.ALL.withRange(day.day().range());
               return count(key, () -> scoped.count(rows, all.commit()), new ArrayList<>())
                   .compose(
                       count ->
@@ -127,10 +126,6 @@ final class VisibleDays {
     return known != null
         ? Future.succeededFuture(known)
         : read.get().onSuccess(content -> contents.put(key, content));
-  }
-
-  private static Selection selection(Day day) {
-    return new Selection(day.range(), List.of(), Set.of(), null, List.of());
   }
 
   /**

@@ -13,7 +13,7 @@ import org.mesohub.api.Alerts.RuleState;
 final class AlertMetrics {
   private final MeterRegistry registry;
   private final Supplier<List<RuleState>> rules;
-  private final Counter dropped;
+  final Counter dropped;
 
   AlertMetrics(MeterRegistry registry, Supplier<List<RuleState>> rules) {
     this.registry = registry;
@@ -42,9 +42,5 @@ final class AlertMetrics {
   Counter deliveries(String channel, boolean accepted) {
     return registry.counter(
         "mesohub.alerts.deliveries", "channel", channel, "outcome", accepted ? "ok" : "failed");
-  }
-
-  Counter dropped() {
-    return dropped;
   }
 }

@@ -293,7 +293,7 @@ public final class AlertService implements Alerts {
         if (lost > 0) {
           LOG.error("alert {}: {} undelivered messages were dropped", rule.name(), lost);
           dropped.merge(rule.name(), (long) lost, Long::sum);
-          metrics.dropped().increment(lost);
+          metrics.dropped.increment(lost);
         }
       } catch (RuntimeException e) {
         unsaved.add(rule.name());

@@ -11,6 +11,7 @@ import org.mesohub.overview.Health;
 import org.mesohub.overview.State;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
+import org.mesohub.query.aggregate.RunBounds;
 
 /** Reduces recent rows to each station's latest value of a condition's variable. Pure. */
 final class Readings {
@@ -66,16 +67,12 @@ final class Readings {
   void add(ObservationBatch batch) {
     boolean[] holds = exact.matches(batch);
     boolean[] marginal = widened == null ? null : widened.matches(batch);
-    for (int row = 0; row < batch.rows(); ) {
-      int end = row + 1;
-      while (end < batch.rows() && batch.station()[end] == batch.station()[row]) {
-        end++;
-      }
+    for (int row = 0, end; row < batch.rows(); row = end) {
+      end = RunBounds.end(batch.station(), row, batch.rows());
       Health station = stations.get(batch.stationAt(row));
       if (station != null) {
         add(station, batch, row, end, holds, marginal);
       }
-      row = end;
     }
   }
 

@@ -7,26 +7,14 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
 
 /** A read that is prepared only if it begins. */
-final class DeferredRead implements PreparedRead {
-  private final long commit;
-  private final AnswerName name;
-  private final Supplier<Future<PreparedRead>> prepare;
-  private final CompletableFuture<Void> closed = new CompletableFuture<>();
-
+record DeferredRead(
+    long commit,
+    AnswerName name,
+    Supplier<Future<PreparedRead>> prepare,
+    CompletableFuture<Void> closed)
+    implements PreparedRead {
   DeferredRead(long commit, AnswerName name, Supplier<Future<PreparedRead>> prepare) {
-    this.commit = commit;
-    this.name = name;
-    this.prepare = prepare;
-  }
-
-  @Override
-  public long commit() {
-    return commit;
-  }
-
-  @Override
-  public AnswerName name() {
-    return name;
+    this(commit, name, prepare, new CompletableFuture<>());
   }
 
   @Override

@@ -25,7 +25,6 @@ import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.quality.EditCheck;
 import org.mesohub.quality.Target;
@@ -86,7 +85,7 @@ public final class EditPlan {
     if (named.isEmpty()) {
       return Future.succeededFuture();
     }
-    return node.listStations(new Selection(TimeRange.ALL, named, Set.of(), null, List.of()))
+    return node.listStations(Selection.ALL.withStations(named))
         .map(
             listed -> {
               listed.peers().stream()
@@ -192,10 +191,7 @@ public final class EditPlan {
   private List<StationInfo> matches(StationKey asked) {
     var selector = new StationSelector(asked.network(), asked.station());
     String network =
-        node.canonical(new Selection(TimeRange.ALL, List.of(selector), Set.of(), null, List.of()))
-            .stations()
-            .get(0)
-            .network();
+        node.canonical(Selection.ALL.withStations(List.of(selector))).stations().get(0).network();
     List<StationInfo> all = byId.getOrDefault(asked.station(), List.of());
     List<StationInfo> exact =
         all.stream().filter(one -> one.key().network().equals(network)).toList();

@@ -290,11 +290,7 @@ public final class MissingData {
   /** The variables that a query returns for a name; none for a name that only statistics know. */
   private Future<List<String>> resolved(String name) {
     return open(probe(List.of(name)).build())
-        .map(
-            read -> {
-              read.close();
-              return read.header().columns().stream().map(Column::variable).toList();
-            })
+        .map(read -> StoredNames.columnsOf(read).stream().map(Column::variable).toList())
         .recover(
             e ->
                 e instanceof InvalidQueryException || StoredNames.isInvalid(e)

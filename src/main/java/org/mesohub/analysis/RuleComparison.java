@@ -284,10 +284,6 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
 
   private Future<List<Column>> columns(StationKey station, TimeRange range) {
     return node.query(Query.builder(rows(station, range)).rules(RuleMode.RAW).build())
-        .map(
-            result -> {
-              result.close();
-              return result.header().columns();
-            });
+        .map(StoredNames::columnsOf);
   }
 }

@@ -70,7 +70,7 @@ final class StatisticsHashes {
     Function<StationKey, List<Object>> of =
         key -> parts.computeIfAbsent(key.network(), absent -> new ArrayList<>());
     for (StationFacts one : facts) {
-      if (listsEmpty || overlaps(range, one.firstMicros(), one.lastMicros())) {
+      if (listsEmpty || range.overlapsClosed(one.firstMicros(), one.lastMicros())) {
         var variables = new TreeSet<>(listsEmpty ? one.variables() : List.<String>of());
         of.apply(one.key())
             .add(List.of(one.key(), one.zone(), one.longitude(), one.zoneChanged(), variables));
@@ -78,16 +78,12 @@ final class StatisticsHashes {
     }
     for (SelectedStations.Entry one : elevated) {
       NodeApi.StationInfo info = one.info();
-      if (info.rows() > 0 && overlaps(range, info.firstMicros(), info.lastMicros())) {
+      if (info.rows() > 0 && range.overlapsClosed(info.firstMicros(), info.lastMicros())) {
         of.apply(info.key()).add(DerivedReads.elevations(List.of(one)));
       }
     }
     var hashes = new HashMap<String, String>();
     parts.forEach((network, all) -> hashes.put(network, DependentRead.hash(all.stream())));
     return hashes;
-  }
-
-  private static boolean overlaps(TimeRange range, long firstMicros, long lastMicros) {
-    return firstMicros < range.toMicros() && lastMicros >= range.fromMicros();
   }
 }

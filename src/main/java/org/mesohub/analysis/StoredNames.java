@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.mesohub.Internal;
+import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.observation.Column;
@@ -159,11 +160,13 @@ public final class StoredNames {
   private static Future<List<Column>> columns(NodeApi node, Query query, List<String> variables) {
     Selection rows = query.selection().filteredBy(null, List.of());
     return node.query(query.toBuilder().selection(rows).variables(variables).limit(1).build())
-        .map(
-            result -> {
-              result.close();
-              return result.header().columns();
-            });
+        .map(StoredNames::columnsOf);
+  }
+
+  /** Closes a result unread, and returns its columns. */
+  static List<Column> columnsOf(AnswerStream result) {
+    result.close();
+    return result.header().columns();
   }
 
   private static boolean has(List<Column> columns, String variable) {

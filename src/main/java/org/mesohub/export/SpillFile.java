@@ -7,17 +7,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
 
 /** Compressed blocks in a temporary file. All are appended before the first is read. */
-final class SpillFile {
+record SpillFile(SeekableByteChannel channel) {
   private static final int LEVEL = 1;
 
   /** Where a block is. */
   record Block(long offset, int packedBytes, int bytes) {}
-
-  private final SeekableByteChannel channel;
-
-  SpillFile(SeekableByteChannel channel) {
-    this.channel = channel;
-  }
 
   Block append(byte[] bytes) throws IOException {
     ByteBuffer packed = ByteBuffer.wrap(Zstd.compress(bytes, LEVEL));

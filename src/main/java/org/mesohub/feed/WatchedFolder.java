@@ -113,12 +113,8 @@ public final class WatchedFolder {
                 now.put(path, new Found(path, attributes.size(), changed));
               }
             });
-    List<Found> ready = new ArrayList<>();
-    for (Found file : now.values()) {
-      if (file.equals(seen.get(file.path))) {
-        ready.add(file);
-      }
-    }
+    var ready = new ArrayList<>(now.values());
+    ready.removeIf(file -> !file.equals(seen.get(file.path)));
     seen = now;
     // One that is gone never comes to be finished; another of its name is another file.
     Set<String> there = now.keySet().stream().map(Path::toString).collect(Collectors.toSet());

@@ -14,9 +14,7 @@ import org.mesohub.query.Selection;
  * @param damaged the networks that may have further stations in lost chunks, ascending
  */
 record Board(List<Status> stations, long timeMicros, List<String> damaged) {
-  Board(List<Status> stations, long timeMicros) {
-    this(stations, timeMicros, List.of());
-  }
+  static final Board EMPTY = new Board(List.of(), 0, List.of());
 
   /** The damaged networks that a caller has selected and may see. */
   List<String> damaged(Selection selection, Predicate<String> visible) {

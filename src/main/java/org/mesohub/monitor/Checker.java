@@ -59,7 +59,7 @@ final class Checker implements AutoCloseable {
   private final Map<StationKey, Checked> results = new ConcurrentHashMap<>();
   private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean woken = new AtomicBoolean();
-  private volatile Board board = new Board(List.of(), 0);
+  private volatile Board board = Board.EMPTY;
 
   // Confined to the thread.
   private @Nullable ScheduledFuture<?> timer;

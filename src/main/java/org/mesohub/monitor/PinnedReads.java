@@ -30,6 +30,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.Aggregation;
 import org.mesohub.statistics.HeapWorkspace;
 import org.mesohub.statistics.StationFacts;
@@ -63,11 +64,8 @@ public record PinnedReads(
     void accept(StationKey station, ObservationBatch batch, int from, int to);
 
     default void split(ObservationBatch batch) {
-      int[] station = batch.station();
-      for (int from = 0, to = 0; from < batch.rows(); from = to) {
-        while (to < batch.rows() && station[to] == station[from]) {
-          to++;
-        }
+      for (int from = 0, to; from < batch.rows(); from = to) {
+        to = RunBounds.end(batch.station(), from, batch.rows());
         accept(batch.stationAt(from), batch, from, to);
       }
     }
@@ -171,15 +169,10 @@ public record PinnedReads(
   private static void drain(Answer answer, Consumer<AnswerBatch> rows) {
     for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
       if (Thread.currentThread().isInterrupted()) {
-        throw shuttingDown();
+        throw ApiException.shuttingDown(null);
       }
       rows.accept(batch);
     }
-  }
-
-  static ApiException shuttingDown() {
-    return new ApiException(
-        ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
   }
 
   /**

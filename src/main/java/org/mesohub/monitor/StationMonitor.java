@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.Overviews;
 import org.mesohub.catalog.CatalogueState;
@@ -236,7 +237,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
   private synchronized CompletableFuture<Update> enqueue(boolean checks) {
     if (thread.isShutdown()) {
-      throw PinnedReads.shuttingDown();
+      throw ApiException.shuttingDown(null);
     }
     queuedChecks |= checks;
     if (queued == null) {
@@ -328,7 +329,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
   private void free() {
     tracker.clear();
-    checker.follow(new Board(List.of(), 0));
+    checker.follow(Board.EMPTY);
     heapBytes = 0;
   }
 
@@ -361,7 +362,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     workers.shutdownNow();
     tables.shutdown();
     if (queued != null) {
-      queued.completeExceptionally(PinnedReads.shuttingDown());
+      queued.completeExceptionally(ApiException.shuttingDown(null));
     }
     checker.close();
   }

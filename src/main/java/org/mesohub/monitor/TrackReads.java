@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.mesohub.api.ApiException;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.StationKey;
@@ -115,7 +116,7 @@ record TrackReads(
       throw new CompletionException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw PinnedReads.shuttingDown();
+      throw ApiException.shuttingDown(null);
     }
   }
 

@@ -36,14 +36,8 @@ final class BrokerMeters {
   BrokerMeters(MeterRegistry registry, String broker) {
     this.broker = broker;
     this.registry = registry;
-    all.add(
-        Gauge.builder("mesohub.mqtt.connected", connected::get)
-            .tag("broker", broker)
-            .register(registry));
-    all.add(
-        Gauge.builder("mesohub.mqtt.waiting.messages", waiting::get)
-            .tag("broker", broker)
-            .register(registry));
+    gauge("mesohub.mqtt.connected", connected);
+    gauge("mesohub.mqtt.waiting.messages", waiting);
     for (Outcome outcome : Outcome.values()) {
       messages.put(
           outcome,
@@ -83,5 +77,9 @@ final class BrokerMeters {
 
   void remove() {
     all.forEach(registry::remove);
+  }
+
+  private void gauge(String name, AtomicInteger value) {
+    all.add(Gauge.builder(name, value::get).tag("broker", broker).register(registry));
   }
 }

@@ -15,6 +15,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.config.MqttSettings.Subscription;
 import org.mesohub.observation.ObservationBatch;
 
@@ -82,18 +83,17 @@ record MessageWriter(NodeApi api, String url, Map<String, String> aliases) {
     var caller =
         new Caller(PRINCIPAL, Long.MAX_VALUE).within(new NetworkScope(Set.of(network), false));
     PutOptions options = PutOptions.builder(PRINCIPAL).source(source(subscription)).build();
-    return Future.succeededFuture()
-        .compose(
-            ready -> {
-              PutSession put = api.calledBy(caller).put(options);
-              Future<Void> sent = Future.succeededFuture();
-              for (Decoded message : messages) {
-                for (ObservationBatch rows : message.rows) {
-                  sent = sent.compose(previous -> put.batch(rows));
-                }
-              }
-              return sent.compose(all -> put.finish()).onFailure(failure -> put.cancel());
-            });
+    return Futures.attempt(
+        () -> {
+          PutSession put = api.calledBy(caller).put(options);
+          Future<Void> sent = Future.succeededFuture();
+          for (Decoded message : messages) {
+            for (ObservationBatch rows : message.rows) {
+              sent = sent.compose(previous -> put.batch(rows));
+            }
+          }
+          return sent.compose(all -> put.finish()).onFailure(failure -> put.cancel());
+        });
   }
 
   private String source(Subscription subscription) {

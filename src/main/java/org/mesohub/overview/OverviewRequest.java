@@ -1,5 +1,7 @@
 package org.mesohub.overview;
 
+import static org.mesohub.statistics.StatisticsRequest.refuse;
+
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -58,12 +60,6 @@ public record OverviewRequest(
     refuse(
         !selection.where().isEmpty() || !selection.range().equals(TimeRange.ALL),
         "selection: an overview shows the present; remove the times and conditions");
-  }
-
-  private static void refuse(boolean wrong, String message) {
-    if (wrong) {
-      throw new InvalidQueryException(message);
-    }
   }
 
   public static Set<State> parseStates(List<String> names) {

@@ -89,10 +89,10 @@ public final class OverviewTable {
         (request.variables().isEmpty() ? USUAL_VARIABLES : request.variables())
             .stream().flatMap(name -> resolve(name.strip(), stored).stream()).toList();
     this.units = new ColumnUnits(request.units(), selected, shown);
-    text("network", row -> row.status().key().network());
-    text("station", row -> row.status().key().station());
+    add("network", Kind.TEXT, "", row -> row.status().key().network());
+    add("station", Kind.TEXT, "", row -> row.status().key().station());
     add("name", Kind.TEXT, "", row -> row.status().listing().name());
-    text("state", row -> row.state().toString());
+    add("state", Kind.TEXT, "", row -> row.state().toString());
     add("time", Kind.TIME, "", row -> row.status().hasRows() ? row.status().lastMicros() : null);
     number("age", "s", row -> row.status().hasRows() ? ageSeconds(row.status()) : Double.NaN);
     number(
@@ -131,10 +131,6 @@ public final class OverviewTable {
     fields.add(new Field(new Heading(name, kind, unit), cell));
   }
 
-  private void text(String name, Function<StationStatus, String> text) {
-    add(name, Kind.TEXT, "", text::apply);
-  }
-
   private void number(String name, String unit, ToDoubleFunction<StationStatus> number) {
     add(name, Kind.NUMBER, unit, row -> known(number.applyAsDouble(row)));
   }
@@ -158,7 +154,7 @@ public final class OverviewTable {
               ? trace.code().toDouble()
               : figure(today.rain(), today.rainUnit(), depth);
         });
-    text("zone", row -> zoneName(row.status().today().zone()));
+    add("zone", Kind.TEXT, "", row -> zoneName(row.status().today().zone()));
   }
 
   /** A spreadsheet takes a bare -07:00 for a formula. */

@@ -2,7 +2,6 @@ package org.mesohub.quality;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Bisection;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.station.Change;
@@ -148,10 +148,8 @@ final class RuleIndex {
 
   /** The first entry of an id, or of a later one. */
   int firstEntry(StationKey id) {
-    int found =
-        Collections.binarySearch(
-            stations, new Station(id, 0, 0), Comparator.comparing(Station::id));
-    int position = found < 0 ? -found - 1 : found;
+    int position =
+        Bisection.first(0, stations.size(), at -> stations.get(at).id.compareTo(id) >= 0);
     return position == stations.size() ? size() : stations.get(position).from;
   }
 

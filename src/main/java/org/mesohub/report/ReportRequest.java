@@ -1,5 +1,7 @@
 package org.mesohub.report;
 
+import static org.mesohub.statistics.StatisticsRequest.refuse;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -54,24 +56,18 @@ public record ReportRequest(
 
   /** Throws {@link InvalidQueryException} that says what would work. */
   public void validate() {
-    require(
-        !StationSelector.parse(station).station().isBlank() && !station.contains(","),
+    refuse(
+        StationSelector.parse(station).station().isBlank() || station.contains(","),
         "station: name one station, as ID or NETWORK/ID");
-    require(month.isEmpty() || year.isEmpty(), "month: a report is of a month or a year; name one");
-    require(
-        month.matches("|" + LAST + "|" + YEAR + "-(0[1-9]|1[0-2])"),
+    refuse(!month.isEmpty() && isYear(), "month: a report is of a month or a year; name one");
+    refuse(
+        !month.matches("|" + LAST + "|" + YEAR + "-(0[1-9]|1[0-2])"),
         "month: '" + month + "' is not a month such as 2024-05, or last");
-    require(
-        year.matches("|" + LAST + "|" + YEAR),
+    refuse(
+        !year.matches("|" + LAST + "|" + YEAR),
         "year: '" + year + "' is not a year such as 2024, or last");
-    require(units.matches("|metric|english"), "units: '" + units + "' is not metric or english");
+    refuse(!units.matches("|metric|english"), "units: '" + units + "' is not metric or english");
     withNormals("day", "2000", basePeriod);
-  }
-
-  private static void require(boolean holds, String message) {
-    if (!holds) {
-      throw new InvalidQueryException(message);
-    }
   }
 
   /** All times of the station that the request names. */
@@ -91,8 +87,8 @@ public record ReportRequest(
           "station: '%s' %s; 'mesohub stations' lists the stations and their periods of record"
               .formatted(station, isListed ? "has no rows" : "is unknown"));
     }
-    require(
-        sites.size() == 1,
+    refuse(
+        sites.size() > 1,
         "station: '%s' is in several networks; name one of %s"
             .formatted(
                 station,

@@ -170,8 +170,7 @@ public final class ConsoleListener extends VerticleBase {
   private Future<Reply> store(
       ConsoleRequest.Protocol protocol, ConsoleReport report, StationKey station, String address) {
     if (report.row().columns().isEmpty()) {
-      throw new ApiException(
-          ApiException.Reason.INVALID, "invalid report: it names no value, such as tempf=54.3");
+      throw ApiException.invalid("invalid report: it names no value, such as tempf=54.3");
     }
     if (report.hasWrongClock()) {
       warnOfClock(station);

@@ -211,7 +211,7 @@ public final class StatisticsRequest {
   }
 
   /** Throws {@link InvalidQueryException} if a request is wrong. */
-  @Internal
+  @Internal(shared = true)
   public static void refuse(boolean wrong, String message) {
     if (wrong) {
       throw new InvalidQueryException(message);

@@ -14,13 +14,14 @@ import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.feed.BlockInputStream;
 
 /**
  * The decoded body of a response. It ends only after all announced bytes have arrived; otherwise
  * reading throws {@link FetchException}.
  */
 @Internal(shared = true)
-public final class Download extends InputStream {
+public final class Download extends BlockInputStream {
   private static final int BUFFER_BYTES = 64 << 10;
 
   private final HttpURLConnection connection;
@@ -84,12 +85,6 @@ public final class Download extends InputStream {
   }
 
   @Override
-  public int read() {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-  }
-
-  @Override
   public int read(byte[] into, int off, int len) {
     try {
       int n = decoded.read(into, off, len);
@@ -109,7 +104,7 @@ public final class Download extends InputStream {
   }
 
   /** The bytes as they are sent. Its failures are unchecked, so that no decoder swallows them. */
-  private static final class Transfer extends InputStream {
+  private static final class Transfer extends BlockInputStream {
     private final InputStream in;
     private final long expected;
     private long received;
@@ -117,12 +112,6 @@ public final class Download extends InputStream {
     Transfer(InputStream in, long expected) {
       this.in = in;
       this.expected = expected;
-    }
-
-    @Override
-    public int read() {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.feed.BlockInputStream;
 
 /**
  * The response after interim ones, such as 103 Early Hints (RFC 9110, 15.2). Java 17 takes an
@@ -104,19 +105,13 @@ final class FinalResponse extends HttpURLConnection {
   }
 
   /** A body of a stated length, or in chunks (RFC 9112, 7.1). */
-  private final class Body extends InputStream {
+  private final class Body extends BlockInputStream {
     private boolean moreChunks;
     private long remaining;
 
     Body(boolean chunked, long length) {
       this.moreChunks = chunked;
       this.remaining = length;
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
 
     @Override

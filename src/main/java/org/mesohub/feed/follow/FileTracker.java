@@ -213,11 +213,8 @@ final class FileTracker {
   }
 
   private void add(Path path, FileStat stamp, long now) {
-    for (FollowedFile before : lost) {
-      if (before.path().equals(path) && before.position().offset() > 0) {
-        messages.accept(paths.name(path) + ": was replaced or truncated; reading from its start");
-        break;
-      }
+    if (lost.stream().anyMatch(old -> old.path().equals(path) && old.position().offset() > 0)) {
+      messages.accept(paths.name(path) + ": was replaced or truncated; reading from its start");
     }
     String sample = sampleFor(path);
     var file =

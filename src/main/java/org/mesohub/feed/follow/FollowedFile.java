@@ -74,12 +74,10 @@ final class FollowedFile {
   }
 
   FileChannel open() throws IOException {
-    FileChannel open = channel;
-    if (open == null) {
-      open = FileChannel.open(path());
-      channel = open;
+    if (channel == null) {
+      channel = FileChannel.open(path());
     }
-    return open;
+    return channel;
   }
 
   void close() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import org.mesohub.feed.BlockInputStream;
 
 /**
  * The start of a file that has been stored, identified by checksums.
@@ -48,14 +49,8 @@ record Prefix(long length, long tailStart, long headSum, long tailSum, long sum)
   /** Streams this prefix of a file, without leading zero bytes. The file stays open. */
   InputStream read(FileChannel file) throws IOException {
     long start = Math.min(length, FileBytes.leadingZeros(file));
-    return new InputStream() {
+    return new BlockInputStream() {
       private long at = start;
-
-      @Override
-      public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-      }
 
       @Override
       public int read(byte[] into, int from, int count) throws IOException {

@@ -54,12 +54,7 @@ public final class CheckSuite {
    * @param flags those in force, of any station and time
    */
   public CheckSuite(Observations observations, List<CheckedSite> sites, List<Edit> flags) {
-    this(observations, sites, flags, ReadPlan.GROUP_HOURS_MAX);
-  }
-
-  CheckSuite(
-      Observations observations, List<CheckedSite> sites, List<Edit> flags, long groupHoursMax) {
-    this(observations, sites, flags, new Budget(groupHoursMax, Long.MAX_VALUE));
+    this(observations, sites, flags, new Budget(ReadPlan.GROUP_HOURS_MAX, Long.MAX_VALUE));
   }
 
   public CheckSuite(
@@ -95,7 +90,7 @@ public final class CheckSuite {
     TimeRange stored =
         selected.stream()
             .map(CheckedSite::stored)
-            .reduce(CheckSuite::hull)
+            .reduce(TimeRange::span)
             .orElseThrow()
             .intersect(range);
     var variables = new TreeSet<>(named);
@@ -177,11 +172,6 @@ public final class CheckSuite {
     FailedRead.<Observations.DailyTotal>guard(
         stations(needed), gauges::add, (some, to) -> observations.readTotals(some, days, to));
     return gauges;
-  }
-
-  static TimeRange hull(TimeRange a, TimeRange b) {
-    return new TimeRange(
-        Math.min(a.fromMicros(), b.fromMicros()), Math.max(a.toMicros(), b.toMicros()));
   }
 
   private static Set<StationKey> stations(Collection<CheckedSite> sites) {

@@ -114,7 +114,7 @@ final class Gauges {
         new Gauge(site, daily, own, near, range, rules, outcomes).check();
       } else if (!own.isEmpty()) {
         // Its reports give no totals, as rates do not.
-        TimeRange period = own.values().stream().reduce(CheckSuite::hull).orElseThrow();
+        TimeRange period = own.values().stream().reduce(TimeRange::span).orElseThrow();
         List<Integer> omitted =
             IntStream.rangeClosed(period.firstDay().epochDay(), period.lastDay().epochDay())
                 .mapToObj(day -> day - firstDay)

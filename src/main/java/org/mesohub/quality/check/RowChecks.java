@@ -137,7 +137,7 @@ final class RowChecks {
           if (Gauges.VARIABLES.contains(series.quantity.variable())) {
             gauges
                 .computeIfAbsent(series.site, absent -> new TreeMap<>())
-                .merge(series.quantity.sensor(), report.period(), CheckSuite::hull);
+                .merge(series.quantity.sensor(), report.period(), TimeRange::span);
           }
         });
     return gauges;

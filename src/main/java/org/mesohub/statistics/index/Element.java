@@ -79,7 +79,7 @@ record Element(
                   TX,
                   TN,
                   TM,
-                  temperature("DTR", Kind.DIFFERENCE, TM.needs, Element::range),
+                  temperature("DTR", Kind.DIFFERENCE, TM.needs, days -> ofExtremes(days, -1, 1)),
                   ofVariable("RR", Subject.PRECIPITATION, null, Measure.SUM, "mm", INCH),
                   new Element(
                       "Chill",
@@ -201,10 +201,6 @@ record Element(
         CELSIUS,
         IN_SCREEN.and(one -> one.intervalSeconds >= DAY_SECONDS_MIN),
         days.statistic(Measure.MEAN));
-  }
-
-  private static Daily range(StationDays days) {
-    return ofExtremes(days, -1, 1);
   }
 
   private static Daily ofExtremes(StationDays days, double lowWeight, double highWeight) {

@@ -108,7 +108,7 @@ final class Network implements Observations, CheckSuite.Outcomes {
   List<Finding> check(Predicate<StationKey> stations, TimeRange range) {
     findings.clear();
     unchecked.clear();
-    new CheckSuite(this, sites, flags, groupHoursMax)
+    new CheckSuite(this, sites, flags, new CheckSuite.Budget(groupHoursMax, Long.MAX_VALUE))
         .run(stations, Set.copyOf(CheckSuite.variables()), range, this);
     return findings.stream().sorted(Finding.ORDER).toList();
   }
