@@ -312,7 +312,7 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<Listed<Map.Entry<Day, DayEntry>>> listDays(TimeRange range) {
-    var days = new Selection(range, List.of(), Set.of(), null, List.of());
+    var days = Selection.ALL.withRange(range);
     return list(new DayListing(), days)
         .compose(list -> federation.corrections(this).days(list))
         .map(this::withUnlisted);

@@ -17,6 +17,7 @@ import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerSettings;
 import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedQuery;
+import org.mesohub.grpc.wire.DigestBacklog;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationSelector;
@@ -65,17 +66,11 @@ public final class FederationCodec {
   private FederationCodec() {}
 
   public static org.mesohub.proto.v1.Digest write(Digest digest) {
-    return org.mesohub.proto.v1.Digest.newBuilder()
-        .setGeneration(digest.generation())
-        .setVersion(digest.version())
-        .setCompleteToUs(digest.completeToMicros())
-        .setFirstDay(digest.firstDay())
-        .setLastDay(digest.lastDay())
+    return DigestBacklog.head(digest)
         .addAllNetworks(digest.networks())
         .setBits(digest.filter().bits())
         .setHashes(digest.filter().hashes())
         .setFilter(ByteString.copyFrom(digest.filter().words()))
-        .setObjects(digest.objects())
         .build();
   }
 

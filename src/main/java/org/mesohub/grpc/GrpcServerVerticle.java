@@ -3,6 +3,7 @@ package org.mesohub.grpc;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.MultiMap;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpMethod;
@@ -20,7 +21,7 @@ import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.call.Call;
-import org.mesohub.grpc.call.CertifiedRequest;
+import org.mesohub.grpc.call.HeaderOverrideRequest;
 import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.grpc.call.LoadShedder;
 import org.mesohub.grpc.call.ProxyHeaders;
@@ -372,7 +373,11 @@ public final class GrpcServerVerticle extends VerticleBase {
     GrpcOptions.Tls tls = options.tls();
     String cluster =
         tls == null ? null : tls.callers().clusterOf(request.connection().sslSession());
-    return cluster == null ? request : new CertifiedRequest(request, cluster);
+    if (cluster == null) {
+      return request;
+    }
+    MultiMap headers = MultiMap.caseInsensitiveMultiMap().addAll(request.headers());
+    return new HeaderOverrideRequest(request, headers.set(ProxyHeaders.CERTIFIED, cluster));
   }
 
   private static HttpServerOptions serverOptions(GrpcOptions options, PortLimits limits) {

@@ -142,18 +142,10 @@ public final class DigestSubscription {
       GrpcClientRequest<DigestsRequest, DigestUpdate> request,
       GrpcClientResponse<DigestsRequest, DigestUpdate> response) {
     response.handler(update -> onUpdate(request, update));
-    response.exceptionHandler(e -> onStreamLost(request, PeerClient.failure(e)));
-    response.errorHandler(
-        error ->
-            onStreamLost(
-                request, new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
-    response.endHandler(
-        end -> {
-          PeerFailure failure = PeerClient.failure(response);
-          onStreamLost(
-              request,
-              failure == null ? new PeerFailure(State.UNREACHABLE, "it ended the call") : failure);
-        });
+    PeerClient.onEnd(
+        response,
+        () -> onStreamLost(request, new PeerFailure(State.UNREACHABLE, "it ended the call")),
+        failure -> onStreamLost(request, failure));
   }
 
   private void onUpdate(

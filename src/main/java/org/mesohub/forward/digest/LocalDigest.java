@@ -56,7 +56,7 @@ public final class LocalDigest {
     if (before != null && state.commit() == before.version()) {
       return before;
     }
-    boolean changed = apply(state) || before == null;
+    boolean changed = apply(state);
     Digest digest =
         changed || before == null
             ? keeper.digest(cluster, state.commit(), completeToMicros)

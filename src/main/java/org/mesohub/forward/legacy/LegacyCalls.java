@@ -13,7 +13,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -202,12 +201,9 @@ final class LegacyCalls {
     var seconds =
         new TimeRange(
             second(range.fromMicros()) * 1_000_000, second(range.toMicros() + 999_999) * 1_000_000);
-    return new Selection(
-        seconds,
-        ids.stream().map(id -> new StationSelector("", id)).toList(),
-        Set.of(),
-        null,
-        List.of());
+    return Selection.ALL
+        .withRange(seconds)
+        .withStations(ids.stream().map(id -> new StationSelector("", id)).toList());
   }
 
   private long millisLeft() {

@@ -98,13 +98,7 @@ public record ListCorrections(
             : "counts before " + first + " include copies; list fewer days for exact ones";
     var rows = new HashMap<Day, Long>();
     var networks = new HashMap<Day, SortedSet<String>>();
-    var keys =
-        new Selection(
-            new TimeRange(first.startMicros(), last.endMicros()),
-            List.of(),
-            Set.of(),
-            null,
-            List.of());
+    var keys = Selection.ALL.withRange(new TimeRange(first.startMicros(), last.endMicros()));
     return node.query(keysOf(keys))
         .compose(
             result ->

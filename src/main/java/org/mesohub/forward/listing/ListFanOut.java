@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Listed;
@@ -24,6 +23,7 @@ import org.mesohub.forward.peer.ListCall;
 import org.mesohub.forward.peer.PeerListClient;
 import org.mesohub.forward.peer.PeerOutcomes;
 import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.forward.peer.RequestIds;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.forward.peer.WaitBudget;
 import org.mesohub.forward.query.Forwarder;
@@ -33,7 +33,6 @@ import org.mesohub.heap.HeapPool;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StoredStations;
 import org.mesohub.routing.PeerView;
-import org.mesohub.routing.RequestId;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Ticket;
@@ -56,13 +55,11 @@ public record ListFanOut(
   /** Serves a list request from a client of this cluster. */
   public <T, R extends Message> Future<Listed<T>> list(
       FederatedListing<T, R> listing, NodeApi local, Selection selection, Reach reach) {
-    UUID random = UUID.randomUUID();
-    var id = new RequestId(random.getMostSignificantBits(), random.getLeastSignificantBits());
     return scatterGather(
         listing,
         local,
         local.canonical(selection),
-        Ticket.issue(id, settings.cluster(), settings.hops(), reach.anonymous()),
+        Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous()),
         settings.patience(),
         reach);
   }

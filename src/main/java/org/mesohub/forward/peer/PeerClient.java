@@ -19,6 +19,7 @@ import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.MessageSizeOverflowException;
 import io.vertx.grpc.common.ServiceMethod;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -245,17 +246,22 @@ public final class PeerClient {
 
   /** When the response ends, completes the promise with {@code result} or the call's failure. */
   public static <T> void settle(GrpcClientResponse<?, ?> response, Promise<T> promise, T result) {
-    response.exceptionHandler(e -> promise.tryFail(failure(e)));
+    onEnd(response, () -> promise.tryComplete(result), promise::tryFail);
+  }
+
+  /** Runs {@code ended} when a response ends with OK, and reports every other end as a failure. */
+  public static void onEnd(
+      GrpcClientResponse<?, ?> response, Runnable ended, Consumer<PeerFailure> failed) {
+    response.exceptionHandler(e -> failed.accept(failure(e)));
     response.errorHandler(
-        error ->
-            promise.tryFail(new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
+        error -> failed.accept(new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
     response.endHandler(
         end -> {
           PeerFailure failure = failure(response);
           if (failure == null) {
-            promise.tryComplete(result);
+            ended.run();
           } else {
-            promise.tryFail(failure);
+            failed.accept(failure);
           }
         });
   }

@@ -6,7 +6,6 @@ import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PeerOutcome.State;
@@ -33,12 +32,8 @@ public final class PeerProbe {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private static final Selection EMPTY_SELECTION =
-      new Selection(
-          new TimeRange(TimeRange.ALL.fromMicros(), TimeRange.ALL.fromMicros() + 1),
-          List.of(),
-          Set.of(),
-          null,
-          List.of());
+      Selection.ALL.withRange(
+          new TimeRange(TimeRange.ALL.fromMicros(), TimeRange.ALL.fromMicros() + 1));
 
   private PeerProbe() {}
 

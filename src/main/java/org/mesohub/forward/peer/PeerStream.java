@@ -9,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.PeerOutcome.State;
 
 /**
  * A server-streaming call to a peer, read one message at a time with back-pressure. Confined to the
@@ -49,19 +48,13 @@ public final class PeerStream<Q, R> {
     response = stream;
     stream.pause();
     stream.handler(this::onMessage);
-    stream.exceptionHandler(this::failed);
-    stream.errorHandler(
-        error -> failed(new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
-    stream.endHandler(
-        end -> {
-          PeerFailure cause = PeerClient.failure(stream);
-          if (cause == null) {
-            ended = true;
-            wakeReader();
-          } else {
-            failed(cause);
-          }
-        });
+    PeerClient.onEnd(
+        stream,
+        () -> {
+          ended = true;
+          wakeReader();
+        },
+        this::failed);
     stream.fetch(1); // prefetch only one message, because they may be large
   }
 

@@ -1,12 +1,27 @@
 package org.mesohub.forward.peer;
 
+import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.observation.Column;
+import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.VersionRead;
 
-/** A row source in another cluster, with the outcomes of the clusters that it queried in turn. */
-public interface RemoteRowSource extends RowSource {
+/**
+ * An asynchronous stream of a peer's rows, with the outcomes of the clusters that it queried in
+ * turn. At most one {@link #next} in flight; confined to one context.
+ */
+public interface RemoteRowSource {
+  /** Columns of all batches, by position. */
+  List<Column> columns();
+
+  /** The next batch; null at the end. */
+  Future<@Nullable AnswerBatch> next();
+
+  /** Cancels the stream and releases its resources. Idempotent. */
+  void close();
+
   /** The outcomes of the clusters that the peer queried; complete once the stream has ended. */
   List<PeerOutcome> downstreamOutcomes();
 

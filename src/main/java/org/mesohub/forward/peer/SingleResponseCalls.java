@@ -96,21 +96,17 @@ public final class SingleResponseCalls {
   private static <Q, R> void listen(GrpcClientResponse<Q, R> response, Promise<R> result) {
     var received = new AtomicReference<@Nullable R>();
     response.handler(received::set);
-    response.exceptionHandler(e -> result.tryFail(PeerClient.failure(e)));
-    response.errorHandler(
-        error -> result.tryFail(new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
-    response.endHandler(
-        end -> {
-          PeerFailure failure = PeerClient.failure(response);
+    PeerClient.onEnd(
+        response,
+        () -> {
           R message = received.get();
-          if (failure != null) {
-            result.tryFail(failure);
-          } else if (message == null) {
+          if (message == null) {
             result.tryFail(new PeerFailure(State.REFUSED, "its response is empty"));
           } else {
             result.tryComplete(message);
           }
-        });
+        },
+        result::tryFail);
   }
 
   /** Blocks for the result of a call, and rethrows its failure. */

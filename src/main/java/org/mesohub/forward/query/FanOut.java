@@ -300,7 +300,8 @@ public final class FanOut {
             ? new AnswerMerge(request.order(), headers, query.variables(), plan.owned(), 0)
             : new GridMerge(sums, headers, query.selection().range());
     return new FederatedResult(
-        new LocalRows(local, settings.cluster()),
+        local,
+        settings.cluster(),
         subqueries,
         merge,
         new AnswerHeader(local.header().commit(), merge.columns(), applied(request, plan)),
@@ -328,7 +329,8 @@ public final class FanOut {
             relays ? merge.context() : applied(request, plan));
     AnswerStream result =
         new FederatedResult(
-            new LocalRows(local, settings.cluster()),
+            local,
+            settings.cluster(),
             subqueries,
             merge,
             header,

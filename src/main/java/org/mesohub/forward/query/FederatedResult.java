@@ -12,7 +12,6 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.forward.peer.PeerOutcomes;
-import org.mesohub.forward.peer.RowSource;
 import org.mesohub.quality.InapplicableRuleException;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
@@ -27,7 +26,8 @@ import org.mesohub.query.grid.GridMerge;
  */
 final class FederatedResult implements AnswerStream {
   private final AnswerSources sources;
-  private final LocalRows localRows;
+  private final AnswerStream localRows;
+  private final String cluster;
   private final List<PeerSubquery> subqueries;
   private final List<PeerSubquery> responding;
   private final RowMerge merge;
@@ -46,7 +46,8 @@ final class FederatedResult implements AnswerStream {
    * @param origin whether the query came from a client of this cluster, not from a peer
    */
   FederatedResult(
-      LocalRows localRows,
+      AnswerStream localRows,
+      String cluster,
       List<PeerSubquery> subqueries,
       RowMerge merge,
       AnswerHeader header,
@@ -55,6 +56,7 @@ final class FederatedResult implements AnswerStream {
       boolean origin,
       WorkerExecutor workers) {
     this.localRows = localRows;
+    this.cluster = cluster;
     this.subqueries = subqueries;
     this.responding = subqueries.stream().filter(PeerSubquery::hasRows).toList();
 
@@ -118,7 +120,7 @@ final class FederatedResult implements AnswerStream {
               if (exhausted || remaining == 0) {
                 ended = true;
                 close();
-              } else if (!closed) {
+              } else {
                 filling = fill();
               }
               if (value != null || exhausted || closed) {
@@ -159,7 +161,8 @@ final class FederatedResult implements AnswerStream {
   private Future<Void> fill() {
     var fetches = new ArrayList<Future<?>>();
     for (int source : merge.wants()) {
-      Future<@Nullable AnswerBatch> next = source(source).next();
+      Future<@Nullable AnswerBatch> next =
+          source == 0 ? localRows.next(this::qualify) : responding.get(source - 1).next();
       fetches.add(
           next.map(
               batch -> {
@@ -174,10 +177,6 @@ final class FederatedResult implements AnswerStream {
     return fetches.isEmpty() ? Future.succeededFuture() : Future.join(fetches).mapEmpty();
   }
 
-  private RowSource source(int number) {
-    return number == 0 ? localRows : responding.get(number - 1);
-  }
-
   @Override
   public void close() {
     if (closed) {
@@ -189,5 +188,17 @@ final class FederatedResult implements AnswerStream {
     }
     localRows.close();
     subqueries.forEach(PeerSubquery::close);
+  }
+
+  /** Names this cluster in the origins of local rows. */
+  private AnswerBatch qualify(AnswerBatch batch) {
+    return batch.origin() == null
+        ? batch
+        : new AnswerBatch(
+            batch.rows(),
+            batch.flags(),
+            PeerRows.qualify(batch.origins(), cluster),
+            batch.origin(),
+            batch.sources());
   }
 }

@@ -141,10 +141,7 @@ public record ForwardedQueryHandler(
 
   /** A rule also counts for the days of the query that the caller reads elsewhere. */
   private static Selection during(Selection selection, TimeRange days) {
-    return selection.range().isEmpty()
-        ? selection
-        : new Selection(
-            days, selection.stations(), selection.networks(), selection.bbox(), selection.where());
+    return selection.range().isEmpty() ? selection : selection.withRange(days);
   }
 
   /** The edits are read after the rows' snapshot was taken, so they include all of it. */

@@ -195,12 +195,9 @@ final class LatestSearch {
             .map(Map.Entry::getKey)
             .map(key -> new StationSelector(key.network(), key.station()))
             .toList();
-    return new Selection(
-        range,
-        stations.size() > NAMED_MAX ? selection.stations() : stations,
-        selection.networks(),
-        selection.bbox(),
-        selection.where());
+    return selection
+        .withRange(range)
+        .withStations(stations.size() > NAMED_MAX ? selection.stations() : stations);
   }
 
   private void addRows(AnswerBatch batch, List<Column> columns) {

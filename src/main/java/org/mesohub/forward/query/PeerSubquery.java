@@ -11,7 +11,6 @@ import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.RemoteRowSource;
-import org.mesohub.forward.peer.RowSource;
 import org.mesohub.forward.query.SubqueryAttempts.Attempt;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -28,7 +27,7 @@ import org.mesohub.segment.RowKey;
  * respond wins. A call that is lost, or rejected as already served over another route, is retried
  * once and resumes after the last row.
  */
-public final class PeerSubquery implements RowSource {
+public final class PeerSubquery {
   private static final long MILLI_NANOS = 1_000_000;
 
   private final PeerTracker peer;
@@ -214,13 +213,11 @@ public final class PeerSubquery implements RowSource {
     return begun && failure == null;
   }
 
-  @Override
   public List<Column> columns() {
     return columns;
   }
 
   /** The next rows; null at the end, or when the peer fails. */
-  @Override
   public Future<@Nullable AnswerBatch> next() {
     SubqueryAttempts attempts = this.attempts;
     if (settled || attempts == null) {
@@ -321,7 +318,6 @@ public final class PeerSubquery implements RowSource {
     mergedRows = count;
   }
 
-  @Override
   public void close() {
     if (!settled) {
       settle(true);

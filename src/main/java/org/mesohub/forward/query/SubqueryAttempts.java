@@ -115,14 +115,7 @@ public record SubqueryAttempts(
       Selection selection = remaining.selection();
       var days = new TimeRange(Day.of(last.timeMicros()).startMicros(), TimeRange.TIME_END_MICROS);
       remaining =
-          remaining.of(
-              new Selection(
-                  selection.range().intersect(days),
-                  selection.stations(),
-                  selection.networks(),
-                  selection.bbox(),
-                  selection.where()),
-              remaining.limit());
+          remaining.of(selection.withRange(selection.range().intersect(days)), remaining.limit());
     }
     return attempt(remaining, template.ticket().renamed(RequestIds.random()), budget.fork(), false);
   }

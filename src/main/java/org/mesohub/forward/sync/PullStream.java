@@ -63,10 +63,7 @@ final class PullStream implements AutoCloseable {
     response = stream;
     stream.pause();
     stream.handler(message -> events.add(new Event(message, null)));
-    stream.exceptionHandler(this::failed);
-    stream.errorHandler(
-        error -> failed(new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
-    stream.endHandler(end -> events.add(new Event(null, PeerClient.failure(stream))));
+    PeerClient.onEnd(stream, () -> events.add(new Event(null, null)), this::failed);
     stream.fetch(READ_AHEAD);
   }
 

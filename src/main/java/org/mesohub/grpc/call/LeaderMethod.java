@@ -25,67 +25,60 @@ import org.mesohub.proto.v1.StatsRequest;
  *     serve it; 0 for none
  */
 public record LeaderMethod(Right right, boolean changes, int stalenessField) {
+  private static final String V1 = "/mesohub.v1.";
   private static final String CONTRACT = "/grpcComm.CommunicationService/";
 
   /** The leader-only methods, by HTTP path. */
   static final Map<String, LeaderMethod> ALL =
       Map.ofEntries(
-          observation("Put", Right.PUT, true),
-          observation("PutFiles", Right.PUT, true),
-          observation("Delete", Right.DELETE, true),
-          observation("Revert", Right.DELETE, true),
-          observation("Commits", Right.READ, false),
-          read("Query", QueryRequest.MAX_STALENESS_MS_FIELD_NUMBER),
-          read("Latest", LatestRequest.MAX_STALENESS_MS_FIELD_NUMBER),
-          read("Stats", StatsRequest.MAX_STALENESS_MS_FIELD_NUMBER),
-          read("Stations", StationsRequest.MAX_STALENESS_MS_FIELD_NUMBER),
-          read("Days", DaysRequest.MAX_STALENESS_MS_FIELD_NUMBER),
-          observation("Rejects", Right.READ, false),
-          observation("Follow", Right.READ, false),
-          observation("Compact", Right.ADMIN, true),
-          station("Edit", Right.CURATE),
-          station("ListEdits", Right.READ),
-          station("Show", Right.READ),
-          station("Networks", Right.READ),
-          Map.entry(
-              "/mesohub.v1.ReportService/Report",
-              new LeaderMethod(Right.READ, false, ReportRequest.MAX_STALENESS_MS_FIELD_NUMBER)),
-          Map.entry("/mesohub.v1.OverviewService/List", new LeaderMethod(Right.READ, false, 0)),
-          Map.entry("/mesohub.v1.AlertService/List", new LeaderMethod(Right.READ, false, 0)),
-          Map.entry("/mesohub.v1.AlertService/Test", new LeaderMethod(Right.ADMIN, false, 0)),
-          object("Put", Right.PUT, 0),
-          object("Get", Right.READ, GetObjectRequest.MAX_STALENESS_MS_FIELD_NUMBER),
-          object("Stat", Right.READ, StatObjectRequest.MAX_STALENESS_MS_FIELD_NUMBER),
-          object("List", Right.READ, ListObjectsRequest.MAX_STALENESS_MS_FIELD_NUMBER),
-          object("Delete", Right.DELETE, 0),
-          Map.entry("/mesohub.v1.BackupService/Backup", new LeaderMethod(Right.ADMIN, false, 0)),
-          Map.entry("/mesohub.v1.BackupService/Restore", new LeaderMethod(Right.ADMIN, true, 0)),
-          Map.entry("/mesohub.v1.BackupService/Repair", new LeaderMethod(Right.ADMIN, true, 0)),
-          Map.entry(
-              "/mesohub.v1.FederationService/Digests", new LeaderMethod(Right.PEER, false, 0)),
-          Map.entry("/mesohub.v1.FederationService/Query", new LeaderMethod(Right.PEER, false, 0)),
-          Map.entry(
-              "/mesohub.v1.FederationService/Stations", new LeaderMethod(Right.PEER, false, 0)),
-          Map.entry("/mesohub.v1.FederationService/Days", new LeaderMethod(Right.PEER, false, 0)),
-          Map.entry("/mesohub.v1.FederationService/Object", new LeaderMethod(Right.PEER, false, 0)),
-          Map.entry(
-              "/mesohub.v1.FederationService/Objects", new LeaderMethod(Right.PEER, false, 0)),
-          Map.entry(
-              "/mesohub.v1.FederationService/Confirm", new LeaderMethod(Right.PEER, false, 0)),
-          Map.entry(
-              "/mesohub.v1.FederationService/TakeDeletions", new LeaderMethod(Right.PEER, true, 0)),
-          peers("AddPeer"),
-          peers("RemovePeer"),
-          Map.entry("/mesohub.v1.FederationService/Give", new LeaderMethod(Right.PEER, false, 0)),
-          Map.entry("/mesohub.v1.FederationService/Take", new LeaderMethod(Right.PEER, true, 0)),
-          Map.entry(
-              "/mesohub.v1.FederationService/Policies", new LeaderMethod(Right.PEER, true, 0)),
-          cluster("TransferLeadership"),
-          cluster("AddNode"),
-          cluster("RemoveNode"),
-          contract("putHandler", Right.PUT, true),
-          contract("getHandler", Right.READ, false),
-          contract("getUniqueDateIds", Right.READ, false));
+          change(V1 + "ObservationService/Put", Right.PUT),
+          change(V1 + "ObservationService/PutFiles", Right.PUT),
+          change(V1 + "ObservationService/Delete", Right.DELETE),
+          change(V1 + "ObservationService/Revert", Right.DELETE),
+          read(V1 + "ObservationService/Commits", Right.READ),
+          stale(V1 + "ObservationService/Query", QueryRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          stale(V1 + "ObservationService/Latest", LatestRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          stale(V1 + "ObservationService/Stats", StatsRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          stale(V1 + "ObservationService/Stations", StationsRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          stale(V1 + "ObservationService/Days", DaysRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          read(V1 + "ObservationService/Rejects", Right.READ),
+          read(V1 + "ObservationService/Follow", Right.READ),
+          change(V1 + "ObservationService/Compact", Right.ADMIN),
+          change(V1 + "StationService/Edit", Right.CURATE),
+          read(V1 + "StationService/ListEdits", Right.READ),
+          read(V1 + "StationService/Show", Right.READ),
+          read(V1 + "StationService/Networks", Right.READ),
+          stale(V1 + "ReportService/Report", ReportRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          read(V1 + "OverviewService/List", Right.READ),
+          read(V1 + "AlertService/List", Right.READ),
+          read(V1 + "AlertService/Test", Right.ADMIN),
+          change(V1 + "ObjectService/Put", Right.PUT),
+          stale(V1 + "ObjectService/Get", GetObjectRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          stale(V1 + "ObjectService/Stat", StatObjectRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          stale(V1 + "ObjectService/List", ListObjectsRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          change(V1 + "ObjectService/Delete", Right.DELETE),
+          read(V1 + "BackupService/Backup", Right.ADMIN),
+          change(V1 + "BackupService/Restore", Right.ADMIN),
+          change(V1 + "BackupService/Repair", Right.ADMIN),
+          read(V1 + "FederationService/Digests", Right.PEER),
+          read(V1 + "FederationService/Query", Right.PEER),
+          read(V1 + "FederationService/Stations", Right.PEER),
+          read(V1 + "FederationService/Days", Right.PEER),
+          read(V1 + "FederationService/Object", Right.PEER),
+          read(V1 + "FederationService/Objects", Right.PEER),
+          read(V1 + "FederationService/Confirm", Right.PEER),
+          change(V1 + "FederationService/TakeDeletions", Right.PEER),
+          change(V1 + "FederationService/AddPeer", Right.ADMIN),
+          change(V1 + "FederationService/RemovePeer", Right.ADMIN),
+          read(V1 + "FederationService/Give", Right.PEER),
+          change(V1 + "FederationService/Take", Right.PEER),
+          change(V1 + "FederationService/Policies", Right.PEER),
+          change(V1 + "ClusterService/TransferLeadership", Right.ADMIN),
+          change(V1 + "ClusterService/AddNode", Right.ADMIN),
+          change(V1 + "ClusterService/RemoveNode", Right.ADMIN),
+          change(CONTRACT + "putHandler", Right.PUT),
+          read(CONTRACT + "getHandler", Right.READ),
+          read(CONTRACT + "getUniqueDateIds", Right.READ));
 
   /**
    * Returns the status for a call whose leader was lost before the response was complete.
@@ -103,43 +96,17 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
         : new StatusException(GrpcStatus.UNAVAILABLE, cause + "; nothing was stored, try again");
   }
 
-  private static Map.Entry<String, LeaderMethod> observation(
-      String method, Right right, boolean changes) {
-    return Map.entry(
-        "/mesohub.v1.ObservationService/" + method, new LeaderMethod(right, changes, 0));
+  private static Map.Entry<String, LeaderMethod> change(String path, Right right) {
+    return Map.entry(path, new LeaderMethod(right, true, 0));
   }
 
-  private static Map.Entry<String, LeaderMethod> read(String method, int stalenessField) {
-    return Map.entry(
-        "/mesohub.v1.ObservationService/" + method,
-        new LeaderMethod(Right.READ, false, stalenessField));
+  private static Map.Entry<String, LeaderMethod> read(String path, Right right) {
+    return Map.entry(path, new LeaderMethod(right, false, 0));
   }
 
-  private static Map.Entry<String, LeaderMethod> object(
-      String method, Right right, int stalenessField) {
-    return Map.entry(
-        "/mesohub.v1.ObjectService/" + method,
-        new LeaderMethod(right, right != Right.READ, stalenessField));
-  }
-
-  private static Map.Entry<String, LeaderMethod> station(String method, Right right) {
-    return Map.entry(
-        "/mesohub.v1.StationService/" + method, new LeaderMethod(right, right != Right.READ, 0));
-  }
-
-  private static Map.Entry<String, LeaderMethod> cluster(String method) {
-    return Map.entry(
-        "/mesohub.v1.ClusterService/" + method, new LeaderMethod(Right.ADMIN, true, 0));
-  }
-
-  private static Map.Entry<String, LeaderMethod> peers(String method) {
-    return Map.entry(
-        "/mesohub.v1.FederationService/" + method, new LeaderMethod(Right.ADMIN, true, 0));
-  }
-
-  private static Map.Entry<String, LeaderMethod> contract(
-      String method, Right right, boolean changes) {
-    return Map.entry(CONTRACT + method, new LeaderMethod(right, changes, 0));
+  /** A read whose request may allow a stale result. */
+  private static Map.Entry<String, LeaderMethod> stale(String path, int stalenessField) {
+    return Map.entry(path, new LeaderMethod(Right.READ, false, stalenessField));
   }
 
   /** Whether the call at a path may change what is stored. */

@@ -75,15 +75,10 @@ public final class Outbound {
    */
   public static void pumpLater(
       Call call, Supplier<Future<@Nullable Buffer>> messages, Supplier<@Nullable MessageLite> end) {
-    new Outbound(
-            call,
-            () ->
-                messages
-                    .get()
-                    .map(message -> message == null ? null : new Page(List.of(message), 0)),
-            end,
-            call::fail)
-        .run();
+    pumpPages(
+        call,
+        () -> messages.get().map(message -> message == null ? null : new Page(List.of(message), 0)),
+        end);
   }
 
   /**

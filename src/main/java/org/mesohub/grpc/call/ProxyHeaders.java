@@ -65,12 +65,6 @@ public final class ProxyHeaders {
   }
 
   /** Sets the headers that identify the caller of a request that this node received. */
-  public static void set(
-      MultiMap headers, Principal principal, String nodeId, HttpServerRequest request) {
-    set(headers, principal, nodeId, host(request));
-  }
-
-  /** Sets the headers that identify a caller at a host. */
   public static void set(MultiMap headers, Principal principal, String nodeId, String host) {
     headers.set(PRINCIPAL, URLEncoder.encode(principal.name(), StandardCharsets.UTF_8));
     headers.set(RIGHTS, GrantHeader.write(principal));

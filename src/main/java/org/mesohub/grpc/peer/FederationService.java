@@ -377,7 +377,7 @@ public final class FederationService {
           .setNetworks(digest.networks().size())
           .setFill(digest.filter().fill())
           .setFilterBytes(digest.filter().words().length);
-      status.setFirstDay(first(digest)).setLastDay(last(digest));
+      status.setFirstDay(day(digest, digest.firstDay())).setLastDay(day(digest, digest.lastDay()));
     }
     FederationApi.Seen seen = peer.seen();
     status
@@ -399,20 +399,12 @@ public final class FederationService {
         ? behind.build()
         : behind
             .setNetworks(digest.networks().size())
-            .setFirstDay(first(digest))
-            .setLastDay(last(digest))
+            .setFirstDay(day(digest, digest.firstDay()))
+            .setLastDay(day(digest, digest.lastDay()))
             .build();
   }
 
-  private static String first(Digest digest) {
-    return digest.lastDay() < digest.firstDay()
-        ? ""
-        : LocalDate.ofEpochDay(digest.firstDay()).toString();
-  }
-
-  private static String last(Digest digest) {
-    return digest.lastDay() < digest.firstDay()
-        ? ""
-        : LocalDate.ofEpochDay(digest.lastDay()).toString();
+  private static String day(Digest digest, int epochDay) {
+    return digest.lastDay() < digest.firstDay() ? "" : LocalDate.ofEpochDay(epochDay).toString();
   }
 }

@@ -232,7 +232,8 @@ final class ProxiedCall {
     opened.exceptionHandler(lost);
     opened.response().onComplete(this::onResponse, lost);
     ProxyHeaders.copyForwardable(request.headers(), opened.headers());
-    ProxyHeaders.set(opened.headers(), principal, proxy.options().nodeId(), request);
+    ProxyHeaders.set(
+        opened.headers(), principal, proxy.options().nodeId(), ProxyHeaders.host(request));
     if (timeoutNanos != Long.MAX_VALUE) {
       long remaining = timeoutNanos - (System.nanoTime() - startedNanos);
       opened.putHeader(GrpcTimeout.HEADER, GrpcTimeout.header(Math.max(1, remaining)));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.RelayOptions;
@@ -18,13 +19,11 @@ import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.Statuses;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
-import org.mesohub.grpc.wire.BatchEncoder;
 import org.mesohub.grpc.wire.ColumnCodec;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.placement.Member;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
-import org.mesohub.query.AnswerBatch;
 
 /**
  * Sends small puts that did not arrive as calls to the leader's internal port, for a principal whom
@@ -64,8 +63,7 @@ public final class ProxiedPut {
     for (byte[] message :
         List.of(
             PutRequest.newBuilder().setHeader(header).build().toByteArray(),
-            BatchEncoder.message(
-                PutRequest.BATCH_FIELD_NUMBER, new AnswerBatch(rows, null, List.of(), null)))) {
+            BatchCodec.putRequest(rows))) {
       body.appendByte((byte) 0).appendInt(message.length).appendBytes(message);
     }
     return body;

@@ -1,9 +1,7 @@
 package org.mesohub.grpc.service;
 
-import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.grpc.server.Service;
-import java.time.Duration;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.Right;
@@ -50,10 +48,7 @@ public final class ObjectCalls {
 
   /** Returns the object API for a read with a staleness bound and a federation scope. */
   private ObjectApi reading(Call call, long maxStalenessMillis, Scope scope) {
-    if (maxStalenessMillis < 0) {
-      throw invalid("max_staleness_ms: must not be negative; use 0 for a linearizable read");
-    }
-    return (maxStalenessMillis == 0 ? node : node.allowing(Duration.ofMillis(maxStalenessMillis)))
+    return ObservationReads.allowing(node, maxStalenessMillis)
         .calledBy(call.caller())
         .reaching(ReadCalls.reach(call, scope))
         .objects();

@@ -76,14 +76,16 @@ public final class ObservationReads {
   /** Returns the node's API for a read with a staleness bound and a federation scope. */
   NodeApi reading(Call call, long maxStalenessMillis, Scope scope) {
     NodeApi reaching =
-        reading(maxStalenessMillis).calledBy(call.reader()).reaching(ReadCalls.reach(call, scope));
+        allowing(node, maxStalenessMillis)
+            .calledBy(call.reader())
+            .reaching(ReadCalls.reach(call, scope));
     boolean redirects =
         ProxyHeaders.PEERS.equals(call.request().headers().get(ProxyHeaders.REDIRECT));
     return redirects ? reaching.redirecting() : reaching;
   }
 
   /** Returns the node's API for a read with a staleness bound; 0 is linearizable. */
-  private NodeApi reading(long maxStalenessMillis) {
+  static NodeApi allowing(NodeApi node, long maxStalenessMillis) {
     if (maxStalenessMillis < 0) {
       throw invalid("max_staleness_ms: must not be negative; use 0 for a linearizable read");
     }
@@ -199,19 +201,19 @@ public final class ObservationReads {
     Iterator<NodeApi.StationInfo> remaining = all.stream().filter(filter).iterator();
     Outbound.pump(
         call,
-        () -> {
-          var response = StationsResponse.newBuilder();
-          while (remaining.hasNext() && response.getStationsCount() < STATIONS_MAX) {
-            response.addStations(ResponseCodec.station(remaining.next()));
-          }
-          return response.getStationsCount() == 0
-              ? null
-              : Buffer.buffer(response.build().toByteArray());
-        },
+        () -> remaining.hasNext() ? nextStations(remaining) : null,
         () ->
             stations.peers().isEmpty()
                 ? null
                 : StationsResponse.newBuilder().addAllPeers(outcomes(stations)).build());
+  }
+
+  static Buffer nextStations(Iterator<NodeApi.StationInfo> remaining) {
+    var response = StationsResponse.newBuilder();
+    while (remaining.hasNext() && response.getStationsCount() < STATIONS_MAX) {
+      response.addStations(ResponseCodec.station(remaining.next()));
+    }
+    return Buffer.buffer(response.build().toByteArray());
   }
 
   private static List<org.mesohub.proto.v1.PeerOutcome> outcomes(Listed<?> list) {
@@ -226,7 +228,7 @@ public final class ObservationReads {
 
   void days(Call call, DaysRequest request) {
     if (request.getFingerprints()) {
-      reading(request.getMaxStalenessMs())
+      allowing(node, request.getMaxStalenessMs())
           .calledBy(call.caller())
           .fingerprints(RequestCodec.range(request.getFromUs(), request.getToUs()))
           .onComplete(snapshot -> writeFingerprints(call, snapshot), call::fail);

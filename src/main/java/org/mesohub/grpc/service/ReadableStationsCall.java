@@ -11,17 +11,12 @@ import org.mesohub.concurrent.Futures;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.RequestCodec;
-import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.StationsRequest;
-import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.Selection;
 
 /** {@code Stations} with {@code skip_damaged}: the stations of intact chunks, then the failure. */
 final class ReadableStationsCall {
-  /** Most stations per message. */
-  private static final int STATIONS_MAX = 1_000;
-
   private ReadableStationsCall() {}
 
   static void handle(NodeApi node, Call call, StationsRequest request) {
@@ -50,10 +45,6 @@ final class ReadableStationsCall {
       found.requireComplete(TimeRange.ALL);
       return null;
     }
-    var response = StationsResponse.newBuilder();
-    while (remaining.hasNext() && response.getStationsCount() < STATIONS_MAX) {
-      response.addStations(ResponseCodec.station(remaining.next()));
-    }
-    return Buffer.buffer(response.build().toByteArray());
+    return ObservationReads.nextStations(remaining);
   }
 }

@@ -24,7 +24,6 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.RequestCodec;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.proto.v1.ListEditsRequest;
@@ -176,13 +175,7 @@ public final class StationApi {
     if (request.getStationsCount() == 0 || request.getStationsCount() > SHOWN_MAX) {
       throw invalid("stations: " + request.getStationsCount() + " given; name 1 to " + SHOWN_MAX);
     }
-    var selection =
-        new Selection(
-            TimeRange.ALL,
-            RequestCodec.stations(request.getStationsList()),
-            Set.of(),
-            null,
-            List.of());
+    var selection = Selection.ALL.withStations(RequestCodec.stations(request.getStationsList()));
     NodeApi view = node.calledBy(principal.caller());
     view.checkAccess(selection);
     return view.edits()

@@ -17,7 +17,6 @@ import io.vertx.grpc.server.Service;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.mesohub.admission.SendBudget;
@@ -81,8 +80,7 @@ public final class CallTranscoder {
   }
 
   public void handle(HttpServerRequest request) {
-    String header = request.getHeader("content-type");
-    String type = header == null ? "" : header.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+    String type = UploadTranscoder.mediaType(request);
     HttpServerResponse response = request.response();
     if (request.method().equals(HttpMethod.OPTIONS)) {
       response
@@ -97,10 +95,14 @@ public final class CallTranscoder {
     } else if (!request.method().equals(HttpMethod.POST)) {
       refuse(request, 405, "this path is an RPC: use POST");
     } else if (type.equals(GrpcWebResponse.TYPE) || type.equals(GrpcWebResponse.TYPE + "+proto")) {
-      grpc.handle(new TranscodedRequest(request, new GrpcWebResponse(request)));
-    } else if (type.equals(GrpcWebTextResponse.TYPE)
-        || type.equals(GrpcWebTextResponse.TYPE + "+proto")) {
-      text(request);
+      grpc.handle(new TranscodedRequest(request, new GrpcWebResponse(request, false)));
+    } else if (type.equals(GrpcWebResponse.TEXT_TYPE)
+        || type.equals(GrpcWebResponse.TEXT_TYPE + "+proto")) {
+      transcodeBuffered(
+          request,
+          new GrpcWebResponse(request, true),
+          "base64 is expected",
+          GrpcWebResponse::decoded);
     } else if (type.equals(JSON)) {
       json(request);
     } else {
@@ -108,16 +110,8 @@ public final class CallTranscoder {
           request,
           415,
           "content-type '%s': expected %s, %s+proto or %s"
-              .formatted(type, JSON, GrpcWebResponse.TYPE, GrpcWebTextResponse.TYPE));
+              .formatted(type, JSON, GrpcWebResponse.TYPE, GrpcWebResponse.TEXT_TYPE));
     }
-  }
-
-  private void text(HttpServerRequest request) {
-    transcodeBuffered(
-        request,
-        new GrpcWebTextResponse(request),
-        "base64 is expected",
-        GrpcWebTextResponse::decoded);
   }
 
   private void json(HttpServerRequest request) {

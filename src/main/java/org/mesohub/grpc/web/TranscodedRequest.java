@@ -12,7 +12,7 @@ import org.mesohub.grpc.call.HeaderOverrideRequest;
  * Presents a gRPC-Web or JSON request, over any HTTP version, as native gRPC to the local services
  * or the leader.
  */
-final class TranscodedRequest extends HeaderOverrideRequest {
+class TranscodedRequest extends HeaderOverrideRequest {
   /** Transport and browser headers, which do not apply to the native call. */
   private static final Set<String> DROPPED_HEADERS =
       Set.of(
@@ -32,8 +32,12 @@ final class TranscodedRequest extends HeaderOverrideRequest {
   private final HttpServerResponse response;
 
   TranscodedRequest(HttpServerRequest request, TranscodedResponse transcoded) {
-    super(request, headers(request));
-    this.response = transcoded.response();
+    this(request, headers(request), transcoded.response());
+  }
+
+  TranscodedRequest(HttpServerRequest request, MultiMap headers, HttpServerResponse response) {
+    super(request, headers.set("content-type", "application/grpc+proto").set("te", "trailers"));
+    this.response = response;
   }
 
   private static MultiMap headers(HttpServerRequest request) {
@@ -47,7 +51,7 @@ final class TranscodedRequest extends HeaderOverrideRequest {
                 headers.add(name, value);
               }
             });
-    return headers.set("content-type", "application/grpc+proto").set("te", "trailers");
+    return headers;
   }
 
   @Override

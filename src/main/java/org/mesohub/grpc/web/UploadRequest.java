@@ -6,20 +6,17 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.http.HttpVersion;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.access.TrustedProxies;
-import org.mesohub.grpc.call.HeaderOverrideRequest;
 
 /**
  * Presents an upload as a native gRPC put to the local service or the leader. Pausing it pauses the
  * client, and it ends only when the whole body has arrived.
  */
-final class UploadRequest extends HeaderOverrideRequest {
+final class UploadRequest extends TranscodedRequest {
   private static final String PUT = "/mesohub.v1.ObservationService/Put";
 
   private final UploadBody body;
-  private final HttpServerResponse response;
   private Handler<Buffer> messages = ignored -> {};
 
   UploadRequest(
@@ -27,20 +24,16 @@ final class UploadRequest extends HeaderOverrideRequest {
       @Nullable String token,
       UploadBody body,
       HttpServerResponse response) {
-    super(request, headers(token));
+    super(request, headers(token), response);
     request
         .headers()
         .getAll(TrustedProxies.HEADER)
         .forEach(hops -> headers().add(TrustedProxies.HEADER, hops));
     this.body = body;
-    this.response = response;
   }
 
   private static MultiMap headers(@Nullable String token) {
-    MultiMap headers =
-        MultiMap.caseInsensitiveMultiMap()
-            .set("content-type", "application/grpc+proto")
-            .set("te", "trailers");
+    MultiMap headers = MultiMap.caseInsensitiveMultiMap();
     return token == null ? headers : headers.set("authorization", "Bearer " + token);
   }
 
@@ -76,15 +69,5 @@ final class UploadRequest extends HeaderOverrideRequest {
   @Override
   public String uri() {
     return PUT;
-  }
-
-  @Override
-  public HttpVersion version() {
-    return HttpVersion.HTTP_2;
-  }
-
-  @Override
-  public HttpServerResponse response() {
-    return response;
   }
 }

@@ -1,36 +1,20 @@
 package org.mesohub.grpc.web;
 
 import com.google.gson.JsonObject;
-import io.vertx.core.Future;
-import io.vertx.core.MultiMap;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.grpc.common.GrpcStatus;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.MessageJson;
-import org.mesohub.grpc.StatusText;
-import org.mesohub.grpc.call.Call;
-import org.mesohub.grpc.call.RawStatus;
-import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.v1.PutResponse;
 
 /** Transcodes the response of a gRPC put to the status and the JSON report of an upload. */
-final class UploadResponse extends TranscodedResponse {
-  private static final int PREFIX_BYTES = 5;
-
-  /** The setting that every reader names in its INVALID error for oversized input. */
-  private static final String SIZE_LIMIT_KEY = "limits.putBytesMax";
-
+final class UploadResponse extends TranscodedPutResponse {
   private static final String CURL_HINT =
       "the body has no line break, and curl -d removes them: use curl --data-binary @FILE";
 
   private final UploadOptions options;
   private final UploadBody body;
   private final UploadReply reply;
-
-  /** The one message of the response, with its prefix. */
-  private final Buffer message = Buffer.buffer();
 
   UploadResponse(
       HttpServerRequest request, UploadOptions options, UploadBody body, UploadReply reply) {
@@ -41,28 +25,7 @@ final class UploadResponse extends TranscodedResponse {
   }
 
   @Override
-  Future<Void> messages(Buffer bytes) {
-    message.appendBuffer(bytes);
-    return Future.succeededFuture();
-  }
-
-  /** The status depends on the report, so nothing is sent before the end. */
-  @Override
-  void begin(HttpServerResponse response, @Nullable String status) {}
-
-  @Override
-  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean trailersOnly) {
-    GrpcStatus status = RawStatus.parse(trailers.get(RawStatus.STATUS));
-    if (status == GrpcStatus.OK) {
-      report(
-          Messages.parse(PutResponse.parser(), message.getBytes(PREFIX_BYTES, message.length())));
-    } else {
-      fail(status, StatusText.decoded(trailers.get(RawStatus.MESSAGE)), trailers);
-    }
-    return Future.succeededFuture();
-  }
-
-  private void report(PutResponse done) {
+  void report(PutResponse done) {
     JsonObject report = MessageJson.object(done);
     report.addProperty("file", options.file());
     String error = error(done);
@@ -91,9 +54,10 @@ final class UploadResponse extends TranscodedResponse {
     return null;
   }
 
-  private void fail(GrpcStatus status, String text, MultiMap trailers) {
+  @Override
+  void fail(GrpcStatus status, String text, boolean tooLarge) {
     switch (status) {
-      case INVALID_ARGUMENT -> invalid(text, trailers.contains(Call.TOO_LARGE));
+      case INVALID_ARGUMENT -> invalid(text, tooLarge);
       case ALREADY_EXISTS ->
           reply.error(
               409,
@@ -111,7 +75,7 @@ final class UploadResponse extends TranscodedResponse {
   }
 
   private void invalid(String text, boolean tooLarge) {
-    if (tooLarge || text.contains(SIZE_LIMIT_KEY)) {
+    if (tooLarge) {
       reply.error(413, text);
     } else if (body.isEmpty()) {
       reply.error(400, "the body is empty: send the file, as in curl --data-binary @FILE URL");

@@ -115,7 +115,7 @@ public record UploadTranscoder(
     return !reply.isSent();
   }
 
-  private static String mediaType(HttpServerRequest request) {
+  static String mediaType(HttpServerRequest request) {
     String header = request.getHeader(HttpHeaders.CONTENT_TYPE);
     return header == null ? "" : header.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
   }

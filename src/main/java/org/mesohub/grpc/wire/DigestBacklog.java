@@ -215,7 +215,8 @@ public final class DigestBacklog {
     return head.concat(field.toByteString()).concat(UnsafeByteOperations.unsafeWrap(words));
   }
 
-  private static org.mesohub.proto.v1.Digest.Builder head(Digest digest) {
+  /** The fields that a full digest and a delta have in common. */
+  public static org.mesohub.proto.v1.Digest.Builder head(Digest digest) {
     return org.mesohub.proto.v1.Digest.newBuilder()
         .setGeneration(digest.generation())
         .setVersion(digest.version())

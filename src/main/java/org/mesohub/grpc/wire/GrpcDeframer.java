@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  */
 public final class GrpcDeframer {
   /** Size of the compression flag and length that precede each message. */
-  private static final int PREFIX_BYTES = 5;
+  public static final int PREFIX_BYTES = 5;
 
   /**
    * A partial message's buffer grows to this multiple of the bytes received, up to its declared

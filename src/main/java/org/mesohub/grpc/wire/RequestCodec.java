@@ -144,13 +144,7 @@ public final class RequestCodec {
   private static Condition condition(org.mesohub.proto.v1.Condition condition, String field) {
     Condition.Op op =
         switch (condition.getOp()) {
-          case EQ -> Condition.Op.EQ;
-          case NE -> Condition.Op.NE;
-          case LT -> Condition.Op.LT;
-          case LE -> Condition.Op.LE;
-          case GT -> Condition.Op.GT;
-          case GE -> Condition.Op.GE;
-          case IN -> Condition.Op.IN;
+          case EQ, NE, LT, LE, GT, GE, IN -> Condition.Op.valueOf(condition.getOp().name());
           case OP_UNSPECIFIED, UNRECOGNIZED ->
               throw invalid(field + ".op: one of EQ, NE, LT, LE, GT, GE, IN is required");
         };

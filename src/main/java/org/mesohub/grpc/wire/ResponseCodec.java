@@ -21,7 +21,6 @@ import org.mesohub.proto.v1.CompactResponse;
 import org.mesohub.proto.v1.CopyHolder;
 import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.DeleteResponse;
-import org.mesohub.proto.v1.LicensedNetworks;
 import org.mesohub.proto.v1.PeerOutcome;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.QueryEnd;
@@ -30,7 +29,6 @@ import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Reject;
 import org.mesohub.proto.v1.RejectsResponse;
 import org.mesohub.proto.v1.ScrubResponse;
-import org.mesohub.proto.v1.Source;
 import org.mesohub.proto.v1.Station;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StatusResponse;
@@ -109,32 +107,21 @@ public final class ResponseCodec {
   }
 
   public static QueryResponse end(AnswerSources sources, List<org.mesohub.api.PeerOutcome> peers) {
-    return QueryResponse.newBuilder()
-        .setEnd(
-            QueryEnd.newBuilder()
-                .addAllSources(
-                    sources.list().stream()
-                        .map(
-                            source ->
-                                Source.newBuilder()
-                                    .setCluster(source.cluster())
-                                    .setSource(source.source())
-                                    .setLicence(source.licence())
-                                    .build())
-                        .toList())
-                .addAllLicences(
-                    sources.licences().stream()
-                        .map(
-                            licensed ->
-                                LicensedNetworks.newBuilder()
-                                    .setCluster(licensed.cluster())
-                                    .setLicence(licensed.licence())
-                                    .addAllNetworks(licensed.networks())
-                                    .build())
-                        .toList())
-                .setMoreSources(sources.hasMore())
-                .addAllPeers(peers.stream().map(FederationCodec::write).toList()))
-        .build();
+    var end = QueryEnd.newBuilder().setMoreSources(sources.hasMore());
+    for (var source : sources.list()) {
+      end.addSourcesBuilder()
+          .setCluster(source.cluster())
+          .setSource(source.source())
+          .setLicence(source.licence());
+    }
+    for (var licensed : sources.licences()) {
+      end.addLicencesBuilder()
+          .setCluster(licensed.cluster())
+          .setLicence(licensed.licence())
+          .addAllNetworks(licensed.networks());
+    }
+    peers.forEach(peer -> end.addPeers(FederationCodec.write(peer)));
+    return QueryResponse.newBuilder().setEnd(end).build();
   }
 
   /** Sets the trailer with the peer outcomes, if there are any. */
@@ -181,6 +168,13 @@ public final class ResponseCodec {
           .setLongitude(listed.longitude())
           .setElevationM(listed.elevationMetres());
     }
+    for (var place : station.places()) {
+      info.addPlacesBuilder()
+          .setSinceUs(place.sinceMicros())
+          .setLatitude(place.latitude())
+          .setLongitude(place.longitude())
+          .setElevationM(place.elevation());
+    }
     return info.setStation(
             Station.newBuilder().setNetwork(station.key().network()).setId(station.key().station()))
         .setLatitude(station.latitude())
@@ -197,17 +191,6 @@ public final class ResponseCodec {
         .setTimeZone(station.timeZone())
         .setSource(station.source())
         .addAllVariables(station.variables())
-        .addAllPlaces(
-            station.places().stream()
-                .map(
-                    place ->
-                        org.mesohub.proto.v1.StationPlace.newBuilder()
-                            .setSinceUs(place.sinceMicros())
-                            .setLatitude(place.latitude())
-                            .setLongitude(place.longitude())
-                            .setElevationM(place.elevation())
-                            .build())
-                .toList())
         .build();
   }
 
@@ -223,13 +206,8 @@ public final class ResponseCodec {
   public static DeleteResponse delete(NodeApi.DeleteOutcome outcome) {
     var response = DeleteResponse.newBuilder();
     for (StoredId stored : outcome.ids()) {
-      var id =
-          response
-              .addIdsBuilder()
-              .setStation(
-                  Station.newBuilder()
-                      .setNetwork(stored.id().network())
-                      .setId(stored.id().station()));
+      var id = response.addIdsBuilder();
+      id.getStationBuilder().setNetwork(stored.id().network()).setId(stored.id().station());
       EditCodec.bounds(stored.period(), id::setFromUs, id::setToUs);
     }
     return response
