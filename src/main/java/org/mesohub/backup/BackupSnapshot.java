@@ -41,23 +41,6 @@ final class BackupSnapshot implements Backups.Copy {
   private final Runnable unpin;
   private final AtomicBoolean open = new AtomicBoolean(true);
 
-  private BackupSnapshot(
-      Backups.Header header,
-      @Nullable DropPlan plan,
-      byte[] catalogue,
-      Map<ChunkId, Integer> chunks,
-      ChunkStore store,
-      IntConsumer given,
-      Runnable unpin) {
-    this.header = header;
-    this.plan = plan;
-    this.catalogue = catalogue;
-    this.chunks = chunks;
-    this.store = store;
-    this.given = given;
-    this.unpin = unpin;
-  }
-
   /**
    * Registers that tell of rows and go where these go: whether there are more of them elsewhere,
    * and who may see them. All others stay in the cluster: tokens are among them, and how far it and
@@ -78,7 +61,7 @@ final class BackupSnapshot implements Backups.Copy {
    * @param given receives the length of each chunk that is read
    * @param unpin run once when the copy is closed
    */
-  static BackupSnapshot of(
+  BackupSnapshot(
       CatalogueState source,
       @Nullable DropPlan plan,
       ChunkSource manifests,
@@ -86,7 +69,7 @@ final class BackupSnapshot implements Backups.Copy {
       IntConsumer given,
       Runnable unpin) {
     CatalogueState state = plan == null ? source : plan.state();
-    byte[] catalogue = Snapshots.encode(state.withRegisters(state.registers().only(OF_ROWS)));
+    this.catalogue = Snapshots.encode(state.withRegisters(state.registers().only(OF_ROWS)));
     if (catalogue.length > Restores.BYTES_MAX) {
       throw ApiException.invalid(
           "the catalogue takes "
@@ -98,7 +81,7 @@ final class BackupSnapshot implements Backups.Copy {
     Inventory inventory = Inventory.of(state, plan == null ? manifests : plan.chunks());
     Map<ChunkId, Integer> chunks = new HashMap<>(inventory.chunkBytes());
     inventory.manifests().forEach(id -> chunks.put(id, 0));
-    var header =
+    this.header =
         new Backups.Header(
             Backups.FORMAT,
             state.clusterId(),
@@ -108,7 +91,11 @@ final class BackupSnapshot implements Backups.Copy {
             chunks.size(),
             chunks.values().stream().mapToLong(Integer::longValue).sum(),
             ChunkId.of(catalogue));
-    return new BackupSnapshot(header, plan, catalogue, Map.copyOf(chunks), store, given, unpin);
+    this.plan = plan;
+    this.chunks = Map.copyOf(chunks);
+    this.store = store;
+    this.given = given;
+    this.unpin = unpin;
   }
 
   @Override

@@ -124,7 +124,7 @@ public final class LocalBackups implements Backups {
         .pin(parts.catalogue::state)
         .handTo(
             pinned ->
-                BackupSnapshot.of(
+                new BackupSnapshot(
                     pinned.state(),
                     damage.isEmpty()
                         ? null

@@ -7,7 +7,9 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -32,6 +34,7 @@ import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.upkeep.Inventory;
+import org.mesohub.upkeep.References;
 
 /**
  * A restore in progress. It protects its chunks from garbage collection until it ends. Its log
@@ -152,13 +155,10 @@ final class LocalRestore implements Backups.Restore {
   }
 
   private void store(List<Blob> chunks) {
-    parts
-        .space()
-        .shortage()
-        .ifPresent(
-            text -> {
-              throw ApiException.overloaded(text);
-            });
+    Optional<String> shortage = parts.space().shortage();
+    if (shortage.isPresent()) {
+      throw ApiException.overloaded(shortage.get());
+    }
     for (Blob chunk : chunks) {
       if (!ChunkId.of(chunk.bytes()).equals(chunk.id())) {
         throw ApiException.invalid(
@@ -194,18 +194,9 @@ final class LocalRestore implements Backups.Restore {
   /** What the copied catalogue names, all of which has come. */
   private Inventory named(CatalogueState state) {
     needs(state.stationPages());
-    state
-        .days()
-        .values()
-        .forEach(
-            day ->
-                day.runs()
-                    .forEach(
-                        run -> {
-                          if (run.body() instanceof RunRef.Body.Stored stored) {
-                            needs(List.of(stored.manifest()));
-                          }
-                        }));
+    for (RunRef run : References.storedRuns(state).keySet()) {
+      needs(List.of(((RunRef.Body.Stored) run.body()).manifest()));
+    }
     Inventory inventory = Inventory.of(state, new RestoreChunkSource(parts.chunks(), this::needs));
     needs(inventory.chunkBytes().keySet());
     return inventory;
@@ -384,14 +375,7 @@ final class LocalRestore implements Backups.Restore {
 
   private Future<Void> blocking(Runnable work) {
     return ApiErrors.translated(
-        parts
-            .vertx()
-            .executeBlocking(
-                () -> {
-                  work.run();
-                  return null;
-                },
-                false));
+        parts.vertx().executeBlocking(Executors.callable(work, null), false));
   }
 
   private static <T> Future<T> invalid(String message) {

@@ -374,11 +374,7 @@ public final class Ingest implements AutoCloseable {
    */
   public Future<Void> prepare(long millis) {
     return workers.executeBlocking(
-        () -> {
-          cacheWarmer.warmUp(WARM_UP_DIFFS, millis);
-          return null;
-        },
-        false);
+        Executors.callable(() -> cacheWarmer.warmUp(WARM_UP_DIFFS, millis), null), false);
   }
 
   /** Starts warming the write path's caches periodically while this node is a follower. */

@@ -111,12 +111,7 @@ public final class RunUpload {
    */
   public ChunkId addPage(byte[] page) {
     ChunkId id = ChunkId.of(page);
-    lease(id);
-    batch.add(new Blob(id, page));
-    batchBytes += page.length;
-    if (batchBytes >= BATCH_BYTES) {
-      flush();
-    }
+    enqueue(id, page);
     return id;
   }
 
@@ -159,9 +154,13 @@ public final class RunUpload {
   }
 
   private void enqueue(EncodedChunk chunk) {
-    lease(chunk.summary().id());
-    batch.add(new Blob(chunk.summary().id(), chunk.bytes()));
-    batchBytes += chunk.bytes().length;
+    enqueue(chunk.summary().id(), chunk.bytes());
+  }
+
+  private void enqueue(ChunkId id, byte[] content) {
+    lease(id);
+    batch.add(new Blob(id, content));
+    batchBytes += content.length;
     if (batchBytes >= BATCH_BYTES) {
       flush();
     }

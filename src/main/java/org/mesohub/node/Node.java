@@ -9,14 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.access.ScopedNode;
+import org.mesohub.alerts.AlertService;
+import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.Reach;
 import org.mesohub.backup.LocalBackups;
 import org.mesohub.backup.LocalRepairs;
 import org.mesohub.catalog.Snapshots;
@@ -133,7 +138,7 @@ public final class Node {
   private @Nullable Retrieval retrieval;
   private volatile @Nullable ReadWarmup warmup;
   private volatile @Nullable NodeSecurity security;
-  private volatile @Nullable AlertModule alerts;
+  private volatile @Nullable AlertService alerts;
   private volatile @Nullable MqttModule mqtt;
 
   private Node(NodeConfig config, NodeEnvironment environment) {
@@ -235,12 +240,7 @@ public final class Node {
       bus.watchdog()
           .onFenced(
               reason ->
-                  vertx.executeBlocking(
-                      () -> {
-                        verticle.fence(reason);
-                        return reason;
-                      },
-                      false));
+                  vertx.executeBlocking(Executors.callable(() -> verticle.fence(reason)), false));
     }
     return vertx.deployVerticle(verticle);
   }
@@ -266,10 +266,7 @@ public final class Node {
 
   private Future<?> restrictFolders() {
     return vertx.executeBlocking(
-        () -> {
-          FolderPermissions.restrict(config.data());
-          return null;
-        });
+        Executors.callable(() -> FolderPermissions.restrict(config.data())));
   }
 
   private Future<?> startService() {
@@ -334,7 +331,7 @@ public final class Node {
                 parts.isLeader().getAsBoolean()
                     && !started(ingest).isBusy()
                     && engine.retrieval.running() == 0);
-    alerts = new AlertModule(parts, started(monitor)::health, started(monitor)::untracked);
+    alerts = alertService(parts);
     mqtt = new MqttModule(parts);
     return guarded
         .compose(ready -> federation.start(vertx, () -> metrics.peers(federation.api())))
@@ -345,11 +342,31 @@ public final class Node {
                     cluster,
                     federation,
                     security().principals(),
-                    started(alerts).api(),
+                    started(alerts),
                     started(mqtt)::status,
                     join))
-        .compose(ready -> Future.join(started(alerts).start(), started(mqtt).start()))
+        .compose(
+            ready -> {
+              started(alerts).start();
+              return started(mqtt).start();
+            })
         .onSuccess(ready -> started(preparer).start());
+  }
+
+  private AlertService alertService(NodeParts parts) {
+    return new AlertService(
+        new AlertService.Parts(
+            vertx,
+            parts.clusterId(),
+            parts.api().calledBy(new Caller("(alerts)", Long.MAX_VALUE)).reaching(Reach.LOCAL),
+            started(monitor)::health,
+            started(monitor)::untracked,
+            parts.catalogue(),
+            parts.isLeader(),
+            parts.featureLevel(),
+            registry,
+            clockMicros),
+        config.alerts());
   }
 
   /**
@@ -673,7 +690,7 @@ public final class Node {
   void reload(NodeConfig next) {
     security().reload(next);
     ports.reload(next);
-    started(alerts).reload(next);
+    started(alerts).reload(next.alerts());
     started(mqtt).reload(next);
   }
 
@@ -732,59 +749,29 @@ public final class Node {
 
   private void closeInOrder() {
     HeapPool.PROCESS.remove(this);
-    if (warmup != null) {
-      step("the warm-up", warmup::close);
-    }
-    if (mqtt != null) {
-      step("MQTT", () -> Blocking.await(started(mqtt).close(), CLOSE_STEP_MS, "the brokers"));
-    }
-    if (alerts != null) {
-      step("alerts", () -> Blocking.await(started(alerts).close(), CLOSE_STEP_MS, "the alerts"));
-    }
-    if (monitor != null) {
-      step("the overview", monitor::close);
-    }
-    if (preparer != null) {
-      step("the preparation", preparer::close);
-    }
-    if (tiles != null) {
-      step("tile builds", tiles::close);
-    }
-    if (upkeep != null) {
-      step("background work", upkeep::close);
-    }
+    step("the warm-up", warmup, ReadWarmup::close);
+    step("MQTT", mqtt, module -> Blocking.await(module.close(), CLOSE_STEP_MS, "the brokers"));
+    step("alerts", alerts, module -> Blocking.await(module.close(), CLOSE_STEP_MS, "the alerts"));
+    step("the overview", monitor, StationMonitor::close);
+    step("the preparation", preparer, Preparer::close);
+    step("tile builds", tiles, TileCache::close);
+    step("background work", upkeep, Upkeep::close);
     ClusterModule cluster = this.cluster;
-    if (cluster != null) {
-      step(
-          "leadership", () -> Blocking.await(cluster.handOver(), CLOSE_STEP_MS, "the next leader"));
-    }
+    step(
+        "leadership",
+        cluster,
+        module -> Blocking.await(module.handOver(), CLOSE_STEP_MS, "the next leader"));
     step("the public port", () -> Blocking.await(ports.close(), CLOSE_STEP_MS, "the public port"));
-    if (ingest != null) {
-      step("the write path", ingest::close);
-    }
+    step("the write path", ingest, Ingest::close);
     lookAhead.shutdownNow();
     step("metrics", registry::close);
-    if (damage != null) {
-      step("the damage check", damage::close);
-    }
-    if (scrub != null) {
-      step("scrub", scrub::close);
-    }
-    if (guard != null) {
-      step("the checkpoint", guard::close);
-    }
-    if (cluster != null) {
-      step("the other members", cluster::close);
-    }
+    step("the damage check", damage, DamageMonitor::close);
+    step("scrub", scrub, Scrub::close);
+    step("the checkpoint", guard, LogGuard::close);
+    step("the other members", cluster, ClusterModule::close);
     step("the event loops", () -> Blocking.await(vertx.close(), CLOSE_STEP_MS, "the event loops"));
-    ClusterBus opened = bus;
-    if (opened != null) {
-      step("the bus", () -> opened.close(CLOSE_STEP_MS));
-    }
-    NodeStore database = store;
-    if (database != null) {
-      step("the database", database::close);
-    }
+    step("the bus", bus, opened -> opened.close(CLOSE_STEP_MS));
+    step("the database", store, NodeStore::close);
   }
 
   /** Runs one step of the shutdown. A failure is logged, so that the later steps still run. */
@@ -793,6 +780,13 @@ public final class Node {
       close.run();
     } catch (RuntimeException e) {
       LOG.warn("{} did not close cleanly; acknowledged writes are safe", name, e);
+    }
+  }
+
+  /** Closes a component, unless the start failed before it was created. */
+  private static <T> void step(String name, @Nullable T component, Consumer<T> close) {
+    if (component != null) {
+      step(name, () -> close.accept(component));
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.Damage;
 import org.mesohub.api.FederationApi;
@@ -180,6 +181,12 @@ final class NodeMetrics {
   void web(WebGuard guard) {
     gauge("mesohub.http.held.bytes", guard, WebGuard::heldBytes);
     gauge("mesohub.http.listeners", guard, WebGuard::listening);
+  }
+
+  void sendBuffers(SendBudget budget) {
+    gauge("mesohub.send.buffered.bytes", budget, SendBudget::usedBytes);
+    gauge("mesohub.send.limit.bytes", budget, SendBudget::limitBytes);
+    counter("mesohub.send.rejected", budget, SendBudget::rejections);
   }
 
   /** Registers whether the node is saturated: a gRPC or HTTP request is waiting for capacity. */

@@ -7,6 +7,7 @@ import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.LogStop;
 import org.mesohub.cluster.RatisLog;
@@ -52,22 +53,13 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
                   .recover(
                       failure ->
                           vertx
-                              .executeBlocking(
-                                  () -> {
-                                    store.close();
-                                    return null;
-                                  })
+                              .executeBlocking(Executors.callable(store::close))
                               .transform(closed -> Future.failedFuture(failure)));
             });
   }
 
   private static Future<Void> shrink(Vertx vertx, EmbeddedMongo engine) {
-    return vertx.executeBlocking(
-        () -> {
-          engine.compact(COMPACTION);
-          return null;
-        },
-        false);
+    return vertx.executeBlocking(Executors.callable(() -> engine.compact(COMPACTION), null), false);
   }
 
   /** Creates a monitor of the space in the data folder and, if it is external, in the database. */

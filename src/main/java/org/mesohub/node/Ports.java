@@ -113,7 +113,7 @@ final class Ports {
     var metrics = new NodeMetrics(registry);
     metrics.results(results);
     metrics.web(webGuard);
-    SendBudgetMetrics.register(registry, sendBudget);
+    metrics.sendBuffers(sendBudget);
   }
 
   /**

@@ -6,16 +6,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.segment.ChunkId;
 
 /** The version of the running program. */
 public final class Version {
   /** The version in the jar's manifest; "dev" when run from class files. */
-  public static final String TEXT = text(Version.class.getPackage().getImplementationVersion());
+  public static final String TEXT =
+      Objects.requireNonNullElse(Version.class.getPackage().getImplementationVersion(), "dev");
 
   /** The build id without a jar: random, because class files may change between processes. */
   private static final class Unpacked {
@@ -23,10 +24,6 @@ public final class Version {
   }
 
   private Version() {}
-
-  private static String text(@Nullable String manifest) {
-    return manifest == null ? "dev" : manifest;
-  }
 
   /** An id that distinguishes builds of one release, and is equal wherever the same jar runs. */
   static String build() {

@@ -3,6 +3,7 @@ package org.mesohub.objects;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ObjectApi.Blocks;
@@ -77,15 +78,10 @@ final class BlockProofStream implements Blocks {
         .map(bytes -> new Part(Part.Kind.BLOCK, bytes == null ? new byte[0] : bytes));
   }
 
-  /** Finds hashes, blocking. */
-  private interface Hashes {
-    List<ChunkId> find();
-  }
-
-  private Future<@Nullable Part> hashes(Part.Kind kind, Hashes hashes) {
+  private Future<@Nullable Part> hashes(Part.Kind kind, Supplier<List<ChunkId>> hashes) {
     return parts
         .vertx()
-        .executeBlocking(() -> new Part(kind, BlockProof.packed(hashes.find())), false);
+        .executeBlocking(() -> new Part(kind, BlockProof.packed(hashes.get())), false);
   }
 
   private List<ChunkId> groups() {

@@ -5,8 +5,9 @@ import static org.mesohub.api.ApiException.invalid;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -117,13 +118,10 @@ public final class LocalObjects implements ObjectApi {
         .linearizable()
         .compose(
             state -> {
-              parts
-                  .space()
-                  .shortage()
-                  .ifPresent(
-                      text -> {
-                        throw ApiException.overloaded(text);
-                      });
+              Optional<String> shortage = parts.space().shortage();
+              if (shortage.isPresent()) {
+                throw ApiException.overloaded(shortage.get());
+              }
               uploads.enter(name, wanted.caller());
               return parts
                   .vertx()
@@ -138,8 +136,7 @@ public final class LocalObjects implements ObjectApi {
   }
 
   private Upload open(Wanted wanted, ChunkId name) {
-    Pins.Pinned pinned = parts.pins().pin(parts.catalogue()::state);
-    try {
+    try (Pins.Pinned pinned = parts.pins().pin(parts.catalogue()::state)) {
       CatalogueState state = pinned.state();
       StoredObject there = directory.find(state, wanted.id());
       if (there != null) {
@@ -167,8 +164,6 @@ public final class LocalObjects implements ObjectApi {
               0);
       return new ObjectUpload(
           parts, record, room, like, !wanted.token().isEmpty(), () -> uploads.leave(name));
-    } finally {
-      pinned.pin().close();
     }
   }
 
@@ -218,12 +213,8 @@ public final class LocalObjects implements ObjectApi {
         });
   }
 
-  /** What is made of a pinned state; closes the pin in the end. */
-  private interface Pinning<T> {
-    T of(CatalogueState state, Pins.Pin pin);
-  }
-
-  private <T> Future<T> pinned(Pinning<T> read) {
+  /** Runs {@code read} on a pinned state; it or its result closes the pin. */
+  private <T> Future<T> pinned(BiFunction<CatalogueState, Pins.Pin, T> read) {
     return freshness
         .get()
         .compose(
@@ -235,22 +226,18 @@ public final class LocalObjects implements ObjectApi {
                             parts
                                 .pins()
                                 .pin(parts.catalogue()::state)
-                                .handTo(pinned -> read.of(pinned.state(), pinned.pin())),
+                                .handTo(pinned -> read.apply(pinned.state(), pinned.pin())),
                         false));
-  }
-
-  private <T> Future<T> read(Function<CatalogueState, T> read) {
-    return pinned(
-        (state, pin) -> {
-          T value = read.apply(state);
-          pin.close();
-          return value;
-        });
   }
 
   @Override
   public Future<Item> stat(String id) {
-    return read(state -> Item.of(directory.get(state, id)));
+    return pinned(
+        (state, pin) -> {
+          Item item = Item.of(directory.get(state, id));
+          pin.close();
+          return item;
+        });
   }
 
   @Override

@@ -1,6 +1,5 @@
 package org.mesohub.objects;
 
-import com.google.protobuf.ByteString;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.ObjectIndex;
 import org.mesohub.catalog.StoredObjects;
@@ -70,7 +69,7 @@ public final class ObjectIndexKeeper {
       var command =
           FoldObjects.newBuilder()
               .setBasis(StoredObjects.name(objects.index()))
-              .setIndex(root == null ? ByteString.EMPTY : StoredObjects.name(root))
+              .setIndex(StoredObjects.name(root))
               .setUpTo(state.commit())
               .setCondemnEpoch(state.condemnEpoch());
       return parts.catalogue().propose(Entry.newBuilder().setFoldObjects(command)).hasDone();

@@ -23,11 +23,11 @@ import org.mesohub.concurrent.Optimistic;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.CommitObject;
-import org.mesohub.proto.internal.v1.ContentRef;
 import org.mesohub.proto.internal.v1.EndUploads;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.SaveUpload;
 import org.mesohub.retrieval.Blocking;
+import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ObjectBlocks;
 import org.mesohub.segment.ObjectContent;
@@ -108,7 +108,7 @@ final class UploadRecord {
               SaveUpload.newBuilder()
                   .setName(ByteString.copyFrom(name.hash()))
                   .setBasis(saved)
-                  .setContent(reference(size, upload))
+                  .setContent(StoredObject.toProto(content(size, upload)))
                   .setCondemnEpoch(epoch);
           return Entry.newBuilder().setSaveUpload(command);
         });
@@ -171,7 +171,9 @@ final class UploadRecord {
     StoredObject there = inState(state -> directory.get(state, like.id()));
     if (unchanged) {
       end();
-      requireSame(there, object[0]);
+      if (!there.hasContentOf(object[0])) {
+        throw taken(Item.of(there));
+      }
     }
     return new Stored(Item.of(there), unchanged);
   }
@@ -188,12 +190,6 @@ final class UploadRecord {
     }
   }
 
-  private static void requireSame(StoredObject there, StoredObject other) {
-    if (!there.hasContentOf(other)) {
-      throw taken(Item.of(there));
-    }
-  }
-
   /** What is said to who puts other bytes under an id. */
   static ApiException taken(Item there) {
     return new ApiException(
@@ -203,11 +199,8 @@ final class UploadRecord {
   }
 
   private <T> T inState(Function<CatalogueState, T> read) {
-    var pinned = parts.pins().pin(parts.catalogue()::state);
-    try {
+    try (Pins.Pinned pinned = parts.pins().pin(parts.catalogue()::state)) {
       return read.apply(pinned.state());
-    } finally {
-      pinned.pin().close();
     }
   }
 
@@ -241,10 +234,6 @@ final class UploadRecord {
                     Entry.newBuilder()
                         .setEndUploads(EndUploads.newBuilder().setBeforeUs(renewed + 1))));
     return oldest.isPresent();
-  }
-
-  private ContentRef reference(long size, RunUpload upload) {
-    return StoredObject.toProto(content(size, upload));
   }
 
   private ObjectContent content(long size, RunUpload upload) {

@@ -38,7 +38,6 @@ public final class Retrieval {
   private final Pins pins;
   private final WorkerExecutor workers;
   private final RelayTurns all;
-  private final int clusters;
   private final Turns turns;
   private final Supplier<Future<?>> freshness;
   private final Caller caller;
@@ -54,70 +53,46 @@ public final class Retrieval {
       Pins pins,
       WorkerExecutor workers,
       int queriesMax) {
-    this(
-        catalogue,
-        engine,
-        pins,
-        workers,
-        new RelayTurns(queriesMax, "queries are in progress (limits.queriesMax)"),
-        0,
-        catalogue::linearizable,
-        Caller.ANYBODY,
-        new QueueDelay(),
-        new ReadProfile());
-  }
-
-  private Retrieval(
-      CatalogueLog catalogue,
-      QueryEngine engine,
-      Pins pins,
-      WorkerExecutor workers,
-      RelayTurns all,
-      int clusters,
-      Supplier<Future<?>> freshness,
-      Caller caller,
-      QueueDelay delay,
-      ReadProfile totals) {
-    this.totals = totals;
-    this.delay = delay;
-    this.caller = caller;
-    this.all = all;
-    this.clusters = clusters;
-    this.turns = all.of(clusters);
     this.catalogue = catalogue;
     this.engine = engine;
     this.pins = pins;
     this.workers = workers;
+    this.all = new RelayTurns(queriesMax, "queries are in progress (limits.queriesMax)");
+    this.turns = all.of(0);
+    this.freshness = catalogue::linearizable;
+    this.caller = Caller.ANYBODY;
+    this.delay = new QueueDelay();
+    this.totals = new ReadProfile();
+  }
+
+  private Retrieval(Retrieval shared, Turns turns, Supplier<Future<?>> freshness, Caller caller) {
+    this.catalogue = shared.catalogue;
+    this.engine = shared.engine;
+    this.pins = shared.pins;
+    this.workers = shared.workers;
+    this.all = shared.all;
+    this.delay = shared.delay;
+    this.totals = shared.totals;
+    this.turns = turns;
     this.freshness = freshness;
+    this.caller = caller;
   }
 
   /** The same from this node's state as it is, however old; the limits are shared. */
   public Retrieval asItIs() {
-    return new Retrieval(
-        catalogue,
-        engine,
-        pins,
-        workers,
-        all,
-        clusters,
-        Future::succeededFuture,
-        caller,
-        delay,
-        totals);
+    return new Retrieval(this, turns, Future::succeededFuture, caller);
   }
 
   /**
    * The same for somebody, whose queries take turns with those of others; the limits are shared.
    */
   public Retrieval calledBy(Caller other) {
-    return new Retrieval(
-        catalogue, engine, pins, workers, all, clusters, freshness, other, delay, totals);
+    return new Retrieval(this, turns, freshness, other);
   }
 
   /** The same for queries that came through so many other clusters, which have their own turns. */
   public Retrieval relayed(int through) {
-    return new Retrieval(
-        catalogue, engine, pins, workers, all, through, freshness, caller, delay, totals);
+    return new Retrieval(this, all.of(through), freshness, caller);
   }
 
   /** Whether somebody waits for a place among the answers in progress. */
@@ -315,11 +290,8 @@ public final class Retrieval {
   public <T> Future<T> here(Function<CatalogueState, T> read) {
     return workers.executeBlocking(
         () -> {
-          Pins.Pinned pinned = pins.pin(catalogue::state);
-          try {
+          try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
             return read.apply(pinned.state());
-          } finally {
-            pinned.pin().close();
           }
         },
         false);

@@ -69,10 +69,8 @@ final class ArchivingPutSession implements PutSession {
 
   @Override
   public Future<Void> bytes(byte[] data, int from, int length) {
-    PutSession file = rows;
-    if (file == null) {
-      file = open.apply(named());
-      rows = file;
+    if (rows == null) {
+      rows = open.apply(named());
     }
     if (upload == null) {
       upload =
@@ -80,11 +78,8 @@ final class ArchivingPutSession implements PutSession {
               new ObjectApi.Wanted(
                   id, ObjectApi.UNKNOWN, "", "", ObjectApi.UNKNOWN, null, options.principal()));
     }
-    Future<Void> read = file.bytes(data, from, length);
-    Future<ObjectApi.Upload> begun = upload;
-    return begun == null
-        ? read
-        : Future.all(read, begun.compose(kept -> kept.bytes(data, from, length))).mapEmpty();
+    Future<Void> read = rows.bytes(data, from, length);
+    return Future.all(read, upload.compose(kept -> kept.bytes(data, from, length))).mapEmpty();
   }
 
   private PutOptions named() {
@@ -92,12 +87,10 @@ final class ArchivingPutSession implements PutSession {
   }
 
   private PutSession rows() {
-    PutSession opened = rows;
-    if (opened == null) {
-      opened = open.apply(options);
-      rows = opened;
+    if (rows == null) {
+      rows = open.apply(options);
     }
-    return opened;
+    return rows;
   }
 
   @Override

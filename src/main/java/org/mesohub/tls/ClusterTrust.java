@@ -186,15 +186,11 @@ public record ClusterTrust(
     }
 
     private void check(X509Certificate[] chain) throws CertificateException {
-      String shown = fingerprint(chain[0]);
+      String shown = ClusterTrust.fingerprint(chain[0]);
       if (!shown.equals(fingerprint)) {
         throw new FingerprintMismatch(shown, fingerprint);
       }
       chain[0].checkValidity();
-    }
-
-    private static String fingerprint(X509Certificate certificate) throws CertificateException {
-      return ClusterTrust.fingerprint(certificate);
     }
 
     @Override

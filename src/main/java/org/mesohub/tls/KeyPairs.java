@@ -40,18 +40,13 @@ final class KeyPairs {
       throw new IllegalStateException(certificate + " holds no certificate in PEM: " + e, e);
     }
     PublicKey shown = chain.get(0).getPublicKey();
-    PrivateKey own;
     try {
-      own = key(key, shown);
-    } catch (IOException | GeneralSecurityException e) {
-      throw apart(certificate, key, e);
-    }
-    try {
+      PrivateKey own = key(key, shown);
       if (!signs(own, shown)) {
         throw apart(certificate, key, null);
       }
       return new RotatingKeyManager.Material(chain, own);
-    } catch (GeneralSecurityException e) {
+    } catch (IOException | GeneralSecurityException e) {
       throw apart(certificate, key, e);
     }
   }

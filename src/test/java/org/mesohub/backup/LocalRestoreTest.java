@@ -65,7 +65,8 @@ class LocalRestoreTest {
               .mapToObj(i -> new Row("S" + i % 100, i / 100, random.nextInt()))
               .toArray(Row[]::new));
       BackupSnapshot copy =
-          BackupSnapshot.of(from.catalogue.state(), null, from.chunks, from, bytes -> {}, () -> {});
+          new BackupSnapshot(
+              from.catalogue.state(), null, from.chunks, from, bytes -> {}, () -> {});
       assertThat(copy.chunks()).isNotEmpty();
       var parts =
           new LocalBackups.Parts(

@@ -87,7 +87,8 @@ public final class ParallelChunkEncoder {
       int to =
           budget.charge(
               sorted.rows(), from, Math.min(rows, from + ChunkLimits.ROWS_MAX - bufferedRows));
-      buffer(Batches.slice(sorted, from, to));
+      buffered.add(Batches.slice(sorted, from, to));
+      bufferedRows += to - from;
       from = to;
       if (bufferedRows == ChunkLimits.ROWS_MAX || budget.isSpent()) {
         endChunk();
@@ -103,11 +104,6 @@ public final class ParallelChunkEncoder {
       bufferedRows = 0;
       budget.reset();
     }
-  }
-
-  private void buffer(VersionBatch rows) {
-    buffered.add(rows);
-    bufferedRows += rows.rows().rows();
   }
 
   /** Encodes the remaining rows and emits all chunks. */

@@ -30,7 +30,9 @@ import org.mesohub.segment.Withdrawals;
 public sealed interface PutRows extends AutoCloseable {
   int EXTENT_STATIONS_MAX = 500;
 
-  long rows();
+  default long rows() {
+    return inMemory().rows();
+  }
 
   /** The stored cells that the rows withdraw without mentioning them. */
   default Withdrawals withdrawals() {
@@ -65,7 +67,7 @@ public sealed interface PutRows extends AutoCloseable {
   }
 
   /** Returns the rows as one batch; must not be called for spilled rows. */
-  private ObservationBatch inMemory() {
+  default ObservationBatch inMemory() {
     if (this instanceof Few few) {
       return few.batch;
     }
@@ -74,21 +76,13 @@ public sealed interface PutRows extends AutoCloseable {
 
   /** Deletes the spill file if these rows own one; idempotent. */
   @Override
-  void close();
+  default void close() {}
 
   /** A few rows in input order, to be sorted together with those of other puts. */
   record Few(ObservationBatch batch, Withdrawals withdrawals) implements PutRows {
     public Few(ObservationBatch batch) {
       this(batch, Withdrawals.NONE);
     }
-
-    @Override
-    public long rows() {
-      return batch.rows();
-    }
-
-    @Override
-    public void close() {}
   }
 
   /**
@@ -104,26 +98,10 @@ public sealed interface PutRows extends AutoCloseable {
     public Sorted(VersionBatch batch, Withdrawals withdrawals) {
       this(batch, new FoundRows(), withdrawals);
     }
-
-    @Override
-    public long rows() {
-      return batch.rows().rows();
-    }
-
-    @Override
-    public void close() {}
   }
 
   /** Rows of other clusters with their origins, in key order, several of a key allowed. */
-  record Stamped(VersionBatch batch) implements PutRows {
-    @Override
-    public long rows() {
-      return batch.rows().rows();
-    }
-
-    @Override
-    public void close() {}
-  }
+  record Stamped(VersionBatch batch) implements PutRows {}
 
   /**
    * Rows spilled to disk.

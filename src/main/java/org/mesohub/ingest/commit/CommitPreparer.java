@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -149,7 +150,7 @@ public final class CommitPreparer {
     VersionBatch sorted = Sorter.sort(rows, Origin.local("", "")).batch();
     PreparedCommit prepared =
         new Preparation(basis, 1, true, Withdrawals.NONE)
-            .prepareSmall(sorted, new int[rows.rows()]);
+            .run(p -> p.addSmall(sorted, new int[rows.rows()]));
     return prepared.tallies().get(0).stored();
   }
 
@@ -183,14 +184,14 @@ public final class CommitPreparer {
 
   private PreparedCommit prepareOnce(
       CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
+    var preparation = new Preparation(basis, 1, dryRun, rows.withdrawals());
     if (rows instanceof PutRows.Stamped stamped) {
-      return new Preparation(basis, 1, dryRun, rows.withdrawals()).prepareStamped(stamped.batch());
+      return preparation.run(p -> p.addStamped(stamped.batch()));
     }
     if (rows instanceof PutRows.Sorted sorted) {
-      return new Preparation(basis, 1, dryRun, rows.withdrawals())
-          .prepareSorted(sorted.batch(), sorted.found());
+      return preparation.run(p -> p.addSorted(sorted.batch(), sorted.found()));
     }
-    return new Preparation(basis, 1, dryRun, rows.withdrawals()).prepare(rows, origin);
+    return preparation.run(p -> p.add(rows, origin));
   }
 
   /**
@@ -262,7 +263,7 @@ public final class CommitPreparer {
   public PreparedCommit prepareGroup(CatalogueState basis, List<PutJob> jobs, boolean small) {
     return prepareGroup(
         basis,
-        jobs.stream().map(job -> PutGroup.batch(job.rows())).toList(),
+        jobs.stream().map(job -> job.rows().inMemory()).toList(),
         jobs.stream().map(PutJob::origin).toList(),
         jobs.get(0).rows().withdrawals(),
         small);
@@ -278,7 +279,7 @@ public final class CommitPreparer {
     int[] putOf = putOf(puts, sorted.inputRow());
     VersionBatch rows = withOrigins(sorted.batch().rows(), row -> origins.get(putOf[row]));
     var preparation = new Preparation(basis, puts.size(), false, withdrawals);
-    return small ? preparation.prepareSmall(rows, putOf) : preparation.prepareFiles(rows, putOf);
+    return preparation.run(small ? p -> p.addSmall(rows, putOf) : p -> p.addFiles(rows, putOf));
   }
 
   /** Returns the index of each sorted row's put. */
@@ -361,7 +362,20 @@ public final class CommitPreparer {
       this.upload = dryRun ? null : new RunUpload(store, leases, catalogue, encoders);
     }
 
-    PreparedCommit prepare(PutRows rows, Origin origin) {
+    /** Runs one of the {@code add} methods and finishes; a failure releases the leases. */
+    PreparedCommit run(Consumer<Preparation> addRows) {
+      try {
+        addRows.accept(this);
+        return finish();
+      } catch (RuntimeException | Error e) {
+        if (upload != null) {
+          upload.release();
+        }
+        throw e;
+      }
+    }
+
+    void add(PutRows rows, Origin origin) {
       try (VersionCursor windows =
           rows.windows(origin, chunk -> isReusable(chunk, origin), this::adopt)) {
         for (VersionBatch w = windows.next(); w != null; w = windows.next()) {
@@ -369,10 +383,6 @@ public final class CommitPreparer {
           int[] putOf = new int[w.rows().rows()];
           applyDiff(w.rows(), applyWithdrawals(w, putOf, diff(w, putOf, stored(w.rows()))), putOf);
         }
-        return finish();
-      } catch (RuntimeException | Error e) {
-        abort();
-        throw e;
       }
     }
 
@@ -420,66 +430,46 @@ public final class CommitPreparer {
       }
     }
 
-    PreparedCommit prepareSorted(VersionBatch incoming, FoundRows found) {
-      try {
-        trackStations(incoming.rows());
-        keys.add(incoming.rows());
-        days.incoming(incoming.rows());
-        if (basis.mayHaveDeleted(found.commit(), days.days().stream())) {
-          found.forget();
-        }
-        int[] putOf = new int[incoming.rows().rows()];
-        PutDiff.Result plain = found.diff(engine, basis, incoming);
-        VersionBatch revised = revised(incoming, plain);
-        applyDiff(incoming.rows(), finalDiff(incoming, revised, putOf, plain), putOf);
-        // A recount compares cell by cell, and would miss what a concurrent report brought.
-        compared = revised == null && withdrawals.reports() == null ? found.with(incoming) : null;
-        return finish();
-      } catch (RuntimeException | Error e) {
-        abort();
-        throw e;
+    void addSorted(VersionBatch incoming, FoundRows found) {
+      trackStations(incoming.rows());
+      keys.add(incoming.rows());
+      days.incoming(incoming.rows());
+      if (basis.mayHaveDeleted(found.commit(), days.days().stream())) {
+        found.forget();
+      }
+      int[] putOf = new int[incoming.rows().rows()];
+      PutDiff.Result plain = found.diff(engine, basis, incoming);
+      VersionBatch revised = revised(incoming, plain);
+      applyDiff(incoming.rows(), finalDiff(incoming, revised, putOf, plain), putOf);
+      // A recount compares cell by cell, and would miss what a concurrent report brought.
+      compared = revised == null && withdrawals.reports() == null ? found.with(incoming) : null;
+    }
+
+    void addSmall(VersionBatch incoming, int[] putOf) {
+      trackStations(incoming.rows());
+      ObservationBatch candidates = keyIndex.maybeStored(basis, incoming.rows());
+      PutDiff.Result diff =
+          applyWithdrawals(
+              incoming, putOf, diff(incoming, putOf, hot.stored(basis, candidates, this::stored)));
+      hot.count(diff);
+      ObservationBatch changed = applyDiff(incoming.rows(), diff, putOf);
+      if (changed != null) {
+        keys.add(changed);
+        shares = PutShares.of(incoming.rows(), putOf, List.of(tallies), changed, days.networks());
       }
     }
 
-    PreparedCommit prepareSmall(VersionBatch incoming, int[] putOf) {
-      try {
-        trackStations(incoming.rows());
-        ObservationBatch candidates = keyIndex.maybeStored(basis, incoming.rows());
-        PutDiff.Result diff =
-            applyWithdrawals(
-                incoming,
-                putOf,
-                diff(incoming, putOf, hot.stored(basis, candidates, this::stored)));
-        hot.count(diff);
-        ObservationBatch changed = applyDiff(incoming.rows(), diff, putOf);
-        if (changed != null) {
-          keys.add(changed);
-          shares = PutShares.of(incoming.rows(), putOf, List.of(tallies), changed, days.networks());
-        }
-        return finish();
-      } catch (RuntimeException | Error e) {
-        abort();
-        throw e;
+    void addFiles(VersionBatch all, int[] putOf) {
+      trackStations(all.rows());
+      keys.add(all.rows());
+      PutDiff.Result diff = applyWithdrawals(all, putOf, diff(all, putOf, stored(all.rows())));
+      ObservationBatch changed = applyDiff(all.rows(), diff, putOf);
+      if (changed != null) {
+        shares = PutShares.of(all.rows(), putOf, List.of(tallies), changed, days.networks());
       }
     }
 
-    PreparedCommit prepareFiles(VersionBatch all, int[] putOf) {
-      try {
-        trackStations(all.rows());
-        keys.add(all.rows());
-        PutDiff.Result diff = applyWithdrawals(all, putOf, diff(all, putOf, stored(all.rows())));
-        ObservationBatch changed = applyDiff(all.rows(), diff, putOf);
-        if (changed != null) {
-          shares = PutShares.of(all.rows(), putOf, List.of(tallies), changed, days.networks());
-        }
-        return finish();
-      } catch (RuntimeException | Error e) {
-        abort();
-        throw e;
-      }
-    }
-
-    PreparedCommit prepareStamped(VersionBatch incoming) {
+    void addStamped(VersionBatch incoming) {
       ObservationBatch rows = incoming.rows();
       days.incoming(rows);
       keys.add(rows);
@@ -494,10 +484,6 @@ public final class CommitPreparer {
             }
           }
         }
-        return finish();
-      } catch (RuntimeException | Error e) {
-        abort();
-        throw e;
       }
     }
 
@@ -533,12 +519,6 @@ public final class CommitPreparer {
     private void trackStations(ObservationBatch all) {
       stations =
           all.stations().size() <= RecentStations.STATIONS_MAX ? List.copyOf(all.stations()) : null;
-    }
-
-    private void abort() {
-      if (upload != null) {
-        upload.release();
-      }
     }
 
     /** Reads the stored cells of some keys: resolved for a few keys, otherwise in parts. */

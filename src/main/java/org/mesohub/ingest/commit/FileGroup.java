@@ -49,7 +49,7 @@ public final class FileGroup {
   /** Adds the next file if it may join; the first always may. */
   public boolean add(PutJob job, PutFootprint footprint) {
     PutJob leader = first == null ? job : first;
-    ObservationBatch rows = PutGroup.batch(job.rows());
+    ObservationBatch rows = job.rows().inMemory();
     boolean columns = sameColumns && job.rows().columns().equals(leader.rows().columns());
     boolean days = sameDays && Objects.equals(job.info().span(), leader.info().span());
     PutOptions.Token token = job.info().options().token();

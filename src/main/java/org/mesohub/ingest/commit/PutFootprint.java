@@ -33,7 +33,7 @@ public record PutFootprint(Map<StationKey, Span> spans, int stationDays) {
         || put.withdrawals().replacesSource()) {
       return null;
     }
-    ObservationBatch rows = PutGroup.batch(put);
+    ObservationBatch rows = put.inMemory();
     var first = new long[rows.stations().size()];
     var last = new long[first.length];
     Arrays.fill(first, Long.MAX_VALUE);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.mesohub.api.PutOptions;
-import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
@@ -85,25 +84,18 @@ public final class PutGroup {
     }
     for (; indexed < jobs.size(); indexed++) {
       Origin own = jobs.get(indexed).origin();
-      ObservationBatch batch = batch(jobs.get(indexed).rows());
+      ObservationBatch batch = jobs.get(indexed).rows().inMemory();
       for (int row = 0; row < batch.rows(); row++) {
         keys.put(RowKey.of(batch, row), own);
       }
     }
-    ObservationBatch batch = batch(job.rows());
+    ObservationBatch batch = job.rows().inMemory();
     for (int row = 0; row < batch.rows(); row++) {
       if (!origin.equals(keys.getOrDefault(RowKey.of(batch, row), origin))) {
         return false;
       }
     }
     return true;
-  }
-
-  /** The rows of a put that may share a commit. */
-  static ObservationBatch batch(PutRows rows) {
-    return rows instanceof PutRows.Sorted sorted
-        ? sorted.batch().rows()
-        : ((PutRows.Few) rows).batch();
   }
 
   /** Adds a put that was admitted. */

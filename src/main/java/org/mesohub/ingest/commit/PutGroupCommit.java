@@ -3,7 +3,6 @@ package org.mesohub.ingest.commit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,6 @@ import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Repeats;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.Pins;
-import org.mesohub.segment.ChunkId;
 import org.mesohub.store.RejectStore;
 import org.mesohub.store.RejectStore.Rejected;
 import org.mesohub.store.StoreException;
@@ -163,8 +161,7 @@ public final class PutGroupCommit {
 
   /** Makes one commit attempt; returns the jobs to retry. */
   private List<PutJob> attempt(List<PutJob> jobs, int attempt) {
-    Pins.Pinned pinned = pins.pin(catalogue::state);
-    try {
+    try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       List<PutJob> fresh = checkTokens(pinned.state(), jobs);
       if (fresh.isEmpty()) {
         jobs.forEach(PutJob::releaseEarly);
@@ -189,8 +186,6 @@ public final class PutGroupCommit {
           prepared.release();
         }
       }
-    } finally {
-      pinned.pin().close();
     }
   }
 
@@ -372,8 +367,7 @@ public final class PutGroupCommit {
         fresh.add(job);
         continue;
       }
-      TokenWindow.Verdict verdict =
-          state.tokens().check(token.client(), token.sequence(), content(job.info()));
+      TokenWindow.Verdict verdict = PutOutcomes.verdict(state, job.info(), token);
       // Only the log can refuse for a full window, because it drops expired tokens first.
       ApiException refusal =
           verdict instanceof TokenWindow.Verdict.Full ? null : PutOutcomes.refusal(verdict, token);
@@ -399,14 +393,10 @@ public final class PutGroupCommit {
   public @Nullable PutOutcome recordedOutcome(PutInfo info) {
     PutOptions.Token token = info.options().token();
     return token != null
-            && catalogue.state().tokens().check(token.client(), token.sequence(), content(info))
+            && PutOutcomes.verdict(catalogue.state(), info, token)
                 instanceof TokenWindow.Verdict.Replay replay
         ? PutOutcomes.replayed(replay.record())
         : null;
-  }
-
-  private static ChunkId content(PutInfo info) {
-    return Objects.requireNonNull(info.content(), "a put with a token has its bytes hashed");
   }
 
   private void storeRejects(List<PutJob> jobs) {

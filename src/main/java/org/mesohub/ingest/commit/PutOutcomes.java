@@ -10,6 +10,7 @@ import org.mesohub.api.PutExtent;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.TokenWindow;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.Put;
@@ -129,13 +130,11 @@ public final class PutOutcomes {
     var put = Put.newBuilder().setOutcome(toProto(info, tally));
     PutOptions.Token token = info.options().token();
     if (token != null) {
-      ChunkId content =
-          Objects.requireNonNull(info.content(), "a put with a token has its bytes hashed");
       put.setToken(
           Token.newBuilder()
               .setClient(token.client())
               .setSequence(token.sequence())
-              .setContent(ByteString.copyFrom(content.hash())));
+              .setContent(ByteString.copyFrom(content(info).hash())));
     }
     return put.build();
   }
@@ -187,5 +186,15 @@ public final class PutOutcomes {
               + " puts with tokens in 24 hours; try again later, or put more rows at once");
     }
     return null;
+  }
+
+  /** Compares the token and content of a put with the recorded ones. */
+  public static TokenWindow.Verdict verdict(
+      CatalogueState state, PutInfo info, PutOptions.Token token) {
+    return state.tokens().check(token.client(), token.sequence(), content(info));
+  }
+
+  private static ChunkId content(PutInfo info) {
+    return Objects.requireNonNull(info.content(), "a put with a token has its bytes hashed");
   }
 }

@@ -3,7 +3,6 @@ package org.mesohub.ingest.commit;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -168,10 +167,7 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
     if (token == null) {
       return null;
     }
-    TokenWindow.Verdict verdict =
-        state
-            .tokens()
-            .check(token.client(), token.sequence(), Objects.requireNonNull(info.content()));
+    TokenWindow.Verdict verdict = PutOutcomes.verdict(state, info, token);
     if (verdict instanceof TokenWindow.Verdict.Replay replay) {
       return PutOutcomes.replayed(replay.record());
     }

@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
-import org.mesohub.hash.Sha256;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -22,10 +21,6 @@ final class BatchDigest {
 
   private BatchDigest(MessageDigest digest) {
     this.digest = digest;
-  }
-
-  static MessageDigest newDigest() {
-    return Sha256.newDigest();
   }
 
   static void update(MessageDigest digest, ObservationBatch batch) {

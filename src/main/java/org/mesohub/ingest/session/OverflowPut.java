@@ -3,7 +3,6 @@ package org.mesohub.ingest.session;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -152,11 +151,7 @@ public final class OverflowPut {
     if (applied.hasDone()) {
       return done;
     }
-    TokenWindow.Verdict verdict =
-        catalogue
-            .state()
-            .tokens()
-            .check(token.client(), token.sequence(), Objects.requireNonNull(info.content()));
+    TokenWindow.Verdict verdict = PutOutcomes.verdict(catalogue.state(), info, token);
     if (verdict instanceof TokenWindow.Verdict.Replay replay) {
       return PutOutcomes.replayed(replay.record());
     }

@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -23,6 +24,7 @@ import org.mesohub.format.FormatReaders;
 import org.mesohub.format.KnownStations;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.hash.Sha256;
 import org.mesohub.ingest.buffer.PreviewCollector;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutRows;
@@ -122,7 +124,7 @@ public final class StreamingPutSession implements PutSession {
       collector.replaceSource();
     }
     this.slot = shared.largePuts.newSlot(caller, options.token());
-    this.digest = options.token() == null ? null : BatchDigest.newDigest();
+    this.digest = options.token() == null ? null : Sha256.newDigest();
     this.readerOptions = readerOptions;
     this.preview = options.preview() && options.dryRun() ? collector.startPreview() : null;
   }
@@ -357,12 +359,7 @@ public final class StreamingPutSession implements PutSession {
   /** Deletes a spill file on a worker thread; in-memory rows need no closing. */
   private void close(PutRows rows) {
     if (rows instanceof PutRows.Spilled) {
-      shared.workers.executeBlocking(
-          () -> {
-            rows.close();
-            return null;
-          },
-          false);
+      shared.workers.executeBlocking(Executors.callable(rows::close), false);
     }
   }
 
@@ -452,24 +449,20 @@ public final class StreamingPutSession implements PutSession {
       if (piece instanceof Piece.Bytes bytes) {
         digest(bytes.data(), bytes.from(), bytes.length());
         guard.received(bytes.length());
-        FormatReader current = reader;
-        if (current == null) {
-          current = FormatReaders.detect(readerOptions(), guard);
-          reader = current;
+        if (reader == null) {
+          reader = FormatReaders.detect(readerOptions(), guard);
         }
-        FormatReader feeding = current;
+        FormatReader feeding = reader;
         parse(() -> feeding.feed(bytes.data(), bytes.from(), bytes.length()));
         collector.reserveStations(stations == null ? 0 : stations.size());
       } else if (piece instanceof Piece.Message message) {
         digest(message.data(), 0, message.data().length);
         guard.received(message.data().length);
-        ContractText current = contract;
-        if (current == null) {
-          current = new ContractText(readerOptions, guard);
-          contract = current;
+        if (contract == null) {
+          contract = new ContractText(readerOptions, guard);
           format = "contract";
         }
-        ContractText feeding = current;
+        ContractText feeding = contract;
         guard.read(() -> feeding.message(message.data(), 0, message.data().length));
       } else {
         ObservationBatch rows = ((Piece.Rows) piece).rows();

@@ -22,7 +22,8 @@ import org.mesohub.observation.Day;
 
 /** Fills the templates in {@code requests.txt} with stations, variables and days that have rows. */
 final class WarmupRequests {
-  static final List<String> TEMPLATES = templates();
+  static final List<String> TEMPLATES =
+      Resources.lines(WarmupRequests.class, "requests.txt").toList();
 
   /** Rows that a request for all stations reads: enough for tiles, and for compiling its loops. */
   private static final long WIDE_ROWS = 1_500_000;
@@ -64,10 +65,6 @@ final class WarmupRequests {
       total += day.getValue();
     }
     wideStart = start;
-  }
-
-  private static List<String> templates() {
-    return Resources.lines(WarmupRequests.class, "requests.txt").toList();
   }
 
   /** The request for the rows that {@link #learn} takes. */

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,9 +70,9 @@ final class MongoUri {
       }
     }
     // The driver would quote an invalid escape of the password.
-    decode(group(parts, "login"));
-    base = parts.group("server") + "/" + group(parts, "database");
-    for (String option : group(parts, "options").split("[&;]", -1)) {
+    decode(Objects.toString(parts.group("login"), ""));
+    base = parts.group("server") + "/" + Objects.toString(parts.group("database"), "");
+    for (String option : Objects.toString(parts.group("options"), "").split("[&;]", -1)) {
       if (!option.isEmpty()) {
         read(option);
       }
@@ -207,11 +208,6 @@ final class MongoUri {
     } catch (IllegalArgumentException quotesTheText) {
       throw malformed();
     }
-  }
-
-  private static String group(Matcher parts, String name) {
-    String text = parts.group(name);
-    return text == null ? "" : text;
   }
 
   private static Set<String> names(String list) {

@@ -97,16 +97,8 @@ public final class EngineChunks {
             failure = e;
           }
           @Nullable Throwable early = failure;
-          commits.finishWrite(late -> end(durable, early != null ? early : late));
+          commits.finishWrite(late -> durable.complete(null, early != null ? early : late));
         });
-  }
-
-  private static void end(Promise<Void> durable, @Nullable Throwable failure) {
-    if (failure == null) {
-      durable.complete();
-    } else {
-      durable.fail(failure);
-    }
   }
 
   /** Does something on a thread that nobody interrupts: an interrupt would close the file. */

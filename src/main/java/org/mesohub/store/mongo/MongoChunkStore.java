@@ -186,10 +186,7 @@ public final class MongoChunkStore implements ChunkStore {
             ids -> {
               List<ChunkId> valid =
                   ids.stream().filter(HASH.asMatchPredicate()).map(ChunkId::ofHex).toList();
-              if (valid.size() == ids.size()) {
-                return Future.succeededFuture(valid);
-              }
-              return ids.size() < limit
+              return valid.size() == ids.size() || ids.size() < limit
                   ? Future.succeededFuture(valid)
                   : list(ids.get(ids.size() - 1), limit - valid.size())
                       .map(more -> Stream.concat(valid.stream(), more.stream()).toList());
