@@ -187,15 +187,11 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
       return column;
     }
     String sensor = fields.getOrDefault("sensor", "");
-    return new Column(
+    String name =
         "sensor%s_%s"
             .formatted(
                 sensor.matches("[0-9A-Za-z]{1,12}") ? sensor : "",
-                column.variable().replaceFirst("^(air|relative)_", "")),
-        "",
-        column.sensor(),
-        column.intervalSeconds(),
-        column.unit(),
-        column.kind());
+                column.variable().replaceFirst("^(air|relative)_", ""));
+    return column.withVariable(name).withLevel("");
   }
 }

@@ -38,10 +38,7 @@ public final class ForeignText {
       byte[] rows =
           Dialects.translate(
                   new String(message, StandardCharsets.UTF_8),
-                  (reason, text) -> {
-                    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-                    rejects.add(1, reason, bytes, 0, bytes.length);
-                  })
+                  (reason, text) -> rejects.add(1, reason, text))
               .getBytes(StandardCharsets.UTF_8);
       reader.message(rows, 0, rows.length);
     }

@@ -15,6 +15,12 @@ public final class FormatException extends RuntimeException {
   private transient List<Question> questions = List.of();
   private transient @Nullable InputTable table;
 
+  /** A refusal that concerns no particular byte; its offset is 0. */
+  @Internal
+  public FormatException(String message) {
+    this(message, 0);
+  }
+
   public FormatException(String message, long offset) {
     super(message);
     this.offset = offset;
@@ -43,7 +49,7 @@ public final class FormatException extends RuntimeException {
   @Internal
   public static FormatException asking(
       String message, List<Question> questions, @Nullable InputTable table) {
-    var refusal = new FormatException(message, 0);
+    var refusal = new FormatException(message);
     refusal.questions = List.copyOf(questions);
     refusal.table = table;
     return refusal;

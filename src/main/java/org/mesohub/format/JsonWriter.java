@@ -44,8 +44,6 @@ public final class JsonWriter extends JsonRows {
 
   @Override
   public void tail(ByteBuilder out) {
-    out.append('\n');
-    out.append(']');
-    out.append('\n');
+    out.append("\n]\n");
   }
 }

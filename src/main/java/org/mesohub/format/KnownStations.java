@@ -231,7 +231,8 @@ public final class KnownStations {
         error = RejectReporter.number("MNET", state, b, off, end);
         return "";
       }
-      return id("network id", b, off, end);
+      error = problem("network id", b, off, end);
+      return error.isEmpty() ? text(b, off, end) : "";
     }
     int scale = CellState.scale(state);
     if (Sentinels.isMesoWestMissing(number.unscaled, scale)) {
@@ -243,12 +244,6 @@ public final class KnownStations {
       scale--;
     }
     return new Decimal(unscaled, scale).toString();
-  }
-
-  /** An id as text, empty when bad. */
-  private String id(String what, byte[] b, int off, int end) {
-    error = problem(what, b, off, end);
-    return error.isEmpty() ? text(b, off, end) : "";
   }
 
   private static String text(byte[] b, int off, int end) {

@@ -53,8 +53,7 @@ public final class MesoWestWriter extends RowWriter {
     if (id.length > STATION) {
       throw new FormatException(
           "station id '%s' does not fit the 7 columns of MesoWest .out; request CSV"
-              .formatted(key.station()),
-          0);
+              .formatted(key.station()));
     }
     byte[] text = new byte[STATION];
     Arrays.fill(text, 0, STATION - id.length, (byte) ' ');
@@ -69,13 +68,12 @@ public final class MesoWestWriter extends RowWriter {
     if (state < 0) {
       throw new FormatException(
           "network '%s' is not a number, as MesoWest .out requires; request CSV"
-              .formatted(key.network()),
-          0);
+              .formatted(key.network()));
     }
     byte[] text = new byte[FIELD];
     if (!field(text, 0, number.unscaled, state)) {
       throw new FormatException(
-          "network '%s' does not fit 9 columns; request CSV".formatted(key.network()), 0);
+          "network '%s' does not fit 9 columns; request CSV".formatted(key.network()));
     }
     return text;
   }
@@ -85,8 +83,7 @@ public final class MesoWestWriter extends RowWriter {
     if (Math.floorMod(micros, MINUTE) != 0) {
       throw new FormatException(
           "time %s is not a whole minute, as MesoWest .out needs; request CSV"
-              .formatted(Timestamps.format(micros)),
-          0);
+              .formatted(Timestamps.format(micros)));
     }
     return Timestamps.writeMesoWest(out, pos, micros);
   }
@@ -94,15 +91,12 @@ public final class MesoWestWriter extends RowWriter {
   @Override
   void row(int row, byte[] station, byte[] network, long timeMicros, ByteBuilder out) {
     byte[] o = out.reserve(RECORD + 1 + Timestamps.BYTES_MAX);
-    int at = out.size();
-    System.arraycopy(station, 0, o, at, STATION);
-    at += STATION;
+    int at = put(o, out.size(), station);
     o[at++] = ' ';
     o[at++] = ' ';
     at = putTime(o, at, timeMicros);
     o[at++] = ' ';
-    System.arraycopy(network, 0, o, at, FIELD);
-    at += FIELD;
+    at = put(o, at, network);
     for (int i = 0; i < states.length; i++, at += FIELD) {
       int state = state(i, row);
       if (state < 0) {
@@ -111,8 +105,7 @@ public final class MesoWestWriter extends RowWriter {
         throw new FormatException(
             "%s %s does not fit the 9 columns of MesoWest .out; request CSV"
                 .formatted(
-                    VariableDictionary.label(columns.get(i)), new Decimal(digits[i][row], state)),
-            0);
+                    VariableDictionary.label(columns.get(i)), new Decimal(digits[i][row], state)));
       }
     }
     o[at] = '\n';

@@ -62,6 +62,6 @@ public interface RowSink {
   /** Stations of a station list, in input order; never empty. */
   default void stations(List<StationRecord> stations) {
     throw new FormatException(
-        "this is a station list, not observations; pass it to a sink that accepts stations", 0);
+        "this is a station list, not observations; pass it to a sink that accepts stations");
   }
 }

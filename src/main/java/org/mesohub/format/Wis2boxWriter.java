@@ -233,8 +233,7 @@ public final class Wis2boxWriter implements BatchWriter {
       throw new FormatException(
           ("station %s has no WIGOS identifier; record it with 'mesohub station set %s --wigos"
                   + " 0-ISSUER-NUMBER-ID', or select other stations")
-              .formatted(station, station),
-          0);
+              .formatted(station, station));
     }
     return List.of(id.split("-", -1));
   }
@@ -244,8 +243,7 @@ public final class Wis2boxWriter implements BatchWriter {
     if (station.equals(lastStation) && minute == lastMinute) {
       throw new FormatException(
           "station %s has several rows in the minute of %s, and the template has no seconds"
-              .formatted(station, Timestamps.format(micros)),
-          0);
+              .formatted(station, Timestamps.format(micros)));
     }
     lastStation = station;
     lastMinute = minute;

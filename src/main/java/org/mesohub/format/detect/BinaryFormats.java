@@ -91,7 +91,7 @@ final class BinaryFormats {
     }
     String unsupported = UnsupportedFormats.describe(head);
     if (unsupported != null) {
-      throw new FormatException("input is " + unsupported, 0);
+      throw new FormatException("input is " + unsupported);
     }
     return null;
   }

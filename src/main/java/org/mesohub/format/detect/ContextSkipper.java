@@ -119,8 +119,7 @@ public final class ContextSkipper implements FormatReader {
 
   private static FormatException tooLarge(String limit) {
     return new FormatException(
-        "the context (context_bytes) has more than " + limit + "; send fewer of the stored lines",
-        0);
+        "the context (context_bytes) has more than " + limit + "; send fewer of the stored lines");
   }
 
   private void readAlone(byte[] bytes) {

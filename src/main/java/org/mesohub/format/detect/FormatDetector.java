@@ -8,6 +8,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.read.LongValues;
 import org.mesohub.format.records.JsonReaders;
 import org.mesohub.format.source.influx.LineProtocolReader;
 import org.mesohub.format.source.mesowest.CsvLayout;
@@ -65,11 +66,11 @@ final class FormatDetector {
       return new LineProtocolReader(options, sink);
     }
     if (lines.isEmpty()) {
-      throw new FormatException("input holds only blank lines; " + ACCEPTED, 0);
+      throw new FormatException("input holds only blank lines; " + ACCEPTED);
     }
     if (lines.get(0).indexOf(0) >= 0) {
       throw new FormatException(
-          "input is binary data, its first line holds a zero byte; " + ACCEPTED, 0);
+          "input is binary data, its first line holds a zero byte; " + ACCEPTED);
     }
     FormatReader json = JsonReaders.reader(b, from, to, options, sink);
     if (json != null) {
@@ -103,8 +104,7 @@ final class FormatDetector {
     if (first.stripLeading().startsWith("<")
         && lines.stream().anyMatch(MARKUP_TABLE.asPredicate())) {
       throw new FormatException(
-          "input is a table in HTML or XML, which some programs name .xls; unless it is an error page, open it in a spreadsheet program and save it as .xlsx or CSV",
-          0);
+          "input is a table in HTML or XML, which some programs name .xls; unless it is an error page, open it in a spreadsheet program and save it as .xlsx or CSV");
     }
     // In an aligned table, a text with a space and an empty cell would shift the values of a row.
     if (first.stripLeading().startsWith("<")
@@ -159,24 +159,20 @@ final class FormatDetector {
 
   private static FormatException unknown(String firstLine) {
     String line = firstLine.strip();
-    String cut =
-        line.length() > QUOTED_CHARS_MAX ? line.substring(0, QUOTED_CHARS_MAX) + "..." : line;
+    String cut = LongValues.truncate(line, QUOTED_CHARS_MAX);
     if (!line.startsWith("<") && TIME_CELL.matcher(line).find()) {
       return new FormatException(
           "the table has no heading, as ERDDAP's .csv0 and .tsv0 have none; nothing was stored:"
-              + " request .csvp instead, or name the columns in a --mapping with 'header : none'",
-          0);
+              + " request .csvp instead, or name the columns in a --mapping with 'header : none'");
     }
     if (ALIGNED_HEADING.matcher(line).lookingAt()) {
       return new FormatException(
-          "the input is a table that 'mesohub get' aligned for reading; get it with --format csv or json",
-          0);
+          "the input is a table that 'mesohub get' aligned for reading; get it with --format csv or json");
     }
     String hint =
         line.startsWith("<") ? " (HTML or XML: perhaps an error page was downloaded)" : "";
     return new FormatException(
         "not a known format: first line is '%s'%s; %s"
-            .formatted(cut.replaceAll("\\p{Cntrl}", "?"), hint, ACCEPTED),
-        0);
+            .formatted(cut.replaceAll("\\p{Cntrl}", "?"), hint, ACCEPTED));
   }
 }

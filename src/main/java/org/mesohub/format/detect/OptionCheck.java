@@ -80,8 +80,7 @@ public final class OptionCheck implements FormatReader {
                               .formatted(option.flag(), format(), option.whyUnused()))
                   .collect(Collectors.joining("; "))
               + "; nothing was stored: put it without "
-              + unused.stream().map(ReadOption::flag).collect(Collectors.joining(" and ")),
-          0);
+              + unused.stream().map(ReadOption::flag).collect(Collectors.joining(" and ")));
     }
   }
 

@@ -71,7 +71,7 @@ public final class TextDetector implements FormatReader {
       return known;
     }
     if (headLen == 0) {
-      throw new FormatException("input is empty; " + FormatDetector.ACCEPTED, 0);
+      throw new FormatException("input is empty; " + FormatDetector.ACCEPTED);
     }
     int from = 0;
     // A script that saves a download with a mark may add it to the download's own.

@@ -74,12 +74,12 @@ public final class GeneratedStation {
     Arrays.fill(template, (byte) ' ');
     byte[] name = id.getBytes(StandardCharsets.US_ASCII);
     System.arraycopy(name, 0, template, 7 - name.length, name.length);
-    field(template, 0, 0, network * 100L);
-    field(template, 0, 1, Math.round(latitude * 100));
-    field(template, 0, 2, Math.round(longitude * 100));
-    field(template, 0, 3, Math.round(elevation) * 100);
+    field(template, 0, network * 100L);
+    field(template, 1, Math.round(latitude * 100));
+    field(template, 2, Math.round(longitude * 100));
+    field(template, 3, Math.round(elevation) * 100);
     for (int i = 4; i < 14; i++) {
-      field(template, 0, i, -999_900);
+      field(template, i, -999_900);
     }
     template[RECORD] = '\n';
   }
@@ -91,30 +91,29 @@ public final class GeneratedStation {
     weather(micros);
     if (last[0] == 0 || random.uniform() >= STALE) {
       System.arraycopy(template, 0, last, 0, template.length);
-      observe(last, 0, micros);
+      observe(last, micros);
     }
     System.arraycopy(last, 0, out, pos, last.length);
     Timestamps.writeMesoWest(out, pos + DATE_AT, micros);
   }
 
-  private void observe(byte[] out, int pos, long micros) {
+  private void observe(byte[] out, long micros) {
     double f = temperature(micros);
     if (has[0] && present()) {
       field(
           out,
-          pos,
           4,
           sentinel() ? -32_768 : step(f, profile.temperatureOrigin, profile.temperatureStep));
     }
-    wind(out, pos);
+    wind(out);
     if (has[4]) {
-      field(out, pos, 8, step(altimeter(micros) * 33.8639, 0, .1));
+      field(out, 8, step(altimeter(micros) * 33.8639, 0, .1));
     }
     if (has[5] && present()) {
-      field(out, pos, 9, Math.round(altimeter(micros) * 100));
+      field(out, 9, Math.round(altimeter(micros) * 100));
     }
     if (has[6] && present()) {
-      moisture(out, pos, f);
+      moisture(out, f);
     }
     if (has[7] && depressionF < 14) {
       boolean wide = f < 35 && random.below(8) == 0;
@@ -122,10 +121,10 @@ public final class GeneratedStation {
           wide
               ? WIDE_WEATHER[random.below(2)]
               : WEATHER[Math.floorMod((int) (f / 7), WEATHER.length)];
-      field(out, pos, 12, code * 100L);
+      field(out, 12, code * 100L);
     }
     if (has[8]) {
-      field(out, pos, 13, rain);
+      field(out, 13, rain);
     }
   }
 
@@ -156,20 +155,19 @@ public final class GeneratedStation {
     return 29.9 + .28 * Math.sin(days * 2.1 + pressurePhase) + (meanWind - 6) * .01;
   }
 
-  private void wind(byte[] out, int pos) {
+  private void wind(byte[] out) {
     double now = Math.max(0, meanWind + windAnomaly + .9 * random.gaussian() - 1.5);
     if (has[1] && present()) {
       long speed = step(now, 0, profile.windStep);
-      field(out, pos, 5, speed);
+      field(out, 5, speed);
       if (has[2] && (speed > 0 || random.below(3) == 0)) {
         double degrees = direction + 12 * random.gaussian();
-        field(
-            out, pos, 6, step(degrees - 360 * Math.floor(degrees / 360), 0, profile.directionStep));
+        field(out, 6, step(degrees - 360 * Math.floor(degrees / 360), 0, profile.directionStep));
       }
     }
     if (has[3] && present()) {
       double gust = now + 2 + .35 * meanWind + Math.abs(random.gaussian());
-      field(out, pos, 7, sentinel() ? 65_535 : step(gust, 0, Math.max(profile.windStep, .01)));
+      field(out, 7, sentinel() ? 65_535 : step(gust, 0, Math.max(profile.windStep, .01)));
     }
   }
 
@@ -177,22 +175,19 @@ public final class GeneratedStation {
    * Dew point from the depression, humidity from both (Magnus), or the other way for sensors in
    * whole percent.
    */
-  private void moisture(byte[] out, int pos, double f) {
+  private void moisture(byte[] out, double f) {
     double celsius = (f - 32) / 1.8;
     double dewCelsius = celsius - depressionF / 1.8;
     double humidity = Math.min(100, 100 * Math.exp(magnus(dewCelsius) - magnus(celsius)));
     if (profile == NetworkProfile.AIRPORT || profile == NetworkProfile.LOGGER) {
       field(
-          out,
-          pos,
-          10,
-          step(dewCelsius * 1.8 + 32, profile.temperatureOrigin, profile.temperatureStep));
-      field(out, pos, 11, Math.round(humidity * 100));
+          out, 10, step(dewCelsius * 1.8 + 32, profile.temperatureOrigin, profile.temperatureStep));
+      field(out, 11, Math.round(humidity * 100));
     } else {
       double percent = Math.max(1, Math.rint(humidity));
       double gamma = Math.log(percent / 100) + magnus(celsiusOfStep(f));
-      field(out, pos, 11, (long) percent * 100);
-      field(out, pos, 10, Math.round((243.04 * gamma / (17.625 - gamma) * 1.8 + 32) * 100));
+      field(out, 11, (long) percent * 100);
+      field(out, 10, Math.round((243.04 * gamma / (17.625 - gamma) * 1.8 + 32) * 100));
     }
   }
 
@@ -221,7 +216,7 @@ public final class GeneratedStation {
     return Math.round((origin + Math.rint((value - origin) / step) * step) * 100);
   }
 
-  private static void field(byte[] out, int pos, int field, long hundredths) {
-    FixedWidth.hundredths(out, pos + FIELDS_AT + field * FixedWidth.FIELD, hundredths);
+  private static void field(byte[] out, int field, long hundredths) {
+    FixedWidth.hundredths(out, FIELDS_AT + field * FixedWidth.FIELD, hundredths);
   }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.generate.PlantedFault.Kind;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Timestamps;
 
 /**
@@ -197,10 +198,7 @@ public final class Mesonet {
 
   /** Appends a comma and a number with a fixed number of decimal places. */
   private static void cell(StringBuilder text, double value, int places) {
-    long scale = 1;
-    for (int i = 0; i < places; i++) {
-      scale *= 10;
-    }
+    long scale = Decimal.pow10(places);
     long digits = Math.round(value * scale);
     text.append(digits < 0 ? ",-" : ",").append(Math.abs(digits) / scale);
     if (places > 0) {

@@ -48,12 +48,12 @@ public record Profile(String name, ColumnMapping mapping) {
   private static Profile of(String name, String text) {
     if (!NAME.matcher(name).matches()) {
       throw new FormatException(
-          "the name '" + name + "' is invalid; use lower-case letters, digits, - and _", 0);
+          "the name '" + name + "' is invalid; use lower-case letters, digits, - and _");
     }
     ColumnMapping mapping = ColumnMapping.parse(text);
     if (!mapping.describesColumns() && mapping.source().question().isEmpty()) {
       throw new FormatException(
-          "'" + name + "' maps no columns; add 'time = COLUMN' and a line for each variable", 0);
+          "'" + name + "' maps no columns; add 'time = COLUMN' and a line for each variable");
     }
     return new Profile(name, mapping);
   }
@@ -63,11 +63,7 @@ public record Profile(String name, ColumnMapping mapping) {
     List<Pattern> rules = mapping.source().matches();
     for (Pattern rule : rules) {
       Matcher matcher = rule.matcher("");
-      int line = 0;
-      while (line < lines.size() && !matcher.reset(lines.get(line)).lookingAt()) {
-        line++;
-      }
-      if (line == lines.size()) {
+      if (lines.stream().noneMatch(line -> matcher.reset(line).lookingAt())) {
         return false;
       }
     }

@@ -119,7 +119,7 @@ public final class Profiles {
     for (Profile profile : added) {
       if (READERS.containsKey(profile.name()) || isOwn(profile.name())) {
         throw new FormatException(
-            "another format has the name '" + profile.name() + "'; rename the profile", 0);
+            "another format has the name '" + profile.name() + "'; rename the profile");
       }
     }
     return new Profiles(Stream.concat(own.stream(), added.stream()).toList(), selected);
@@ -205,8 +205,7 @@ public final class Profiles {
     if (candidates.size() > 1) {
       throw new FormatException(
           "the input is none of the variants of %s; nothing was stored: put the file as its producer wrote it, or with a --mapping"
-              .formatted(selected),
-          0);
+              .formatted(selected));
     }
     return candidates.get(0);
   }

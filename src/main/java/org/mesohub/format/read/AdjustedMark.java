@@ -24,7 +24,6 @@ public final class AdjustedMark {
         ("%s says that values of %.80s are adjusted; they would replace the originals, and be adjusted"
                 + " again; nothing was stored: get the rows with --raw (&.raw=true; raw=1 in /v2), or remove"
                 + " the mark to store them where no adjustment applies")
-            .formatted(mark, names),
-        0);
+            .formatted(mark, names));
   }
 }

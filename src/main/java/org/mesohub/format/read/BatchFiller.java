@@ -92,7 +92,7 @@ public final class BatchFiller {
   /** Throws {@link FormatException} when a put may not have this many columns. */
   public static void checkColumns(int count) {
     if (count > CellLimits.PUT_COLUMNS_MAX) {
-      throw new FormatException(CellLimits.tooManyPutColumns(count), 0);
+      throw new FormatException(CellLimits.tooManyPutColumns(count));
     }
   }
 

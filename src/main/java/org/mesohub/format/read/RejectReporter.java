@@ -25,6 +25,11 @@ public final class RejectReporter {
     sink.reject(reject(line, reason, b, off, len));
   }
 
+  public void add(long line, String reason, String row) {
+    byte[] bytes = row.getBytes(StandardCharsets.UTF_8);
+    add(line, reason, bytes, 0, bytes.length);
+  }
+
   /** Reports a cell that cannot be read, with the text of its row. */
   public void addCell(long line, String reason, byte[] b, int off, int len) {
     sink.rejectCell(reject(line, reason, b, off, len));
@@ -32,10 +37,7 @@ public final class RejectReporter {
 
   private static Reject reject(long line, String reason, byte[] b, int off, int len) {
     int kept = Math.min(len, Reject.TEXT_BYTES_MAX);
-    String shown =
-        reason.length() <= REASON_CHARS_MAX
-            ? reason
-            : reason.substring(0, REASON_CHARS_MAX) + "...";
+    String shown = LongValues.truncate(reason, REASON_CHARS_MAX);
     return new Reject(line, shown, Arrays.copyOfRange(b, off, off + kept));
   }
 

@@ -88,8 +88,4 @@ public abstract class TableReader extends LineReader {
     filler.endRow(index, micros);
     return null;
   }
-
-  public static FormatException bad(String message) {
-    return new FormatException(message, 0);
-  }
 }

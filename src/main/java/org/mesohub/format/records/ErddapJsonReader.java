@@ -10,7 +10,6 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.DelimitedReader;
 
 /** Reads ERDDAP's {@code .json}: a table with column names, types, units and rows. */
@@ -47,8 +46,7 @@ final class ErddapJsonReader extends JsonPartsReader {
     TableFeed last = feed;
     if (last == null) {
       throw new FormatException(
-          "the JSON table has no rows under columnNames, as ERDDAP's has; check that it is the right file",
-          0);
+          "the JSON table has no rows under columnNames, as ERDDAP's has; check that it is the right file");
     }
     last.finish();
     isStationList = last.isStationList();
@@ -89,15 +87,14 @@ final class ErddapJsonReader extends JsonPartsReader {
     if (list.size() != count) {
       throw new FormatException(
           "the JSON table has %d columnNames but %d %s; correct the file"
-              .formatted(count, list.size(), name),
-          0);
+              .formatted(count, list.size(), name));
     }
     return list;
   }
 
   private static FormatException late(String name) {
     return new FormatException(
-        "the JSON table does not have its " + name + " before its rows; move them there", 0);
+        "the JSON table does not have its " + name + " before its rows; move them there");
   }
 
   @Override
@@ -109,8 +106,7 @@ final class ErddapJsonReader extends JsonPartsReader {
       if (json.peek() == '[') {
         feed.row(cells(json), parts.line());
       } else {
-        new RejectReporter(sink)
-            .add(parts.line(), "the row is not a JSON array", json.bytes, 0, json.length());
+        reject(json, "the row is not a JSON array");
       }
     } else if (parts.depth() == 2 && name.matches("column(Names|Units|Types)")) {
       if (feed != null) {

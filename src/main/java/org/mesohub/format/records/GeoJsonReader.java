@@ -9,7 +9,6 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
@@ -69,8 +68,7 @@ final class GeoJsonReader extends JsonPartsReader {
     if (!units.isEmpty() && units.size() != names.size()) {
       throw new FormatException(
           "the GeoJSON has %d propertyNames but %d propertyUnits; correct the file"
-              .formatted(names.size(), units.size()),
-          0);
+              .formatted(names.size(), units.size()));
     }
     Map<String, String> byName = new HashMap<>();
     for (int i = 0; i < units.size(); i++) {
@@ -92,12 +90,12 @@ final class GeoJsonReader extends JsonPartsReader {
     } else if (name.equals("propertyUnits")) {
       if (sawFeatures) {
         throw new FormatException(
-            "the GeoJSON has its propertyUnits after its features; move them before", 0);
+            "the GeoJSON has its propertyUnits after its features; move them before");
       }
       units = cells(json);
     } else if (name.equals("crs") && !json.text().matches("(?s)null|.*(CRS84|4326|4979).*")) {
       throw new FormatException(
-          "the GeoJSON has other coordinates than longitude and latitude; convert it to WGS 84", 0);
+          "the GeoJSON has other coordinates than longitude and latitude; convert it to WGS 84");
     }
   }
 
@@ -114,8 +112,7 @@ final class GeoJsonReader extends JsonPartsReader {
       }
     }
     if (row.values.isEmpty()) {
-      new RejectReporter(sink)
-          .add(row.line, "the feature has no properties", json.bytes, 0, json.length());
+      reject(json, "the feature has no properties");
       return;
     }
     for (String name : row.values.keySet()) {

@@ -5,6 +5,7 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.json.JsonParts;
+import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.text.LineDecoder;
 
 /** The base of readers that take a sequence of JSON values in parts. */
@@ -30,5 +31,10 @@ abstract class JsonPartsReader implements FormatReader, JsonParts.Parts {
   /** The elements of an array as the cells of a table. */
   final List<String> cells(JsonCursor json) {
     return JsonRecord.elements(json, decoder).stream().map(JsonRecord.Value::cell).toList();
+  }
+
+  /** Rejects the current part. */
+  final void reject(JsonCursor json, String reason) {
+    new RejectReporter(sink).add(parts.line(), reason, json.bytes, 0, json.length());
   }
 }

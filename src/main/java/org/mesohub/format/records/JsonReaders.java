@@ -45,8 +45,7 @@ public final class JsonReaders {
     }
     if (CSIJSON.matcher(head).lookingAt()) {
       throw new FormatException(
-          "this is Campbell Scientific's CSIJSON, which is not read; nothing was stored: have the logger send TOA5, with format=toa5 or FileOption 1008",
-          0);
+          "this is Campbell Scientific's CSIJSON, which is not read; nothing was stored: have the logger send TOA5, with format=toa5 or FileOption 1008");
     }
     if (BOM.matcher(head).lookingAt() && head.contains("\"aifstime_utc\"")) {
       return JsonRowsReader.ofBom(options, sink);
@@ -76,7 +75,7 @@ public final class JsonReaders {
     }
     if (first.has("coordinates", '[') && first.scalars.equals(Set.of("type"))) {
       throw new FormatException(
-          "the GeoJSON has only positions; request it with station, time and variables", 0);
+          "the GeoJSON has only positions; request it with station, time and variables");
     }
     if (first.rowMembers.size() == 1 && !(first.hasTime() && first.hasSuccessor)) {
       return new JsonRowsReader(Shape.MEMBER, first.rowMembers.iterator().next(), options, sink);
@@ -101,18 +100,17 @@ public final class JsonReaders {
   private static FormatException unknown(Outline first) {
     return new FormatException(
         "the input is JSON, but not a Synoptic API response with a STATION array, an ERDDAP table, GeoJSON features or objects with a time: it begins with '%s'; if it has observations, convert them to one flat object per row"
-            .formatted(first.beginning),
-        0);
+            .formatted(first.beginning));
   }
 
   static FormatException truncated() {
     return new FormatException(
-        "the JSON ends too early: the file is truncated; put the complete file", 0);
+        "the JSON ends too early: the file is truncated; put the complete file");
   }
 
   static FormatException severalDocuments() {
     return new FormatException(
-        "the JSON has more data after its end: put each response as a separate file", 0);
+        "the JSON has more data after its end: put each response as a separate file");
   }
 
   static void noteEncoding(LineDecoder decoder, RowSink sink) {

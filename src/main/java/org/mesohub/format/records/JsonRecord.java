@@ -77,8 +77,7 @@ final class JsonRecord {
       if (name.length() > NAME_CHARS_MAX) {
         throw new FormatException(
             "the JSON key %s in line %d is longer than %d characters; shorten it"
-                .formatted(RejectReporter.quote(name), line, NAME_CHARS_MAX),
-            0);
+                .formatted(RejectReporter.quote(name), line, NAME_CHARS_MAX));
       }
       if (json.peek() == '{' && depth < DEPTH_MAX) {
         addMembers(name + ".", depth + 1, json, decoder);

@@ -69,21 +69,18 @@ final class JsonRowsReader extends JsonPartsReader {
     Profile profile =
         options.hints().mapping().isEmpty() ? options.profiles().selectedProfile() : null;
     if (profile != null) {
-      profile(profile);
+      table.profile(names -> profile);
       selected = profile.name();
       labelled = null;
     }
-  }
-
-  private void profile(Profile profile) {
-    table.profile(names -> profile);
   }
 
   /** Reads {@code observations.data} of Australia's Bureau of Meteorology like its CSV form. */
   static JsonRowsReader ofBom(ReaderOptions options, RowSink sink) {
     var reader = new JsonRowsReader(Shape.MEMBER, "data", 2, options, sink);
     if (options.hints().mapping().isEmpty()) {
-      reader.profile(options.profiles().named("bom"));
+      Profile bom = options.profiles().named("bom");
+      reader.table.profile(names -> bom);
     }
     return reader;
   }
@@ -178,8 +175,7 @@ final class JsonRowsReader extends JsonPartsReader {
       if (!isHeading || texts.stream().anyMatch(CellKinds::isValue)) {
         throw new FormatException(
             "the JSON has arrays of values without the names of their columns, as ERDDAP's"
-                + " .jsonlCSV has; request .json, .csvp or .nccsv instead",
-            0);
+                + " .jsonlCSV has; request .json, .csvp or .nccsv instead");
       }
       heading = checked(texts);
     } else if (isHeading
@@ -198,7 +194,7 @@ final class JsonRowsReader extends JsonPartsReader {
 
   private static List<String> checked(List<String> names) {
     if (Set.copyOf(names).size() < names.size()) {
-      throw new FormatException("the JSON heading names a column twice; name each once", 0);
+      throw new FormatException("the JSON heading names a column twice; name each once");
     }
     return names;
   }
@@ -242,9 +238,5 @@ final class JsonRowsReader extends JsonPartsReader {
                 .formatted(likely.format));
       }
     }
-  }
-
-  private void reject(JsonCursor json, String reason) {
-    new RejectReporter(sink).add(parts.line(), reason, json.bytes, 0, json.length());
   }
 }

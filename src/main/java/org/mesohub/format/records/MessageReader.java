@@ -77,7 +77,7 @@ public final class MessageReader {
             });
     parts.feed(payload, first, payload.length - first);
     if (!parts.ended()) {
-      throw new FormatException("the JSON ends too early; check the sender's buffer size", 0);
+      throw new FormatException("the JSON ends too early; check the sender's buffer size");
     }
     return rows.size() == 1 ? rows.get(0) : null;
   }
@@ -92,8 +92,7 @@ public final class MessageReader {
     if (reader == null) {
       throw new FormatException(
           "the payload %s is no JSON object; subscribe only to the topics that have whole records"
-              .formatted(RejectReporter.quote(payload, from, payload.length)),
-          0);
+              .formatted(RejectReporter.quote(payload, from, payload.length)));
     }
     reader.feed(payload, from, payload.length - from);
     reader.finish();

@@ -1,7 +1,6 @@
 package org.mesohub.format.records;
 
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -75,8 +74,7 @@ final class SenderTable {
         || !mapping.roles().keySet().equals(Set.of(ColumnMapping.Role.TIME))) {
       throw new FormatException(
           "a mapping without a time adds variables to the format %s, and cannot select rows or map their keys; add 'time = COLUMN' to describe whole records"
-              .formatted(sender.format),
-          0);
+              .formatted(sender.format));
     }
     ZoneId zone = hints.zone() == null ? mapping.settings().zone() : hints.zone();
     hints = zone == null ? hints : hints.withZone(zone);
@@ -137,9 +135,8 @@ final class SenderTable {
 
   private static List<Reading> unpack(Sender sender, JsonRecord row, RowSink sink) {
     if (!sender.mayHaveSent(row)) {
-      byte[] keys = String.join(",", row.values.keySet()).getBytes(StandardCharsets.UTF_8);
-      new RejectReporter(sink)
-          .add(row.line, "the record is not of " + sender.format, keys, 0, keys.length);
+      String keys = String.join(",", row.values.keySet());
+      new RejectReporter(sink).add(row.line, "the record is not of " + sender.format, keys);
       return List.of();
     }
     return switch (sender) {

@@ -68,8 +68,7 @@ public final class TableFeed {
     if (settings.separator() != null || settings.encoding() != null || !settings.hasHeading()) {
       throw new FormatException(
           "the mapping's separator, encoding and header do not apply to %s; remove these lines"
-              .formatted(format),
-          0);
+              .formatted(format));
     }
     List<String> names = columns.stream().map(Source::name).toList();
     this.reader =
@@ -92,8 +91,7 @@ public final class TableFeed {
   private static FormatException noTable(String format, List<String> names) {
     return new FormatException(
         "the %s has no rows with a time and values: its fields are %s; check that it is the right file"
-            .formatted(format, RejectReporter.quote(String.join(", ", names))),
-        0);
+            .formatted(format, RejectReporter.quote(String.join(", ", names))));
   }
 
   private static boolean isCustomText(Source column) {

@@ -83,9 +83,8 @@ final class Uplinks {
     if (measurements.isEmpty()
         && decoded.values.isEmpty()
         && !uplink.cell("frm_payload").isEmpty()) {
-      byte[] id = message.cell(DEVICE).getBytes(StandardCharsets.UTF_8);
       String reason = "the uplink is not decoded; set a payload formatter in The Things Stack";
-      new RejectReporter(sink).add(row.line, reason, id, 0, id.length);
+      new RejectReporter(sink).add(row.line, reason, message.cell(DEVICE));
     }
     String station = message.cell(DEVICE);
     String received = firstOf(message.cell("received_at"), uplink.cell("received_at"));

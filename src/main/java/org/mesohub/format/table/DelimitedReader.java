@@ -87,17 +87,15 @@ public final class DelimitedReader implements FormatReader, LineSplitter.Lines {
       drain();
     }
     if (section == null) {
-      throw new FormatException("input holds only blank lines", 0);
+      throw new FormatException("input holds only blank lines");
     }
     section.finish();
     context.filler.flush();
     if (decoder.isImplausible()) {
-      context
-          .sink()
-          .warn(
-              "the text is not UTF-8, and does not look like Windows-1252, as which it was read, so names and texts may be garbled; save it as UTF-8, or pass a --mapping with a line such as 'encoding : windows-1251'");
+      context.warn(
+          "the text is not UTF-8, and does not look like Windows-1252, as which it was read, so names and texts may be garbled; save it as UTF-8, or pass a --mapping with a line such as 'encoding : windows-1251'");
     } else if (decoder.fellBack()) {
-      context.sink().note("the text is not UTF-8, and was read as Windows-1252");
+      context.note("the text is not UTF-8, and was read as Windows-1252");
     }
   }
 
@@ -138,8 +136,7 @@ public final class DelimitedReader implements FormatReader, LineSplitter.Lines {
       throw new FormatException(
           "the CSV heading is longer than "
               + LineSplitter.LINE_BYTES_MAX
-              + " bytes; nothing was stored: split the file by columns",
-          0);
+              + " bytes; nothing was stored: split the file by columns");
     }
     context.rejectLongLine(line, b, off, len);
   }
@@ -236,8 +233,7 @@ public final class DelimitedReader implements FormatReader, LineSplitter.Lines {
     } else if (format.equals(STATION_LIST) != planned.format().equals(STATION_LIST)) {
       throw new FormatException(
           "the input has both a station list and observations, from line %d on; nothing was stored: put them as two files"
-              .formatted(sample.get(0).line),
-          0);
+              .formatted(sample.get(0).line));
     }
     for (int i = sample.size() - 1; i >= planned.table().firstRow(); i--) {
       unread.push(sample.get(i));

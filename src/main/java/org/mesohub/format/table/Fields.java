@@ -41,8 +41,7 @@ public final class Fields {
       if (state < 0) {
         throw new FormatException(
             "the constant %s of %s is not a number; correct it"
-                .formatted(RejectReporter.quote(value), name),
-            0);
+                .formatted(RejectReporter.quote(value), name));
       }
       var numbers = new NumberField(context, name, -1, column).missing(List.of());
       field = (row, out) -> numbers.store(syntax.unscaled, state, out);

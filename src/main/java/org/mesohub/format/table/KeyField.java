@@ -164,13 +164,12 @@ public final class KeyField {
       boolean agrees = own.replaceFirst("^0+", "").equals(station.replaceFirst("^0+", ""));
       replacement = agrees ? first : constant;
       if (!agrees) {
-        context.sink().note("the file's station %s is stored as %s".formatted(own, station));
+        context.note("the file's station %s is stored as %s".formatted(own, station));
       }
       noteGiven();
     } else if (!Arrays.equals(out, at, end, first, 0, first.length)) {
       throw new FormatException(
-          "--station was given, but the rows name several stations; nothing was stored: put it without --station",
-          0);
+          "--station was given, but the rows name several stations; nothing was stored: put it without --station");
     }
     return copy(replacement, 0, replacement.length, out, at);
   }
@@ -194,7 +193,7 @@ public final class KeyField {
     if (!warnedOfFraction) {
       warnedOfFraction = true;
       String id = new String(b, from, to - 2 - from, StandardCharsets.US_ASCII);
-      context.sink().warn("the id '%s.0' is stored as '%s', and others likewise".formatted(id, id));
+      context.warn("the id '%s.0' is stored as '%s', and others likewise".formatted(id, id));
     }
     return to - 2;
   }
@@ -239,15 +238,13 @@ public final class KeyField {
     }
     if (altered && !warned && written - at < BYTES_MAX) {
       warned = true;
-      context
-          .sink()
-          .warn(
-              "ids cannot contain spaces: %s '%s' is stored as '%s'%s"
-                  .formatted(
-                      isStation ? "station" : "network",
-                      new String(b, from, to - from, StandardCharsets.UTF_8),
-                      new String(out, at, written - at, StandardCharsets.UTF_8),
-                      indexes.length == 0 ? "" : ", and others likewise"));
+      context.warn(
+          "ids cannot contain spaces: %s '%s' is stored as '%s'%s"
+              .formatted(
+                  isStation ? "station" : "network",
+                  new String(b, from, to - from, StandardCharsets.UTF_8),
+                  new String(out, at, written - at, StandardCharsets.UTF_8),
+                  indexes.length == 0 ? "" : ", and others likewise"));
     }
     return written;
   }
@@ -255,11 +252,9 @@ public final class KeyField {
   private void warnOfExponent(String id) {
     if (!warnedOfExponent && CellKinds.isNumber(id)) {
       warnedOfExponent = true;
-      context
-          .sink()
-          .warn(
-              "the id '%s' is a number that a spreadsheet has rounded, so several stations may share it; save that column as text"
-                  .formatted(id));
+      context.warn(
+          "the id '%s' is a number that a spreadsheet has rounded, so several stations may share it; save that column as text"
+              .formatted(id));
     }
   }
 

@@ -323,7 +323,7 @@ public final class NumberField implements FieldReader {
           tally.count == 1
               ? tally.first + " is"
               : tally.count + " values such as " + tally.first + " are";
-      context.sink().warn("column '%s': %s %s".formatted(heading, values, finding));
+      context.warn("column '%s': %s %s".formatted(heading, values, finding));
     }
   }
 }

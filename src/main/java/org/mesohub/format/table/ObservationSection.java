@@ -208,11 +208,10 @@ final class ObservationSection implements TableSection {
           groupValues.add(row);
         }
         cells.rejected.forEach(reason -> context.rejectCell(row, reason));
-        cells.rejected.clear();
       } else {
         context.reject(row, cells.rejected.get(0));
-        cells.rejected.clear();
       }
+      cells.rejected.clear();
     }
     if (readable != null) {
       endRow(series, readable, groupMicros);
@@ -227,10 +226,10 @@ final class ObservationSection implements TableSection {
     plan.time.finish();
     plan.series.forEach(series -> series.fields().forEach(FieldReader::finish));
     if (empty > 0) {
-      context.sink().note(empty + " rows without observations were skipped");
+      context.note(empty + " rows without observations were skipped");
     }
     if (skipped > 0) {
-      context.sink().note(skipped + " rows of other kinds were skipped");
+      context.note(skipped + " rows of other kinds were skipped");
     }
   }
 }

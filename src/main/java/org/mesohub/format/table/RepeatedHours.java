@@ -89,10 +89,8 @@ final class RepeatedHours {
       }
     }
     if (second >= 0) {
-      context
-          .sink()
-          .note(
-              "rows in an hour that repeats when daylight saving time ends are placed by their order");
+      context.note(
+          "rows in an hour that repeats when daylight saving time ends are placed by their order");
     }
   }
 

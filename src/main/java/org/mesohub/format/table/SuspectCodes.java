@@ -141,7 +141,6 @@ public final class SuspectCodes implements FieldReader {
         (cell, count) ->
             table
                 .context()
-                .sink()
                 .warn(
                     "column '%s': %s, in %d %s, %s"
                         .formatted(

@@ -52,6 +52,14 @@ public final class TableContext {
     return sink;
   }
 
+  public void warn(String text) {
+    sink.warn(text);
+  }
+
+  public void note(String text) {
+    sink.note(text);
+  }
+
   public CellWriter cells() {
     return cells;
   }
@@ -64,8 +72,7 @@ public final class TableContext {
   public void checkEncoding() {
     if (decoder.isShiftJis()) {
       throw new FormatException(
-          "the text is not UTF-8, and looks like Shift_JIS; nothing was stored: save it as UTF-8, or pass a --mapping with the line 'encoding : Shift_JIS'",
-          0);
+          "the text is not UTF-8, and looks like Shift_JIS; nothing was stored: save it as UTF-8, or pass a --mapping with the line 'encoding : Shift_JIS'");
     }
   }
 

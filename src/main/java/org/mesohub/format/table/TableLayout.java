@@ -22,8 +22,7 @@ public interface TableLayout {
    */
   default TableSection open(Table table, ColumnMapping corrections) {
     throw new FormatException(
-        "this format defines its columns, so 'columns : detected' cannot correct them; nothing was stored: name all columns in the mapping",
-        0);
+        "this format defines its columns, so 'columns : detected' cannot correct them; nothing was stored: name all columns in the mapping");
   }
 
   /**

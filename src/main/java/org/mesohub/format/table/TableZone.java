@@ -58,8 +58,7 @@ final class TableZone {
     if (given != null && stated != null && !isSame(given, stated)) {
       throw new FormatException(
           "the zone %s was given, but the table's header states %s; nothing was stored: put it without --zone"
-              .formatted(name(given), name(stated)),
-          0);
+              .formatted(name(given), name(stated)));
     }
     use(stated == null ? given : stated);
   }
@@ -149,9 +148,7 @@ final class TableZone {
 
   void finish() {
     if (assumed && sawLocal) {
-      context
-          .sink()
-          .warn("times without an offset were read as UTC; pass --zone if they are local");
+      context.warn("times without an offset were read as UTC; pass --zone if they are local");
     }
     if (given == null) {
       return;
@@ -159,11 +156,9 @@ final class TableZone {
     if (sawLocal || agreed || stated != null) {
       context.sink().applied(ReadOption.ZONE);
     } else if (contradicting != null) {
-      context
-          .sink()
-          .warn(
-              "the zone %s was not used: the timestamps have their own offset, such as %s"
-                  .formatted(name(given), contradicting.getId()));
+      context.warn(
+          "the zone %s was not used: the timestamps have their own offset, such as %s"
+              .formatted(name(given), contradicting.getId()));
     }
   }
 }

@@ -300,15 +300,13 @@ public final class TimeField {
     }
     if (parsed.hasShortYear && !sawShortYear) {
       sawShortYear = true;
-      context
-          .sink()
-          .warn(
-              "two-digit years are read as %d to %d: '%s' is %s"
-                  .formatted(
-                      context.yearMax() - 99,
-                      context.yearMax(),
-                      new String(b, from, to - from, StandardCharsets.UTF_8),
-                      Timestamps.formatPlain(parsed.shownMicros)));
+      context.warn(
+          "two-digit years are read as %d to %d: '%s' is %s"
+              .formatted(
+                  context.yearMax() - 99,
+                  context.yearMax(),
+                  new String(b, from, to - from, StandardCharsets.UTF_8),
+                  Timestamps.formatPlain(parsed.shownMicros)));
     }
     if (parsed.shownMicros < formerUntilMicros && parsed.offsetSeconds == ClockTime.NO_OFFSET) {
       parsed.offsetSeconds = formerOffsetSeconds;
@@ -320,7 +318,7 @@ public final class TimeField {
 
   void finish() {
     if (!orderNote.isEmpty()) {
-      context.sink().note(orderNote);
+      context.note(orderNote);
     }
     zone.finish();
   }

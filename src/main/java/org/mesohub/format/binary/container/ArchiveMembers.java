@@ -15,6 +15,7 @@ import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.format.read.LongValues;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.SourceRules;
 import org.mesohub.observation.ObservationBatch;
@@ -89,8 +90,7 @@ public final class ArchiveMembers {
     if (rowFormats.isEmpty() && otherFormats.isEmpty()) {
       throw new FormatException(
           "the %s holds no data files%s; check its content"
-              .formatted(archive, skipped.count == 0 ? "" : ", only " + skipped),
-          0);
+              .formatted(archive, skipped.count == 0 ? "" : ", only " + skipped));
     }
     if (skipped.count > 0) {
       layer.sink().warn("skipped as not being data: " + skipped);
@@ -118,8 +118,7 @@ public final class ArchiveMembers {
   }
 
   static String printable(String text, int charsMax) {
-    String cut = text.length() > charsMax ? text.substring(0, charsMax) + "..." : text;
-    return cut.replaceAll("\\p{Cc}", "?");
+    return LongValues.truncate(text, charsMax).replaceAll("\\p{Cc}", "?");
   }
 
   /** The first few names of a group of members, and their number. */
@@ -196,8 +195,7 @@ public final class ArchiveMembers {
         throw named(
             new FormatException(
                 "none of its rows can be read; line %d: %s"
-                    .formatted(firstReject.line(), firstReject.reason()),
-                0));
+                    .formatted(firstReject.line(), firstReject.reason())));
       }
       (hasRows ? rowFormats : otherFormats).addAll(List.of(format().split("\\+", -1)));
     }

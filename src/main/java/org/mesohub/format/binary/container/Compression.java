@@ -16,11 +16,6 @@ public enum Compression {
     InputStream open(InputStream in, long memoryBytes) throws IOException {
       return new BZip2CompressorInputStream(in, true);
     }
-
-    @Override
-    long memoryNeeded(IOException failure, long memoryBytes) {
-      return 0;
-    }
   },
 
   XZ(9 << 20) {
@@ -63,5 +58,7 @@ public enum Compression {
   abstract InputStream open(InputStream in, long memoryBytes) throws IOException;
 
   /** The memory to try next if a failure was for lack of it, bytes; otherwise 0. */
-  abstract long memoryNeeded(IOException failure, long memoryBytes);
+  long memoryNeeded(IOException failure, long memoryBytes) {
+    return 0;
+  }
 }

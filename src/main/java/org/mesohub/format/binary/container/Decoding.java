@@ -39,7 +39,7 @@ public record Decoding(String subject) {
   }
 
   public FormatException damaged(String detail) {
-    return new FormatException(message(detail), 0);
+    return new FormatException(message(detail));
   }
 
   private String message(String detail) {

@@ -75,8 +75,7 @@ public final class Layer {
     if (depth >= DEPTH_MAX) {
       throw new FormatException(
           "archives and compression are nested more than %d deep; unpack the file first"
-              .formatted(DEPTH_MAX),
-          0);
+              .formatted(DEPTH_MAX));
     }
     RowSink summing =
         new ForwardingSink(innerSink) {
@@ -94,8 +93,7 @@ public final class Layer {
     if (shared.unpacked > options.unpackedBytesMax()) {
       throw new FormatException(
           "%s data decompresses to more than %d bytes (limits.putBytesMax); nothing was stored, put it in parts"
-              .formatted(format, options.unpackedBytesMax()),
-          0);
+              .formatted(format, options.unpackedBytesMax()));
     }
     sink.checkpoint(bytes);
   }
@@ -106,8 +104,7 @@ public final class Layer {
     if (shared.entries > ENTRIES_MAX) {
       throw new FormatException(
           "the archive has more than %d entries; nothing was stored, put it in parts"
-              .formatted(ENTRIES_MAX),
-          0);
+              .formatted(ENTRIES_MAX));
     }
   }
 
@@ -133,8 +130,7 @@ public final class Layer {
     if (bytes > available) {
       throw new FormatException(
           "%s needs %d MiB of memory, and this node allows %d MiB; %s"
-              .formatted(purpose, (bytes >> 20) + 1, available >> 20, remedy),
-          0);
+              .formatted(purpose, (bytes >> 20) + 1, available >> 20, remedy));
     }
     reserved = bytes;
     sink.reserve(bytes);

@@ -163,8 +163,7 @@ public final class TarReader implements FormatReader {
     if (!regular || overrides.containsKey("sparse")) {
       throw new FormatException(
           ArchiveMembers.label(path)
-              + ": sparse and multi-volume tar entries are not supported; unpack the archive first",
-          0);
+              + ": sparse and multi-volume tar entries are not supported; unpack the archive first");
     }
     member = members.openFile(path, contentLeft);
   }

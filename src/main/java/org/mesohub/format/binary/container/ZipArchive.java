@@ -65,13 +65,12 @@ public final class ZipArchive {
   public InputStream open(ZipArchiveEntry entry) {
     String label = ArchiveMembers.label(entry.getName());
     if (entry.getGeneralPurposeBit().usesEncryption()) {
-      throw new FormatException(label + ": the file is encrypted; unpack the archive first", 0);
+      throw new FormatException(label + ": the file is encrypted; unpack the archive first");
     }
     if (!METHODS.contains(entry.getMethod())) {
       throw new FormatException(
           "%s: zip compression method %d is not supported; unpack the archive first"
-              .formatted(label, entry.getMethod()),
-          0);
+              .formatted(label, entry.getMethod()));
     }
     return new Content(entry, new Decoding(label + " in the zip archive"));
   }

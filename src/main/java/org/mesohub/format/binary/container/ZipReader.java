@@ -52,7 +52,7 @@ public final class ZipReader extends SpoolingReader {
     } else {
       return;
     }
-    throw new FormatException("input is " + name, 0);
+    throw new FormatException("input is " + name);
   }
 
   private String files(ZipArchive archive) {

@@ -35,8 +35,7 @@ final class Hdf5Filters {
             default ->
                 throw new FormatException(
                     "the netCDF-4 file is compressed with %s (filter %d); recompress it with deflate (nccopy -F none IN OUT)"
-                        .formatted(filter.getName(), filter.getId()),
-                    0);
+                        .formatted(filter.getName(), filter.getId()));
           };
     }
     if (bytes.length != length) {

@@ -200,7 +200,7 @@ public record Header(long records, List<Variable> variables, Map<String, String>
   /** The refusal of a header, with a predicate such as "has a negative data offset". */
   public static FormatException damaged(String what) {
     return new FormatException(
-        "the netCDF header " + what + ": the file is damaged, send it again", 0);
+        "the netCDF header " + what + ": the file is damaged, send it again");
   }
 
   /** A length rounded up to the format's alignment of four bytes. */

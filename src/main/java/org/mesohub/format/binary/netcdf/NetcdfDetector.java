@@ -66,7 +66,7 @@ public final class NetcdfDetector implements FormatReader {
   public void finish() {
     if (reader == null && !choose()) {
       throw new FormatException(
-          "the netCDF file ends in its header: it is truncated, send the complete file", 0);
+          "the netCDF file ends in its header: it is truncated, send the complete file");
     }
     if (reader != null) {
       reader.finish();

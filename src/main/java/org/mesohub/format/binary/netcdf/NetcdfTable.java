@@ -145,8 +145,7 @@ final class NetcdfTable {
         && !mapping.describesColumns()) {
       throw new FormatException(
           "no variable of the netCDF file identifies its %d stations; mark one with cf_role = timeseries_id, or name it in a --mapping"
-              .formatted(geometry.length(geometry.stations)),
-          0);
+              .formatted(geometry.length(geometry.stations)));
     }
     // An id without a value only carries attributes.
     entries.removeIf(
@@ -330,8 +329,7 @@ final class NetcdfTable {
     if (all.stream().distinct().count() < all.size()) {
       throw new FormatException(
           "the netCDF coordinate %s repeats a level; give each its own height"
-              .formatted(ArchiveMembers.label(axis.name())),
-          0);
+              .formatted(ArchiveMembers.label(axis.name())));
     }
     return new Levels(values, all, Map.of());
   }

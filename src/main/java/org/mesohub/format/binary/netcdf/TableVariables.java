@@ -152,7 +152,6 @@ final class TableVariables {
         "the netCDF variable %s(%s) is a grid, a profile or another array that is not over time, station and height; extract the series of its stations, and mark their ids with cf_role = timeseries_id"
             .formatted(
                 ArchiveMembers.label(variable.name()),
-                NetcdfTable.list(variable.shape().stream().map(Dimension::name).toList())),
-        0);
+                NetcdfTable.list(variable.shape().stream().map(Dimension::name).toList())));
   }
 }

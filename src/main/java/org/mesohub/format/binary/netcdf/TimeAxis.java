@@ -36,8 +36,7 @@ record TimeAxis(long originMicros, double microsPerUnit) {
     Variable time = find(header);
     if (time == null) {
       throw new FormatException(
-          "the netCDF file has no time coordinate in its root group; give one units such as 'seconds since 1970-01-01' and the standard_name time",
-          0);
+          "the netCDF file has no time coordinate in its root group; give one units such as 'seconds since 1970-01-01' and the standard_name time");
     }
     return time;
   }
@@ -70,7 +69,6 @@ record TimeAxis(long originMicros, double microsPerUnit) {
             .formatted(
                 RejectReporter.quote(variable.name()),
                 attribute,
-                RejectReporter.quote(variable.text(attribute))),
-        0);
+                RejectReporter.quote(variable.text(attribute))));
   }
 }

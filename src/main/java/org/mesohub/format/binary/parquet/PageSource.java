@@ -292,8 +292,7 @@ final class PageSource implements PageReader {
           default ->
               throw new FormatException(
                   "Parquet compressed with %s is not supported; write it with snappy, zstd or gzip"
-                      .formatted(chunk.getCodec()),
-                  0);
+                      .formatted(chunk.getCodec()));
         };
     if (!complete) {
       throw new IOException("a page does not have its declared length");

@@ -113,7 +113,7 @@ public final class ParquetReader extends SpoolingReader {
   }
 
   private static FormatException encrypted() {
-    return new FormatException("input is encrypted Parquet; save it without encryption", 0);
+    return new FormatException("input is encrypted Parquet; save it without encryption");
   }
 
   private void read(
@@ -127,7 +127,7 @@ public final class ParquetReader extends SpoolingReader {
       }
       if (chunk.isSetFile_path() && !chunk.getFile_path().isEmpty()) {
         throw new FormatException(
-            "the Parquet file only refers to other files; put those files instead", 0);
+            "the Parquet file only refers to other files; put those files instead");
       }
       columns.add(new PageSource(input, chunk.getMeta_data(), field, memory).open());
     }

@@ -56,7 +56,7 @@ final class Schema {
       leaf += leaves(element, elements);
     }
     if (fields.isEmpty()) {
-      throw new FormatException("the Parquet file has no flat columns; flatten its table first", 0);
+      throw new FormatException("the Parquet file has no flat columns; flatten its table first");
     }
   }
 

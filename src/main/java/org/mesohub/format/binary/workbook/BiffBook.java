@@ -70,8 +70,7 @@ final class BiffBook implements Book {
 
   static FormatException encrypted() {
     return new FormatException(
-        "the workbook is password-protected; remove its password and protection and save it again, or save it as CSV",
-        0);
+        "the workbook is password-protected; remove its password and protection and save it again, or save it as CSV");
   }
 
   private void readGlobals(BiffRecords in) {

@@ -22,7 +22,7 @@ interface Book {
     public Sheet {
       if (index >= SHEETS_MAX) {
         throw new FormatException(
-            "the workbook has more than %d sheets; put it in parts".formatted(SHEETS_MAX), 0);
+            "the workbook has more than %d sheets; put it in parts".formatted(SHEETS_MAX));
       }
     }
   }

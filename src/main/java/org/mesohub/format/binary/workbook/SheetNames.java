@@ -53,8 +53,7 @@ final class SheetNames {
       if (found.isEmpty()) {
         throw new FormatException(
             "the workbook has no sheet '%s'; give --sheet one of %s"
-                .formatted(ArchiveMembers.label(name), list(sheets)),
-            0);
+                .formatted(ArchiveMembers.label(name), list(sheets)));
       }
       named.addAll(found);
     }

@@ -11,6 +11,7 @@ import org.mesohub.format.InputTable;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.binary.container.ArchiveMembers;
 import org.mesohub.format.binary.container.CsvFeed;
@@ -66,13 +67,14 @@ public final class Workbook {
   }
 
   private void read() {
+    RowSink sink = layer.sink();
     String wanted = layer.options().hints().settings().sheets();
-    layer.sink().sheets(book.sheets().stream().map(Sheet::name).toList());
+    sink.sheets(book.sheets().stream().map(Sheet::name).toList());
     for (Sheet sheet : SheetNames.select(book.sheets(), wanted)) {
       read(sheet, !wanted.isEmpty());
       overlap.check();
     }
-    layer.sink().applied(ReadOption.SHEET);
+    sink.applied(ReadOption.SHEET);
     List<Sheet> hidden =
         wanted.isEmpty() ? book.sheets().stream().filter(Sheet::hidden).toList() : List.of();
     String skipped =
@@ -89,32 +91,26 @@ public final class Workbook {
       String message = hidden.isEmpty() ? reason : skipped + "\n" + reason;
       throw refusals.size() == 1
           ? new FormatException(message, 0, refusals.values().iterator().next())
-          : new FormatException(message, 0);
+          : new FormatException(message);
     }
     if (!hidden.isEmpty()) {
-      layer.sink().warn(skipped);
+      sink.warn(skipped);
     }
     if (!stationSheets.isEmpty()) {
-      layer
-          .sink()
-          .warn(
-              "no column names the station, so each sheet's name is its station: %s; for another id, give --sheet NAME --station ID"
-                  .formatted(SheetNames.list(stationSheets)));
+      sink.warn(
+          "no column names the station, so each sheet's name is its station: %s; for another id, give --sheet NAME --station ID"
+              .formatted(SheetNames.list(stationSheets)));
     }
     refusals.forEach(
         (sheet, refusal) ->
-            layer
-                .sink()
-                .warn(
-                    "skipped %s; if it holds observations, put the file again with --sheet %s, which says how to store them"
-                        .formatted(
-                            String.valueOf(refusal.getMessage()).split("[;\n]", 2)[0],
-                            SheetNames.quoted(sheet))));
+            sink.warn(
+                "skipped %s; if it holds observations, put the file again with --sheet %s, which says how to store them"
+                    .formatted(
+                        String.valueOf(refusal.getMessage()).split("[;\n]", 2)[0],
+                        SheetNames.quoted(sheet))));
     if (cells.lacksResults()) {
-      layer
-          .sink()
-          .warn(
-              "the workbook has formulas that were never calculated, which are read as empty; open it in a spreadsheet program, recalculate it, save it and put it again");
+      sink.warn(
+          "the workbook has formulas that were never calculated, which are read as empty; open it in a spreadsheet program, recalculate it, save it and put it again");
     }
     sheets.finish();
   }

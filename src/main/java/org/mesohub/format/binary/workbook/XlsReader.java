@@ -54,8 +54,7 @@ public final class XlsReader extends SpoolingReader {
             .orElseThrow(
                 () ->
                     new FormatException(
-                        "input is an Office file but no workbook, such as a Word document; save its table as .xlsx or CSV",
-                        0));
+                        "input is an Office file but no workbook, such as a Word document; save its table as .xlsx or CSV"));
     reserve(layer, HEAP_PER_BYTE * file.length(book));
     return file.content(book);
   }

@@ -116,15 +116,15 @@ final class XmlPart implements AutoCloseable {
 
   static FormatException unsupported(String what) {
     return new FormatException(
-        "the workbook " + what + ", which is not supported; save it as an ordinary .xlsx or as CSV",
-        0);
+        "the workbook "
+            + what
+            + ", which is not supported; save it as an ordinary .xlsx or as CSV");
   }
 
   static FormatException tooLong() {
     return new FormatException(
         "the workbook has a row or text of more than %d bytes; remove it, or save the sheets as CSV"
-            .formatted(TOKEN_BYTES_MAX),
-        0);
+            .formatted(TOKEN_BYTES_MAX));
   }
 
   @Override

@@ -106,8 +106,7 @@ public final class BufrReader implements FormatReader {
     if (readable == 0) {
       throw new FormatException(
           "no BUFR message of the input can be read; nothing was stored: "
-              + String.join(". Of another, ", refused.keySet()),
-          0);
+              + String.join(". Of another, ", refused.keySet()));
     }
     refused.forEach(
         (reason, count) ->
@@ -252,8 +251,7 @@ public final class BufrReader implements FormatReader {
   }
 
   private void reject(String reason, String heading) {
-    byte[] text = bytes(heading.isEmpty() ? "BUFR" : heading);
-    rejects.add(messages, reason, text, 0, text.length);
+    rejects.add(messages, reason, heading.isEmpty() ? "BUFR" : heading);
   }
 
   private static byte[] bytes(String text) {

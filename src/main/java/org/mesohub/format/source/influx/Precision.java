@@ -32,8 +32,7 @@ record Precision(String name, long nanos) {
     if (nanos == null) {
       throw new FormatException(
           "precision %s is unknown: expected ns, us, ms, s, m or h"
-              .formatted(RejectReporter.quote(name)),
-          0);
+              .formatted(RejectReporter.quote(name)));
     }
     return new Precision(unit, nanos);
   }

@@ -28,8 +28,7 @@ final class StationTags {
     Matcher line = MAPPING.matcher(rules.isEmpty() ? "station = station" : rules);
     if (!line.matches()) {
       throw new FormatException(
-          "a mapping of InfluxDB lines has one line, which names the station's tags, as in 'station = id + channel'",
-          0);
+          "a mapping of InfluxDB lines has one line, which names the station's tags, as in 'station = id + channel'");
     }
     text = line.group(1).strip();
     alternatives =

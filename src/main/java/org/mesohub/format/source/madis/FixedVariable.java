@@ -21,8 +21,7 @@ record FixedVariable(Type type, int entries, Map<String, String> attributes, byt
     if (bytes < 0 || bytes > BYTES_MAX) {
       throw new FormatException(
           "the netCDF variable %s has more than %,d bytes: the file is damaged, send it again"
-              .formatted(name, BYTES_MAX),
-          0);
+              .formatted(name, BYTES_MAX));
     }
     return new byte[(int) bytes];
   }

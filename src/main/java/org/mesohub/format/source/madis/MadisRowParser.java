@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.RowSink;
@@ -47,6 +48,10 @@ final class MadisRowParser {
   private static final int UNIT_CHARS_MAX = 32;
 
   private static final double MICROS = 1_000_000;
+
+  /** The ASCII characters as strings, so that a flag allocates nothing. */
+  private static final String[] LETTERS =
+      IntStream.range(0, 128).mapToObj(Character::toString).toArray(String[]::new);
 
   /** A column with its positions in the filler, which are -1 until it has a cell. */
   private static final class Target {
@@ -139,8 +144,7 @@ final class MadisRowParser {
           "the netCDF file has no variable "
               + name
               + " for each record: expected a MADIS mesonet file with stationId, dataProvider and"
-              + " observationTime",
-          0);
+              + " observationTime");
     }
     return variable;
   }
@@ -153,7 +157,7 @@ final class MadisRowParser {
     }
     boolean text = variable.type() == Type.CHAR;
     if (text != (named.column().kind() == ValueKind.TEXT)) {
-      throw new FormatException("the netCDF variable " + name + " has an unexpected type", 0);
+      throw new FormatException("the netCDF variable " + name + " has an unexpected type");
     }
     RecordLayout.Variable descriptor = all.get(name + DESCRIPTOR);
     boolean described = descriptor != null && descriptor.type() == Type.CHAR;
@@ -267,7 +271,7 @@ final class MadisRowParser {
     if (descriptor != null) {
       byte letter = b[off + descriptor.at()];
       if (letter > ' ') {
-        filler.text(flags(field, target), Letters.text(letter));
+        filler.text(flags(field, target), LETTERS[letter]);
       }
     }
   }
@@ -346,20 +350,5 @@ final class MadisRowParser {
       end--;
     }
     return end;
-  }
-
-  /** Texts of one letter, made once. */
-  private static final class Letters {
-    private static final String[] ALL = new String[128];
-
-    static {
-      for (int i = 0; i < ALL.length; i++) {
-        ALL[i] = String.valueOf((char) i);
-      }
-    }
-
-    static String text(byte letter) {
-      return ALL[letter];
-    }
   }
 }

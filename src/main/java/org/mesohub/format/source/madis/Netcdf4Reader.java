@@ -146,8 +146,7 @@ public final class Netcdf4Reader implements FormatReader {
         if (size > RecordLayout.RECORD_BYTES_MAX || held > HELD_BYTES_MAX) {
           throw new FormatException(
               "the netCDF-4 file has chunks that are too large; make them smaller (nccopy -c"
-                  + " recNum/1000 IN OUT)",
-              0);
+                  + " recNum/1000 IN OUT)");
         }
         if (name.equals(MadisRowParser.TIME)) {
           count = variable.records();
@@ -160,8 +159,7 @@ public final class Netcdf4Reader implements FormatReader {
       if (size * count > unpackedBytesMax) {
         throw new FormatException(
             "the netCDF-4 file has %,d records, more than %,d bytes (limits.putBytesMax); nothing was stored, put it in parts"
-                .formatted(count, unpackedBytesMax),
-            0);
+                .formatted(count, unpackedBytesMax));
       }
       return (int) size;
     }
@@ -173,8 +171,7 @@ public final class Netcdf4Reader implements FormatReader {
       if (chunks > CHUNKS_MAX) {
         throw new FormatException(
             "the netCDF-4 file has %,d chunks, and this node has memory for %,d; make them larger (nccopy -c recNum/1000 IN OUT)"
-                .formatted(chunks, CHUNKS_MAX),
-            0);
+                .formatted(chunks, CHUNKS_MAX));
       }
       sink.reserve(held + CHUNK_COPIES * largest + INDEX_ENTRY_BYTES * chunks);
       var rows = new MadisRowParser(described, () -> new ProviderTable(table), filler, sink);

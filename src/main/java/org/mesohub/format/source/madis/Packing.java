@@ -55,8 +55,7 @@ record Packing(double scale, double offset, int decimals) {
   private static FormatException unreadable(String variable, String name, @Nullable Object value) {
     return new FormatException(
         "the netCDF variable %s is packed with a %s of '%s', from which values cannot be decoded; unpack it (ncpdq -U IN OUT)"
-            .formatted(variable, name, value),
-        0);
+            .formatted(variable, name, value));
   }
 
   private static int decimals(double value) {

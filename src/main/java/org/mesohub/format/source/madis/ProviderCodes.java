@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
@@ -90,12 +91,7 @@ enum ProviderCodes {
 
   /** The codes that apply to a record variable; null if none do. */
   static @Nullable ProviderCodes of(String variable) {
-    for (ProviderCodes codes : values()) {
-      if (codes.variable.equals(variable)) {
-        return codes;
-      }
-    }
-    return null;
+    return Stream.of(values()).filter(c -> c.variable.equals(variable)).findFirst().orElse(null);
   }
 
   /**

@@ -77,8 +77,7 @@ record RecordLayout(
     if (declared.isEmpty()) {
       throw new FormatException(
           "the netCDF file has no record dimension, so its observations cannot be streamed;"
-              + " make the dimension of its records unlimited (ncks --mk_rec_dmn)",
-          0);
+              + " make the dimension of its records unlimited (ncks --mk_rec_dmn)");
     }
     long from = declared.stream().mapToLong(Header.Variable::begin).min().orElse(0);
     // A single record variable is not padded.

@@ -46,7 +46,7 @@ public final class MesoWestOrCsvReader extends LineReader {
       return;
     }
     if (!bad.isEmpty()) {
-      throw new FormatException("line " + line + ": " + bad, 0);
+      throw new FormatException("line " + line + ": " + bad);
     }
     mesowest.record(b, off, len, line);
   }

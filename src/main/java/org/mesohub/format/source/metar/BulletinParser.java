@@ -1,6 +1,5 @@
 package org.mesohub.format.source.metar;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -104,7 +103,7 @@ final class BulletinParser {
     if (stamped != null) {
       startBulletin(Content.METAR, 0);
       if (stamped.micros() == Timestamps.INVALID) {
-        reject(number, "the date does not exist", line);
+        rejects.add(number, "the date does not exist", line);
         return;
       }
       stamp = stamped.micros();
@@ -228,7 +227,8 @@ final class BulletinParser {
     } else if (bulletin == Content.SYNOP) {
       acceptSynop(whole);
     } else if (!whole.endsWith("NIL")) {
-      reject(firstLine, "a report must begin with a station and a time, as in KSLC 011154Z", whole);
+      rejects.add(
+          firstLine, "a report must begin with a station and a time, as in KSLC 011154Z", whole);
     }
   }
 
@@ -253,7 +253,7 @@ final class BulletinParser {
     String mark = bulletinCorrection > 0 ? "CC" + (char) ('A' + bulletinCorrection - 1) + " " : "";
     CodedReport report = CodedReport.parseSynop(mark + section0 + " " + written, firstLine, stamp);
     if (report == null) {
-      reject(
+      rejects.add(
           firstLine,
           "a SYNOP must begin with AAXX, a time and a station, as in AAXX 17121 15015",
           (section0 + " " + written).strip());
@@ -275,12 +275,7 @@ final class BulletinParser {
     if (report.hasValidTime()) {
       reports.accept(report);
     } else {
-      reject(firstLine, "the day, hour or minute of the report does not exist", written);
+      rejects.add(firstLine, "the day, hour or minute of the report does not exist", written);
     }
-  }
-
-  private void reject(long line, String reason, String report) {
-    byte[] bytes = report.getBytes(StandardCharsets.UTF_8);
-    rejects.add(line, reason, bytes, 0, bytes.length);
   }
 }

@@ -94,14 +94,12 @@ public final class MetarReader extends LineReader {
     if (reports == 0 && parser.forecasts() > 0 && !replaces) {
       throw new FormatException(
           "this is a TAF, a forecast, not an observation; nothing was stored: put the airport's"
-              + " METAR reports instead",
-          0);
+              + " METAR reports instead");
     }
     if (reports == 0 && parser.ships() > 0) {
       throw new FormatException(
           "this is a SHIP (BBXX) or SYNOP MOBIL (OOXX) bulletin, which Mesohub does not read;"
-              + " nothing was stored: put the same reports in BUFR, or decode them to CSV first",
-          0);
+              + " nothing was stored: put the same reports in BUFR, or decode them to CSV first");
     }
     warnSkipped(parser.forecasts(), "TAF", "forecasts are not observations");
     warnSkipped(parser.ships(), "BBXX or OOXX", "Mesohub reads SYNOP of fixed land stations only");
@@ -145,13 +143,8 @@ public final class MetarReader extends LineReader {
     for (int i = 0; i < times.length; i++) {
       CodedReport report = block.get(i);
       if (!TimeRange.ALL.contains(times[i])) {
-        byte[] text = bytes(report.text());
-        rejects.add(
-            report.line(),
-            "the month of the other reports has no day " + report.day() + "; check --date",
-            text,
-            0,
-            text.length);
+        String reason = "the month of the other reports has no day " + report.day();
+        rejects.add(report.line(), reason + "; check --date", report.text());
         continue;
       }
       var key = new Key(report.station(), times[i]);

@@ -1,5 +1,6 @@
 package org.mesohub.format.source.metar;
 
+import java.util.Arrays;
 import java.util.List;
 import org.mesohub.observation.Timestamps;
 
@@ -77,13 +78,8 @@ final class ReportSequence {
 
   /** Number of month boundaries between the earliest and the latest report. */
   int monthsCrossed() {
-    int least = 0;
-    int most = 0;
-    for (int month : months) {
-      least = Math.min(least, month);
-      most = Math.max(most, month);
-    }
-    return most - least;
+    var range = Arrays.stream(months).summaryStatistics();
+    return months.length == 0 ? 0 : range.getMax() - range.getMin();
   }
 
   /**

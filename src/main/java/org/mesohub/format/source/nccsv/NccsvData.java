@@ -58,8 +58,7 @@ final class NccsvData {
       if (variable == null) {
         throw new FormatException(
             "the NCCSV heading in line %d has %s, which the metadata does not describe; correct the name, or add its *DATA_TYPE*"
-                .formatted(line, RejectReporter.quote(name)),
-            0);
+                .formatted(line, RejectReporter.quote(name)));
       }
       variables.add(variable);
     }
@@ -159,8 +158,7 @@ final class NccsvData {
     if (given != null && !given.getRules().equals(time.zone.getRules())) {
       throw new FormatException(
           "--zone is %s, but the file's time_zone is %s; nothing was stored: put it without --zone"
-              .formatted(given, time.zone),
-          0);
+              .formatted(given, time.zone));
     }
     return options.withHints(options.hints().withZone(time.zone));
   }

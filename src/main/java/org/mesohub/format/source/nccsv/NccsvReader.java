@@ -82,13 +82,12 @@ public final class NccsvReader extends LineReader {
   private FormatException truncated() {
     return new FormatException(
         "the NCCSV has no %s: the file is truncated; put the complete file"
-            .formatted(section == Section.METADATA ? END_METADATA : END_DATA),
-        0);
+            .formatted(section == Section.METADATA ? END_METADATA : END_DATA));
   }
 
   private static FormatException onlyMetadata() {
     return new FormatException(
-        "the NCCSV has only metadata, as ERDDAP's .nccsvMetadata has; request .nccsv instead", 0);
+        "the NCCSV has only metadata, as ERDDAP's .nccsvMetadata has; request .nccsv instead");
   }
 
   @Override
@@ -145,8 +144,7 @@ public final class NccsvReader extends LineReader {
       if (keptChars > KEPT_CHARS_MAX) {
         throw new FormatException(
             "the names, units and missing values of the NCCSV variables have more than %d characters; split the file by variables"
-                .formatted(KEPT_CHARS_MAX),
-            0);
+                .formatted(KEPT_CHARS_MAX));
       }
       variables
           .computeIfAbsent(
@@ -167,8 +165,7 @@ public final class NccsvReader extends LineReader {
   private static FormatException unreadable(List<String> cells, long line) {
     return new FormatException(
         "the attribute %s of the NCCSV variable %s in line %d is too long or has a stray quote; correct it"
-            .formatted(cells.get(1), RejectReporter.quote(cells.get(0)), line),
-        0);
+            .formatted(cells.get(1), RejectReporter.quote(cells.get(0)), line));
   }
 
   private void heading(List<String> cells, long line) {
@@ -214,8 +211,7 @@ public final class NccsvReader extends LineReader {
     } else if (section == Section.HEADING) {
       throw new FormatException(
           "the NCCSV heading is longer than %d bytes; split the file by variables"
-              .formatted(LineSplitter.LINE_BYTES_MAX),
-          0);
+              .formatted(LineSplitter.LINE_BYTES_MAX));
     } else if (section == Section.METADATA) {
       fields.splitPlain(b, off, off + len);
       if (isKept(fields.strings())) {

@@ -61,8 +61,7 @@ final class NccsvTime {
             .formatted(
                 RejectReporter.quote(variable.name),
                 attribute,
-                RejectReporter.quote(variable.text(attribute))),
-        0);
+                RejectReporter.quote(variable.text(attribute))));
   }
 
   /** The time of a decoded cell as the table reader knows it; null if it is none. */

@@ -150,8 +150,7 @@ final class NccsvVariable {
     if (value == null) {
       throw new FormatException(
           "the %s %s of the NCCSV variable %s is not a number; correct it"
-              .formatted(attribute, RejectReporter.quote(text), RejectReporter.quote(name)),
-          0);
+              .formatted(attribute, RejectReporter.quote(text), RejectReporter.quote(name)));
     }
     return value.compareTo(neutral) == 0 ? null : value.stripTrailingZeros();
   }

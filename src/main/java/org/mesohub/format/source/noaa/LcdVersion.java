@@ -70,8 +70,7 @@ public enum LcdVersion {
         if (own != UNKNOWN && own != LcdVersion.this) {
           throw new FormatException(
               "station %s is of LCD %s, but the rows before it are of %s, which has other units; nothing was stored: put them as two files"
-                  .formatted(checked, own.description, description),
-              0);
+                  .formatted(checked, own.description, description));
         }
       }
     };

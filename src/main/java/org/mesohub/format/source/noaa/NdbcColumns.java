@@ -117,7 +117,6 @@ public final class NdbcColumns {
             () ->
                 new FormatException(
                     "the NDBC column %s has the unknown unit '%s'; nothing was stored: correct the row of units"
-                        .formatted(table.name(index), table.unit(index)),
-                    0));
+                        .formatted(table.name(index), table.unit(index))));
   }
 }

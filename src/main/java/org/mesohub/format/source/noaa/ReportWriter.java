@@ -238,6 +238,6 @@ public final class ReportWriter implements FieldReader {
         target.numbers.finish();
       }
     }
-    counts.forEach((finding, count) -> context.sink().warn(count + " " + finding));
+    counts.forEach((finding, count) -> context.warn(count + " " + finding));
   }
 }

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.RejectReporter;
@@ -91,7 +92,7 @@ public final class OklahomaReader extends TableReader {
                     .formatted(f[1], two(f[2]), two(f[3]), two(f[4]), two(f[5]), two(f[6])))
             : Timestamps.INVALID;
     if (base == Timestamps.INVALID) {
-      throw bad(
+      throw new FormatException(
           "the second line of the Oklahoma file is '"
               + line.strip()
               + "', expected the number of variables and a time: 22 2018 03 16 00 00 00");
@@ -107,7 +108,8 @@ public final class OklahomaReader extends TableReader {
     time = found.indexOf("TIME");
     if (station < 0 || time < 0 || new HashSet<>(found).size() != found.size()) {
 
-      throw bad("the third line of the Oklahoma file names no STID and TIME, or a column twice");
+      throw new FormatException(
+          "the third line of the Oklahoma file names no STID and TIME, or a column twice");
     }
     names = found;
     bounds = new int[2 * found.size()];

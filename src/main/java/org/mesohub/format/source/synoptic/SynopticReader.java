@@ -69,7 +69,7 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
   public void finish() {
     if (parts != null && !parts.ended()) {
       throw new FormatException(
-          "the JSON ends too early: the file is truncated; put the complete file", 0);
+          "the JSON ends too early: the file is truncated; put the complete file");
     }
     if (!known) {
       throw notSynoptic();
@@ -80,7 +80,7 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
     }
     if (stations == 0 && !message.isEmpty() && !message.equals("OK")) {
       throw new FormatException(
-          "the file has no observations; Synoptic's response message is: " + message, 0);
+          "the file has no observations; Synoptic's response message is: " + message);
     }
     filler.flush();
     hand();
@@ -164,7 +164,7 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
       units = stated;
     } else if (!stated.isEmpty() && !stated.equals(units)) {
       throw new FormatException(
-          "the response has two UNITS that differ; nothing was stored: remove the wrong one", 0);
+          "the response has two UNITS that differ; nothing was stored: remove the wrong one");
     }
   }
 
@@ -182,6 +182,6 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
 
   private static FormatException notSynoptic() {
     return new FormatException(
-        "the input is JSON, but not a Synoptic API response: it has no STATION array", 0);
+        "the input is JSON, but not a Synoptic API response: it has no STATION array");
   }
 }

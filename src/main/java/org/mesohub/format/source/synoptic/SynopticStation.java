@@ -124,9 +124,7 @@ final class SynopticStation {
         JsonCursor json = Objects.requireNonNull(again, "a value beyond the first window");
         first = indexed;
         while (indexed < count && indexed - first < window && json.element()) {
-          int from = json.start();
-          json.skip();
-          index(from, json.position());
+          index(skipped(json), json.position());
         }
       }
       return 2 * (i - first);
@@ -431,7 +429,7 @@ final class SynopticStation {
 
   private static void checkMembers(int count) {
     if (count > MEMBERS_MAX) {
-      throw new FormatException(CellLimits.tooManyPutColumns(count - 1), 0);
+      throw new FormatException(CellLimits.tooManyPutColumns(count - 1));
     }
   }
 
@@ -441,9 +439,7 @@ final class SynopticStation {
     int start = json.start();
     if (json.enter('[')) {
       while (json.element()) {
-        int from = json.start();
-        json.skip();
-        series.add(b, from, json.position());
+        series.add(b, skipped(json), json.position());
       }
     }
     if (series.indexed < series.count) {

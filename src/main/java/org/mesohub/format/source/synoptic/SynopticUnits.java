@@ -52,8 +52,7 @@ record SynopticUnits(Map<String, String> byVariable, @Nullable SynopticUnits out
           throw new FormatException(
               "UNITS names more than "
                   + ENTRIES_MAX
-                  + " variables; nothing was stored: request fewer variables per file",
-              0);
+                  + " variables; nothing was stored: request fewer variables per file");
         }
       }
     }

@@ -100,7 +100,7 @@ public final class TableLayouts {
             .map(offer -> new Question.Choice(offer.group(1), offer.group(2)))
             .toList();
     return profiles.isEmpty()
-        ? new FormatException(text, 0)
+        ? new FormatException(text)
         : FormatException.asking(text, new Question("format", text.split(";", 2)[0], profiles));
   }
 
@@ -132,8 +132,7 @@ public final class TableLayouts {
     if (zone != null && mappedZone != null && !zone.getRules().equals(mappedZone.getRules())) {
       throw new FormatException(
           "--zone is %s, but the mapping's zone is %s; nothing was stored: remove one of them"
-              .formatted(zone, mappedZone),
-          0);
+              .formatted(zone, mappedZone));
     }
     return new TableSettings(
         options.station().isEmpty()

@@ -373,6 +373,6 @@ final class MappingParser {
   }
 
   private static FormatException invalid(String message) {
-    return new FormatException(message, 0);
+    return new FormatException(message);
   }
 }

@@ -253,8 +253,7 @@ final class RuleParser {
   CellCodes codes() {
     if (texts.containsKey("trace") != texts.containsKey("traceflag")) {
       throw new FormatException(
-          "the mapping needs both 'traceFlag = COLUMN' and 'trace : FLAG', or else 'trace COLUMN : NUMBER'",
-          0);
+          "the mapping needs both 'traceFlag = COLUMN' and 'trace : FLAG', or else 'trace COLUMN : NUMBER'");
     }
     return new CellCodes(text("flag"), text("traceflag"), list(text("trace")), traces, zeros);
   }

@@ -103,8 +103,7 @@ public final class PatternTimeSyntax implements TimeSyntax {
   private static FormatException invalid(String format, String fault) {
     return new FormatException(
         "the timeFormat '%s' %s; use a pattern such as dd.MM.yyyy HH:mm, or epoch, epoch-ms or excel"
-            .formatted(format, fault),
-        0);
+            .formatted(format, fault));
   }
 
   private static boolean has(String letters, String any) {

@@ -98,7 +98,6 @@ abstract class ArchiveLayout implements TableLayout {
     if (table.context().settings().missing().stream().anyMatch(CellKinds::isNumber)) {
       table
           .context()
-          .sink()
           .note(
               "each %s column has its own missing codes, which replace the numbers in the mapping's 'missing'"
                   .formatted(title));
@@ -150,7 +149,6 @@ abstract class ArchiveLayout implements TableLayout {
     }
     table
         .context()
-        .sink()
         .warn(
             "the mapping reads '%s' as %s, but in this %s table it has the unit %s, which is used"
                 .formatted(table.name(index), ColumnNames.describe(mapped), title, own.unit()));

@@ -38,8 +38,7 @@ final class ArchiveStations {
       if (ROUNDED.matcher(id).matches()) {
         throw new FormatException(
             "the station id '%s' was rounded by a spreadsheet; nothing was stored: put the original file, or remove the column and pass --station"
-                .formatted(id),
-            0);
+                .formatted(id));
       }
     }
     return KeyField.station(table.context(), row -> padded(row.cell(index), digits));
@@ -82,7 +81,7 @@ final class ArchiveStations {
       joined.append(name.group(i) == null ? "" : name.group(i));
     }
     String id = joined.toString().toUpperCase(Locale.ROOT);
-    table.context().sink().note("the station is " + id + ", by the file's name");
+    table.context().note("the station is " + id + ", by the file's name");
     return Optional.of(KeyField.station(table.context(), id));
   }
 

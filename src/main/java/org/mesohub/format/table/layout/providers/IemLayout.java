@@ -89,7 +89,7 @@ public final class IemLayout implements TableLayout {
   public TableSection open(Table table) {
     BatchFiller.checkColumns(table.width() - 2);
     if (new HashSet<>(table.names()).size() != table.width()) {
-      throw new FormatException("the IEM heading names a column twice; name each once", 0);
+      throw new FormatException("the IEM heading names a column twice; name each once");
     }
     TableContext context = table.context();
     int station = table.indexOf("station");
@@ -128,7 +128,7 @@ public final class IemLayout implements TableLayout {
         String name = comment.substring(arrow + 2).strip();
         table.context().declaredZone = LocalTimeResolver.zone(name);
         if (table.context().declaredZone == null) {
-          throw new FormatException("the file's time zone is '" + name + "', which is unknown", 0);
+          throw new FormatException("the file's time zone is '" + name + "', which is unknown");
         }
       }
     }

@@ -75,7 +75,6 @@ public final class IsdLiteLayout extends ArchiveLayout {
     }
     table
         .context()
-        .sink()
         .warn(
             "ISD-Lite names its station only in a file name such as 720000-99999-2023; the rows are stored as station '%s': pass --station for another"
                 .formatted(id));

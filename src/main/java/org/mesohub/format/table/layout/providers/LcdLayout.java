@@ -51,8 +51,7 @@ public final class LcdLayout extends ArchiveLayout {
     LcdVersion version = LcdVersion.of(table);
     if (version == LcdVersion.UNKNOWN && !table.rows().isEmpty()) {
       throw new FormatException(
-          "the station ids and pressures of this LCD table do not show whether it is version 1 (°F, inches) or version 2 (°C, mm); nothing was stored: put the original file, or state the units with --mapping",
-          0);
+          "the station ids and pressures of this LCD table do not show whether it is version 1 (°F, inches) or version 2 (°C, mm); nothing was stored: put the original file, or state the units with --mapping");
     }
     int station = table.indexOf("STATION");
     int date = table.indexOf("DATE");
@@ -68,7 +67,6 @@ public final class LcdLayout extends ArchiveLayout {
     }
     table
         .context()
-        .sink()
         .note(
             "LCD %s, with %s units"
                 .formatted(
@@ -113,13 +111,11 @@ public final class LcdLayout extends ArchiveLayout {
       var now = Instant.EPOCH.plusMillis(table.context().options().hints().arrivalMicros() / 1_000);
       throw new FormatException(
           "LCD times are local standard time all year, but the zone %s changes its offset; nothing was stored: give the zone as %s, or put the file without a mapping"
-              .formatted(zone, zone.getRules().getStandardOffset(now)),
-          0);
+              .formatted(zone, zone.getRules().getStandardOffset(now)));
     }
     if (indexes(table, "Daily").contains(index) && LcdVersion.of(table) == LcdVersion.METRIC) {
       table
           .context()
-          .sink()
           .warn(
               "LCD version 2 has a day's summary at the start of that day, where the mapping stores it; without a mapping it is stored at 23:59");
     }

@@ -81,8 +81,7 @@ public final class NdbcLayout extends ArchiveLayout {
   public TableSection open(Table table) {
     if (OTHER_PRODUCTS.stream().anyMatch(table::hasAll)) {
       throw new FormatException(
-          "this NDBC file is not of standard meteorological data; nothing was stored: describe its columns with --mapping",
-          0);
+          "this NDBC file is not of standard meteorological data; nothing was stored: describe its columns with --mapping");
     }
     int[] times = times(table);
     boolean hasShortYears = table.values(times[0]).stream().limit(1).anyMatch(y -> y.length() <= 2);

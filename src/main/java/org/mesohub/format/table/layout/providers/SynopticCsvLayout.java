@@ -74,8 +74,7 @@ public final class SynopticCsvLayout implements TableLayout {
             || units.cells().stream().anyMatch(cell -> cell.matches("(?s).*[\"\n].*")))) {
       throw new FormatException(
           "there is no intact line of units below the Synoptic CSV header; nothing was stored,"
-              + " because values could be metric or English: restore that line",
-          0);
+              + " because values could be metric or English: restore that line");
     }
     Table table = headed.takeUnitRow();
     List<FieldReader> fields = position(table);
@@ -135,7 +134,6 @@ public final class SynopticCsvLayout implements TableLayout {
       }
       table
           .context()
-          .sink()
           .warn(
               "column '%s' has the unknown unit '%s', and is stored under its own name instead of %s"
                   .formatted(table.name(index), unit, usual.variable()));

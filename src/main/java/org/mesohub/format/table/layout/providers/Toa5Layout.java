@@ -69,8 +69,7 @@ public final class Toa5Layout implements TableLayout {
     int timeIndex = headed.indexOf(TIME);
     if (timeIndex < 0) {
       throw new FormatException(
-          "the second line of the TOA5 table has no TIMESTAMP; export the table with time stamps",
-          0);
+          "the second line of the TOA5 table has no TIMESTAMP; export the table with time stamps");
     }
     BatchFiller.checkColumns(headed.width() - (headed.indexOf(RECORD) < 0 ? 1 : 2));
     Table table = isHeaderRow(headed.next(), timeIndex) ? headed.takeUnitRow() : headed;

@@ -115,7 +115,7 @@ public final class UscrnLayout extends ArchiveLayout {
     }
     if (!table.hasAll("LST_TIME")) {
       throw new FormatException(
-          "this USCRN table has no time of day; nothing was stored: keep UTC_DATE and UTC_TIME", 0);
+          "this USCRN table has no time of day; nothing was stored: keep UTC_DATE and UTC_TIME");
     }
     var local = TimeField.Known.NOTHING.withFormat("yyyyMMdd HHmm");
     return new TimeField(table, local, date, table.indexOf("LST_TIME")).inStandardTime();

@@ -195,11 +195,9 @@ public final class ListColumns {
     // Cells of the other roles may become attributes too.
     if (attributes.size() + roles.size() >= EditCheck.ATTRIBUTES_MAX
         || isTooLong(name + " ($9999)")) {
-      context
-          .sink()
-          .warn(
-              "some columns are not stored: a station has at most %d attributes, with names of %d bytes; remove columns, or shorten their headings"
-                  .formatted(EditCheck.ATTRIBUTES_MAX, EditCheck.TEXT_BYTES_MAX));
+      context.warn(
+          "some columns are not stored: a station has at most %d attributes, with names of %d bytes; remove columns, or shorten their headings"
+              .formatted(EditCheck.ATTRIBUTES_MAX, EditCheck.TEXT_BYTES_MAX));
       report.skipped(index);
       return;
     }
@@ -207,11 +205,9 @@ public final class ListColumns {
     attributes.put(index, distinct);
     report.attribute(distinct);
     if (Heading.of(name).key().matches("(former|old|previous)(station)?ids?")) {
-      context
-          .sink()
-          .warn(
-              "column '%s' is only an attribute; 'mesohub station rename' joins the rows of two ids"
-                  .formatted(name));
+      context.warn(
+          "column '%s' is only an attribute; 'mesohub station rename' joins the rows of two ids"
+              .formatted(name));
     }
   }
 
@@ -297,7 +293,7 @@ public final class ListColumns {
       identifiers.computeIfPresent(scheme, (any, text) -> text.replaceFirst("\\.0$", ""));
       if (wrong != null && !warnedOfWigos) {
         warnedOfWigos = true;
-        context.sink().warn(wrong + "; such cells are stored as the attribute " + name(index));
+        context.warn(wrong + "; such cells are stored as the attribute " + name(index));
       }
     }
     return identifiers;

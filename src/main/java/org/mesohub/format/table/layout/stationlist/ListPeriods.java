@@ -127,10 +127,8 @@ final class ListPeriods {
     }
     DateOrder order = orders.size() == 1 ? orders.iterator().next() : null;
     if (order != null && !sample.isCustomary(order)) {
-      context
-          .sink()
-          .note(
-              "dates such as '%s' are read as %s".formatted(sample.example(), order.description()));
+      context.note(
+          "dates such as '%s' are read as %s".formatted(sample.example(), order.description()));
     }
     return new CommonTimeSyntax(
         order != null || orders.isEmpty() ? order : orders.iterator().next(),
@@ -144,8 +142,7 @@ final class ListPeriods {
     if (stated != null && given != null && !stated.getRules().equals(given.getRules())) {
       throw new FormatException(
           "the zone %s was given, but the list's heading states %s; nothing was stored: put it without --zone"
-              .formatted(given, stated),
-          0);
+              .formatted(given, stated));
     }
     return stated == null ? given : stated;
   }
@@ -244,9 +241,7 @@ final class ListPeriods {
     ZoneId local = bound.offset == null ? zone : bound.offset;
     if (local == null && !reportedZone) {
       reportedZone = true;
-      context
-          .sink()
-          .warn("the dates of the periods were read as UTC; pass --zone if they are local");
+      context.warn("the dates of the periods were read as UTC; pass --zone if they are local");
     }
     Instant instant = bound.shown.atZone(local == null ? ZoneOffset.UTC : local).toInstant();
     long micros = instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000;
@@ -266,9 +261,9 @@ final class ListPeriods {
                 RejectReporter.quote(cell),
                 end.shown.toLocalDate());
     if (inclusion == 0) {
-      context.sink().warn(text + "; write the following date to include it");
+      context.warn(text + "; write the following date to include it");
     } else {
-      context.sink().note(text);
+      context.note(text);
     }
   }
 }

@@ -134,8 +134,7 @@ public final class StationListLayout implements TableLayout {
     if (Stream.of("kind", "name", "value").allMatch(key -> table.indexOfKey(List.of(key)) >= 0)) {
       throw new FormatException(
           "this table has a line for each property of a station, as 'mesohub station show' writes;"
-              + " a station list needs a column for each, as 'mesohub stations -f csv' writes",
-          0);
+              + " a station list needs a column for each, as 'mesohub stations -f csv' writes");
     }
     int id = table.indexOfKey(IDS);
     int network = table.indexOfKey(KeyHeadings.NETWORK);
@@ -180,7 +179,6 @@ public final class StationListLayout implements TableLayout {
       if (table.indexOfKey(METRIC_LISTS) < 0) {
         table
             .context()
-            .sink()
             .warn(
                 "column '%s' has no unit and is stored only as an attribute: rename it to elevation_m or elevation_ft"
                     .formatted(table.name(index)));

@@ -186,10 +186,8 @@ public final class StationListSection implements TableSection {
       checkSite(described);
     } else if (hasSite && !hasElevations && !warnedOfElevation) {
       warnedOfElevation = true;
-      context
-          .sink()
-          .warn(
-              "the list has dated positions without elevations, so recorded elevations stay; add a column elevation_m if they changed");
+      context.warn(
+          "the list has dated positions without elevations, so recorded elevations stay; add a column elevation_m if they changed");
     }
     stations.add(new StationRecord(described.key(), description, details));
     if (stations.size() == STATIONS_PER_CALL) {
@@ -209,11 +207,9 @@ public final class StationListSection implements TableSection {
     String before = seen.put(record.key(), site);
     if (before != null && !before.equals(site)) {
       sites = null;
-      context
-          .sink()
-          .warn(
-              "station %s has undated lines with different positions, and the last one applies to all times; if it moved, give their dates in a column 'from'"
-                  .formatted(record.key().station()));
+      context.warn(
+          "station %s has undated lines with different positions, and the last one applies to all times; if it moved, give their dates in a column 'from'"
+              .formatted(record.key().station()));
     } else if (seen.size() == STATIONS_PER_CALL) {
       seen.clear();
     }
