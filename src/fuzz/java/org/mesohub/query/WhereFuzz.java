@@ -52,7 +52,7 @@ class WhereFuzz {
     }
     try {
       var selection = new Selection(TimeRange.ALL, List.of(), Set.of(), null, List.of(condition));
-      PredicateCompiler.compile(selection, VariableDictionary.mesowest(), box -> Set.of());
+      PredicateCompiler.compile(selection, VariableDictionary.mesowest(), InsideStations.NONE);
     } catch (InvalidQueryException expected) {
       // A unit that does not fit the column is found here.
     }

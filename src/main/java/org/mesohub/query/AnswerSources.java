@@ -162,15 +162,16 @@ public final class AnswerSources {
    *
    * @param hasMore whether there is more that it did not tell
    */
-  public void include(Collection<Source> told, Collection<Licensed> licences, boolean hasMore) {
+  public synchronized void include(
+      Collection<Source> told, Collection<Licensed> licences, boolean hasMore) {
     noteSources(told);
     for (Licensed licensed : licences) {
       var terms = new Terms(licensed.cluster(), licensed.licence());
-      noteShares(licensed.networks().stream().map(network -> new Share(terms, network)).toList());
+      for (String network : licensed.networks()) {
+        more |= !addBounded(new Share(terms, network), shares, NETWORKS_MAX);
+      }
     }
-    if (hasMore) {
-      noteMore();
-    }
+    more |= hasMore;
   }
 
   /** Notes what another answer has read. */
@@ -178,27 +179,13 @@ public final class AnswerSources {
     include(other.list(), other.licences(), other.hasMore());
   }
 
-  private synchronized void noteMore() {
-    more = true;
-  }
-
   private synchronized void noteSources(Collection<Source> sources) {
-    more |= !addAll(sources, seen, TOLD_MAX);
-  }
-
-  private synchronized void noteShares(Collection<Share> found) {
-    more |= !addAll(found, shares, NETWORKS_MAX);
-  }
-
-  /** Adds up to a size; false when something was left out. */
-  private static <T> boolean addAll(Collection<T> found, Set<T> into, int most) {
-    boolean all = true;
-    for (T each : found) {
-      all &= addBounded(each, into, most);
+    for (Source source : sources) {
+      more |= !addBounded(source, seen, TOLD_MAX);
     }
-    return all;
   }
 
+  /** Adds up to a size; false when the element was left out. */
   private static <T> boolean addBounded(T element, Set<T> into, int most) {
     if (into.size() >= most) {
       return into.contains(element);

@@ -60,13 +60,11 @@ public final class Channels {
     }
     for (int i = 0; i < sources.length; i++) {
       Column target = targets.get(i);
-      var found = new ArrayList<Integer>();
-      for (int j : positions.getOrDefault(quantity(target), List.of())) {
-        if (feeds(answer.get(j), target)) {
-          found.add(j);
-        }
-      }
-      sources[i] = found.stream().mapToInt(Integer::intValue).toArray();
+      sources[i] =
+          positions.getOrDefault(quantity(target), List.of()).stream()
+              .filter(j -> feeds(answer.get(j), target))
+              .mapToInt(Integer::intValue)
+              .toArray();
     }
   }
 

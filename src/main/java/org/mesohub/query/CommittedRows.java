@@ -12,7 +12,6 @@ import org.mesohub.observation.ConcatSize;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.Origin;
@@ -58,9 +57,7 @@ public final class CommittedRows implements AutoCloseable {
         entry == null
             ? List.of()
             : entry.runs().stream().filter(run -> run.commit() > span.after).toList();
-    this.versions =
-        engine.existing(
-            at, engine.versions(runs, new TimeRange(day.startMicros(), day.endMicros())));
+    this.versions = engine.existing(at, engine.versions(runs, day.range()));
   }
 
   /** The next rows, stamped; null at the end. */

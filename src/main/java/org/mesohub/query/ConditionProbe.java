@@ -2,7 +2,6 @@ package org.mesohub.query;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.mesohub.Internal;
@@ -72,10 +71,7 @@ public final class ConditionProbe {
 
   /** For each row, whether it meets the condition. */
   public boolean[] matches(ObservationBatch batch) {
-    var keep = new boolean[batch.rows()];
-    Arrays.fill(keep, true);
-    predicate.narrow(BatchHits.cells(batch), keep.length, keep);
-    return keep;
+    return predicate.matches(BatchHits.cells(batch), batch.rows());
   }
 
   /** Whether a row has a value to test. */

@@ -38,7 +38,7 @@ public final class RowsQuery {
     this.query = query;
     Review review = Review.of(query, Rules.NONE);
     this.predicate =
-        PredicateCompiler.compile(query.selection(), stored, box -> Set.of())
+        PredicateCompiler.compile(query.selection(), stored, InsideStations.NONE)
             .checking(review, stored);
     this.projection = Projection.of(query, stored, review);
   }

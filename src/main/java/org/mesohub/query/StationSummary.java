@@ -39,7 +39,7 @@ public record StationSummary(
     List<StationPlace> places,
     @Internal long positionAgeMicros,
     @Internal long elevationAgeMicros) {
-  private static final List<String> POSITION = List.of("latitude", "longitude", "surface_altitude");
+  private static final List<String> POSITION = StationSummaryCollector.POSITION;
   private static final long NEVER = Long.MIN_VALUE;
 
   @Internal

@@ -373,9 +373,7 @@ public final class VersionMerge implements RowMerge {
             live.rows(), live.origins().stream().map(this::seenFromHere).toList(), live.origin());
     VersionBatch result = folds ? fold.stamped(versions) : versions;
     ObservationBatch rows = result.rows();
-    var keep = new boolean[rows.rows()];
-    Arrays.fill(keep, true);
-    predicate.narrow(BatchHits.cells(rows), rows.rows(), keep);
+    boolean[] keep = predicate.matches(BatchHits.cells(rows), rows.rows());
     Hits hits =
         BatchHits.of(
             rows,

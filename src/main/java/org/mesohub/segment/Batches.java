@@ -36,6 +36,12 @@ public final class Batches {
     for (ColumnVector vector : batch.columns()) {
       columns.add(ColumnGather.gather(vector, rows, count));
     }
+    return gatherKeys(batch, rows, count, columns);
+  }
+
+  /** The keys of some rows, with columns that are already gathered. */
+  static ObservationBatch gatherKeys(
+      ObservationBatch batch, int[] rows, int count, List<ColumnVector> columns) {
     return new ObservationBatch(
         count,
         batch.stations(),

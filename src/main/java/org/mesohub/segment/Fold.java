@@ -207,13 +207,7 @@ public final class Fold {
       int[] winners = winners(rows.columns(), i, superseding[i], groups, ranked);
       columns.add(ColumnGather.gather(rows.columns().get(i), winners, winners.length));
     }
-    var folded =
-        new ObservationBatch(
-            newest.length,
-            rows.stations(),
-            ColumnGather.ints(rows.station(), newest, newest.length),
-            ColumnGather.longs(rows.timeMicros(), newest, newest.length),
-            columns);
+    ObservationBatch folded = Batches.gatherKeys(rows, newest, newest.length, columns);
     return new FoldedBatch(folded, flags(versions, folded, newest));
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -99,7 +100,7 @@ public final class HistoryTrim {
     }
     var trimmed =
         new VersionBatch(rows.withColumns(columns), versions.origins(), versions.origin());
-    int[] picks = picks(keep);
+    int[] picks = IntStream.range(0, keep.length).filter(row -> keep[row]).toArray();
     return picks.length == keep.length ? trimmed : Batches.gather(trimmed, picks, picks.length);
   }
 
@@ -137,16 +138,5 @@ public final class HistoryTrim {
       }
     }
     return false;
-  }
-
-  private static int[] picks(boolean[] keep) {
-    var picks = new int[keep.length];
-    int count = 0;
-    for (int row = 0; row < keep.length; row++) {
-      if (keep[row]) {
-        picks[count++] = row;
-      }
-    }
-    return Arrays.copyOf(picks, count);
   }
 }

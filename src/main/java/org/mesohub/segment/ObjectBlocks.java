@@ -22,10 +22,7 @@ public final class ObjectBlocks {
     }
     ChunkId at = content.root();
     for (int level = content.height(); level > 1; level--) {
-      long below = 1;
-      for (int i = 1; i < level; i++) {
-        below *= ObjectPages.PAGE_IDS_MAX;
-      }
+      long below = ObjectPages.blocksBelow(level - 1);
       at = page(at, read).get((int) (block / below % ObjectPages.PAGE_IDS_MAX));
     }
     if (content.height() == 0) {

@@ -1,5 +1,6 @@
 package org.mesohub.segment;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -84,12 +85,8 @@ public final class ObjectPages {
   }
 
   private ChunkId page(List<ChunkId> ids) {
-    byte[] page = Arrays.copyOf(HEAD, HEAD.length + ids.size() * ChunkId.BYTES);
-    int at = HEAD.length;
-    for (ChunkId id : ids) {
-      System.arraycopy(id.hash(), 0, page, at, ChunkId.BYTES);
-      at += ChunkId.BYTES;
-    }
+    byte[] hashes = BlockProof.packed(ids);
+    byte[] page = ByteBuffer.allocate(HEAD.length + hashes.length).put(HEAD).put(hashes).array();
     store.accept(page);
     return ChunkId.of(page);
   }

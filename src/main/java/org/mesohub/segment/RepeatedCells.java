@@ -14,7 +14,6 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.segment.vector.ColumnGather;
 import org.mesohub.segment.vector.KeyGroups;
 
 /**
@@ -189,16 +188,7 @@ public final class RepeatedCells {
     for (int c = 0; c < cells.length; c++) {
       columns.add(Batches.gather(stored.columns().get(c), cells[c]));
     }
-    batch =
-        new VersionBatch(
-            new ObservationBatch(
-                count,
-                stored.stations(),
-                ColumnGather.ints(stored.station(), keyRow, count),
-                ColumnGather.longs(stored.timeMicros(), keyRow, count),
-                columns),
-            origins,
-            origin);
+    batch = new VersionBatch(Batches.gatherKeys(stored, keyRow, count, columns), origins, origin);
     physical = views[0];
     before = views[1];
     after = views[2];

@@ -15,7 +15,6 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.merge.SupersedingColumns;
-import org.mesohub.segment.vector.ColumnGather;
 
 /**
  * Collects the versions that a revert writes: every wanted cell that readers do not get from its
@@ -146,12 +145,7 @@ final class RestoredCells {
       }
     }
     return new VersionBatch(
-        new ObservationBatch(
-            picks.length,
-            from.stations(),
-            ColumnGather.ints(from.station(), picks, picks.length),
-            ColumnGather.longs(from.timeMicros(), picks, picks.length),
-            columns),
+        Batches.gatherKeys(from, picks, picks.length, columns),
         List.copyOf(origins.keySet()),
         origin.build().toArray());
   }

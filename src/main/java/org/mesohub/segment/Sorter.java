@@ -2,6 +2,7 @@ package org.mesohub.segment;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.vector.ColumnGather;
@@ -28,7 +29,7 @@ public final class Sorter {
     ObservationBatch sorted = order == null ? ranked : Batches.gather(ranked, order, ranked.rows());
     return new Sorted(
         new VersionBatch(sorted, List.of(origin), new int[sorted.rows()]),
-        order == null ? identity(sorted.rows()) : order);
+        order == null ? IntStream.range(0, sorted.rows()).toArray() : order);
   }
 
   /**
@@ -53,7 +54,7 @@ public final class Sorter {
       parts.add(new ColumnScatter.Part(batch, 0, batch.rows(), place));
       place += batch.rows();
     }
-    var scatter = new ColumnScatter(parts, identity(rows), rows);
+    var scatter = new ColumnScatter(parts, IntStream.range(0, rows).toArray(), rows);
     return new ObservationBatch(rows, stations, station, timeMicros, scatter.columns());
   }
 
@@ -74,13 +75,5 @@ public final class Sorter {
         ColumnGather.ints(ordered.rank(), rows.station(), rows.rows()),
         rows.timeMicros(),
         rows.columns());
-  }
-
-  private static int[] identity(int rows) {
-    var identity = new int[rows];
-    for (int i = 0; i < rows; i++) {
-      identity[i] = i;
-    }
-    return identity;
   }
 }

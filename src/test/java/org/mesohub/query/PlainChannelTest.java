@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.mesohub.format.Collected;
 import org.mesohub.observation.CellState;
@@ -52,7 +51,7 @@ class PlainChannelTest {
       Selection wet =
           Selection.ALL.filteredBy(
               null, List.of(WhereParser.parse(PlainNames.PRECIPITATION + ">4")));
-      PredicateCompiler.compile(wet, stored, box -> Set.of())
+      PredicateCompiler.compile(wet, stored, InsideStations.NONE)
           .narrow(BatchHits.cells(batch), ROWS, keep);
 
       for (int row = 0; row < ROWS; row++) {

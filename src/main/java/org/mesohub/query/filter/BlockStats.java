@@ -36,8 +36,7 @@ public record BlockStats(Chunk chunk, ToIntFunction<Column> indexOf, int fromBlo
     double min = Double.NaN;
     int index = indexOf.applyAsInt(column);
     for (int b = fromBlock; b < toBlock && index >= 0; b++) {
-      Chunk.Block block = chunk.block(b);
-      double value = block.min(index);
+      double value = chunk.block(b).min(index);
       min = Double.isNaN(min) || value < min ? value : min;
     }
     return min;
@@ -48,8 +47,7 @@ public record BlockStats(Chunk chunk, ToIntFunction<Column> indexOf, int fromBlo
     double max = Double.NaN;
     int index = indexOf.applyAsInt(column);
     for (int b = fromBlock; b < toBlock && index >= 0; b++) {
-      Chunk.Block block = chunk.block(b);
-      double value = block.max(index);
+      double value = chunk.block(b).max(index);
       max = Double.isNaN(max) || value > max ? value : max;
     }
     return max;

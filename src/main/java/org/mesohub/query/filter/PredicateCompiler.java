@@ -9,12 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.PlainNames;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.BoundingBox;
@@ -35,16 +33,6 @@ import org.mesohub.query.Selection;
  */
 public final class PredicateCompiler {
   private PredicateCompiler() {}
-
-  /** As the other form, for stations that never moved. */
-  public static RowPredicate compile(
-      Selection selection, List<Column> columns, Function<BoundingBox, Set<StationKey>> listed) {
-    BoundingBox box = selection.bbox();
-    return compile(
-        selection,
-        columns,
-        box == null ? InsideStations.NONE : InsideStations.of(listed.apply(box)));
-  }
 
   /**
    * The predicate of a selection over the columns of a plan. Throws {@link InvalidQueryException}.

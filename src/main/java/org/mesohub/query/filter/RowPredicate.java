@@ -20,6 +20,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.RowTests;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.VersionRead;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.query.result.ColumnarRows;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.Review;
@@ -225,8 +226,7 @@ public record RowPredicate(
       Predicate<StationKey> test, ColumnarRows cells, int rows, boolean[] keep) {
     int[] codes = cells.station();
     for (int from = 0, to; from < rows; from = to) {
-      int change = Arrays.mismatch(codes, from, rows - 1, codes, from + 1, rows);
-      to = change < 0 ? rows : from + change + 1;
+      to = RunBounds.end(codes, from, rows);
       if (!test.test(cells.stationAt(from))) {
         Arrays.fill(keep, from, to, false);
       }
@@ -266,5 +266,13 @@ public record RowPredicate(
         : review
             .moves()
             .apply(ValueChecks.reviewed(review, coverage, cells, vector, rows), rows, cells, null);
+  }
+
+  /** Whether each row matches. */
+  public boolean[] matches(ColumnarRows cells, int rows) {
+    var keep = new boolean[rows];
+    Arrays.fill(keep, true);
+    narrow(cells, rows, keep);
+    return keep;
   }
 }

@@ -88,7 +88,7 @@ public final class Planner {
     return at.days().descendingMap().values().stream()
         .flatMap(day -> day.runs().stream())
         .filter(seen::add)
-        .flatMap(ref -> parts(ref).stream())
+        .flatMap(ref -> RunChunk.of(ref, source).stream())
         .anyMatch(part -> isAmong(part.summary().columns(), variable));
   }
 
@@ -120,7 +120,7 @@ public final class Planner {
     int order = 0;
     for (RunRef ref : inCommitOrder(new LinkedHashSet<>(runs))) {
       int runsOfRef = 1;
-      for (RunChunk part : parts(ref)) {
+      for (RunChunk part : RunChunk.of(ref, source)) {
         runsOfRef = Math.max(runsOfRef, part.run() + 1);
         if (scope.mayMatch(part.summary(), range)) {
           addIfNotEmpty(slices, ChunkSlice.of(part, order + part.run(), range, null));
@@ -139,7 +139,7 @@ public final class Planner {
     for (RunRef ref : inCommitOrder(listedBy.keySet())) {
       BitSet listed = listedBy.getOrDefault(ref, new BitSet());
       int runsOfRef = 1;
-      for (RunChunk part : parts(ref)) {
+      for (RunChunk part : RunChunk.of(ref, source)) {
         runsOfRef = Math.max(runsOfRef, part.run() + 1);
         if (scope.mayMatch(part.summary(), scope.range())) {
           int before = slices.size();
@@ -212,15 +212,8 @@ public final class Planner {
     return index < 0 ? -index - 1 : index;
   }
 
-  private static List<RunRef> inCommitOrder(Iterable<RunRef> refs) {
-    var sorted = new ArrayList<RunRef>();
-    refs.forEach(sorted::add);
-    sorted.sort(Comparator.comparingLong(RunRef::commit));
-    return sorted;
-  }
-
-  private List<RunChunk> parts(RunRef ref) {
-    return RunChunk.of(ref, source);
+  private static List<RunRef> inCommitOrder(Set<RunRef> refs) {
+    return refs.stream().sorted(Comparator.comparingLong(RunRef::commit)).toList();
   }
 
   private void prefetchManifests(Set<RunRef> refs) {

@@ -235,9 +235,7 @@ public sealed interface StationMatcher {
       }
       if (tooMany(networks)) {
         for (int i = 0; i < dictionary.size(); i++) {
-          if (matches(dictionary.get(i))) {
-            bits.set(i);
-          }
+          bits.set(i, matches(dictionary.get(i)));
         }
         return bits;
       }

@@ -12,10 +12,9 @@ public final class LatestRows {
   public static int[] of(ObservationBatch rows) {
     var latest = new TreeMap<StationKey, Integer>();
     for (int row = 0; row < rows.rows(); row++) {
-      int candidate = row;
       latest.merge(
           rows.stationAt(row),
-          candidate,
+          row,
           (before, now) -> rows.timeMicros()[now] > rows.timeMicros()[before] ? now : before);
     }
     return latest.values().stream().mapToInt(Integer::intValue).toArray();

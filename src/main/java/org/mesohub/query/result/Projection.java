@@ -128,7 +128,8 @@ public record Projection(
     RuleCoverage coverage = review.coverPicked(hits);
     var vectors = new ArrayList<ColumnVector>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
-      vectors.add(column(columns.get(i), sources.get(i), hits, coverage));
+      ColumnVector given = given(columns.get(i), sources.get(i), hits, coverage);
+      vectors.add(given == null ? EmptyVectors.absent(columns.get(i), rows) : given);
     }
     int[] station = picks == null ? hits.station() : SelectionVector.gather(hits.station(), picks);
     StationSubset used =
@@ -189,12 +190,6 @@ public record Projection(
         List.of(),
         null,
         RowSources.concat(hits, some -> some.sources(this::stored), Hits::count));
-  }
-
-  private ColumnVector column(
-      Column target, List<Column> sources, Hits hits, RuleCoverage coverage) {
-    ColumnVector given = given(target, sources, hits, coverage);
-    return given == null ? EmptyVectors.absent(target, hits.count()) : given;
   }
 
   /** The cells of a column; null when all are absent. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -67,16 +68,13 @@ public final class ResultBatches {
               && isFew(some)
               && isSame(group.get(0).stations(), some.stations())
               && rows + some.count() <= ROWS_MAX;
-      if (!fits && !group.isEmpty()) {
-        groups.add(group);
+      if (!fits) {
         group = new ArrayList<>();
+        groups.add(group);
         rows = 0;
       }
       group.add(some);
       rows += some.count();
-    }
-    if (!group.isEmpty()) {
-      groups.add(group);
     }
     return groups;
   }
@@ -113,11 +111,7 @@ public final class ResultBatches {
     if (from == 0 && to == batch.rows().rows()) {
       return batch;
     }
-    var picks = new int[to - from];
-    for (int i = 0; i < picks.length; i++) {
-      picks[i] = from + i;
-    }
-    return gather(batch, picks);
+    return gather(batch, IntStream.range(from, to).toArray());
   }
 
   /** The rows at some positions, in the order given. */

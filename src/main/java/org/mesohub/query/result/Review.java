@@ -11,6 +11,7 @@ import org.mesohub.query.GaugeRules;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
+import org.mesohub.query.Selection;
 
 /**
  * What a query does to stored values before it tests or returns them: first the adjustments, then
@@ -41,21 +42,15 @@ public record Review(
    * @param all the rules of the snapshot
    */
   public static Review of(Query query, Rules all) {
-    if (GaugeRules.isRawTotal(query)) {
-      return new Review(
-          query.quality(),
-          all.select(
-                  query.selection().range(),
-                  query.selection().stations(),
-                  query.selection().networks())
-              .joins(),
-          false);
+    boolean rawTotal = GaugeRules.isRawTotal(query);
+    boolean unruled = !rawTotal && (query.history() || query.rules() == RuleMode.RAW);
+    Selection rows = query.selection();
+    Rules rules =
+        (unruled ? Rules.NONE : all).select(rows.range(), rows.stations(), rows.networks());
+    if (rawTotal) {
+      return new Review(query.quality(), rules.joins(), false);
     }
-    Rules rules = query.history() || query.rules() == RuleMode.RAW ? Rules.NONE : all;
     boolean withoutBad = query.rules() == RuleMode.WITHOUT_BAD;
-    rules =
-        rules.select(
-            query.selection().range(), query.selection().stations(), query.selection().networks());
     return new Review(
         query.quality(),
         query.quality() == Quality.KEEP && !withoutBad ? rules.adjustments() : rules,

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Bisection;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.result.ResultBatches;
@@ -41,15 +42,9 @@ public final class Interleave implements Cursor<AnswerBatch> {
     /** Removes the rows up to a key; null if there are none. */
     @Nullable AnswerBatch take(RowKey bound) {
       AnswerBatch all = Objects.requireNonNull(batch);
-      int to = from;
-      for (int end = all.rows().rows(); to < end; ) {
-        int middle = (to + end) >>> 1;
-        if (RowKey.of(all.rows(), middle).compareTo(bound) <= 0) {
-          to = middle + 1;
-        } else {
-          end = middle;
-        }
-      }
+      int to =
+          Bisection.first(
+              from, all.rows().rows(), row -> RowKey.of(all.rows(), row).compareTo(bound) > 0);
       AnswerBatch taken = to == from ? null : all.part(from, to);
       batch = to == all.rows().rows() ? null : all;
       from = batch == null ? 0 : to;

@@ -109,10 +109,7 @@ public final class MergeScan implements HitCursor {
     if (scan.predicate().isTrue()) {
       return null;
     }
-    var keep = new boolean[rows.rows()];
-    java.util.Arrays.fill(keep, true);
-    scan.predicate().narrow(BatchHits.cells(rows), rows.rows(), keep);
-    return keep;
+    return scan.predicate().matches(BatchHits.cells(rows), rows.rows());
   }
 
   private static boolean sameKey(ObservationBatch rows, int a, int b) {

@@ -12,6 +12,7 @@ import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.HourStations;
 import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.OpenSlice;
+import org.mesohub.query.result.SelectionVector;
 import org.mesohub.segment.Chunk;
 
 /**
@@ -91,18 +92,13 @@ record SliceFilter(RowPredicate predicate, BitSet shared) {
   }
 
   void narrow(BlockRows rows) {
-    var matches = new boolean[rows.rows()];
-    Arrays.fill(matches, true);
-    predicate.narrow(rows, rows.rows(), matches);
+    boolean[] matches = predicate.matches(rows, rows.rows());
     if (!shared.isEmpty()) {
       int[] station = rows.station();
       for (int row = 0; row < matches.length; row++) {
         matches[row] |= shared.get(station[row]);
       }
     }
-    boolean[] keep = rows.keep();
-    for (int row = 0; row < matches.length; row++) {
-      keep[row] &= matches[row];
-    }
+    SelectionVector.intersect(rows.keep(), matches, matches.length);
   }
 }

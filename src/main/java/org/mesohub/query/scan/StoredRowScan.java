@@ -87,11 +87,7 @@ public final class StoredRowScan {
   /** The rows found, with the stations of the keys, without the columns that have no cell. */
   public static List<FoldedBatch> batches(
       List<Hits> hits, SortedKeys keys, Collection<Column> columns) {
-    var batches = new ArrayList<FoldedBatch>(hits.size());
-    for (Hits some : hits) {
-      batches.add(batch(some, keys, columns));
-    }
-    return batches;
+    return hits.stream().map(some -> batch(some, keys, columns)).toList();
   }
 
   private static FoldedBatch batch(Hits hits, SortedKeys keys, Collection<Column> columns) {

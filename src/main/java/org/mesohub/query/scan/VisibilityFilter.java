@@ -54,26 +54,13 @@ public record VisibilityFilter(long asOfCommit, List<Tombstone> tombstones) {
 
   /** Whether all rows of a reference's chunk exist, as far as can be told without opening it. */
   boolean isPlain(ChunkSlice slice) {
-    if (slice.part().ref().commit() > asOfCommit) {
-      return false;
-    }
-    for (Tombstone tombstone : tombstones) {
-      if (mayCover(tombstone, slice.part().summary())) {
-        return false;
-      }
-    }
-    return true;
+    return slice.part().ref().commit() <= asOfCommit
+        && tombstones.stream().noneMatch(t -> mayCover(t, slice.part().summary()));
   }
 
   /** Whether a revert may have hidden a version of a chunk, so that an earlier one shows. */
   boolean mayUncover(ChunkSlice slice) {
-    ChunkSummary chunk = slice.part().summary();
-    for (Tombstone tombstone : tombstones) {
-      if (tombstone.retracts() && mayCover(tombstone, chunk)) {
-        return true;
-      }
-    }
-    return false;
+    return tombstones.stream().anyMatch(t -> t.retracts() && mayCover(t, slice.part().summary()));
   }
 
   private static boolean mayCover(Tombstone tombstone, ChunkSummary chunk) {
