@@ -921,8 +921,6 @@
           </includes>
           <!-- One more than two cores, because these tests often wait. -->
           <forkCount>3</forkCount>
-          <!-- ManualIT takes minutes. This order starts it early, so that it does not run alone at the end. -->
-          <runOrder>alphabetical</runOrder>
           <reuseForks>true</reuseForks>
           <argLine>-Xmx${it.jvm.heap.max} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>

@@ -32,6 +32,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.query.Unadjustable;
+import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derived;
 
 /** Reads the values that a condition tests, once. They are those of the overview. Blocks. */
@@ -160,6 +161,7 @@ final class ValueReader {
                 // No row of these stations has a column of that name.
                 return resolved.cause() instanceof ApiException e
                         && e.reason() == ApiException.Reason.INVALID
+                        && VariableNames.common(asked.variable()).isEmpty()
                     ? Future.succeededFuture()
                     : Future.failedFuture(resolved.cause());
               }

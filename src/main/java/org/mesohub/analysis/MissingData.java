@@ -205,7 +205,9 @@ public final class MissingData {
       return succeededFuture(
           listed.isEmpty()
               ? "nothing is stored; 'mesohub put' stores files"
-              : "only a station list is stored; 'mesohub put' stores observations");
+              : query.asOfCommit() > 0
+                  ? "none matched at that commit, and none is stored now"
+                  : "only a station list is stored; 'mesohub put' stores observations");
     }
     long first = stations.stream().mapToLong(StationInfo::firstMicros).min().orElseThrow();
     long last = stations.stream().mapToLong(StationInfo::lastMicros).max().orElseThrow();
@@ -230,7 +232,10 @@ public final class MissingData {
         "there were none at commit %d; 'mesohub commits' lists the puts"
             .formatted(query.asOfCommit()));
     return firstWithRows(
-        reasons.entrySet().iterator(), record + ", but the selected part is a gap or was deleted");
+        reasons.entrySet().iterator(),
+        record
+            + ", but the selected part is a gap or was deleted"
+            + (query.history() ? ", or is at another cluster, which alone has its history" : ""));
   }
 
   private Future<String> firstWithRows(

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
@@ -12,6 +13,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Conditions;
 import org.mesohub.query.Query;
@@ -66,6 +68,7 @@ public final class StoredNames {
       return Future.succeededFuture(name);
     }
     return variables(node, rows, name)
+        .map(ids -> unambiguous(name, ids))
         .map(
             ids ->
                 ids.size() == 1
@@ -85,7 +88,9 @@ public final class StoredNames {
       return Future.succeededFuture(List.of(name));
     }
     return columns(node, query, List.of(name))
-        .map(columns -> has(columns, name) ? List.of(name) : meant)
+        .compose(
+            columns ->
+                has(columns, name) ? ownOrBoth(node, query, name) : Future.succeededFuture(meant))
         .recover(e -> isInvalid(e) ? Future.succeededFuture(meant) : Future.failedFuture(e));
   }
 
@@ -110,10 +115,33 @@ public final class StoredNames {
         .map(rows -> query.of(rows, query.limit()).hinting(query.hint()));
   }
 
+  /** One station's own column must not hide the variables that its name means at the others. */
+  private static Future<List<String>> ownOrBoth(NodeApi node, Query query, String name) {
+    Selection keys = query.selection().filteredBy(null, List.of()).withRange(TimeRange.ALL);
+    return node.listStations(keys)
+        .map(
+            listed ->
+                listed.items().stream()
+                    .map(NodeApi.StationInfo::variables)
+                    .filter(ids -> !ids.contains(name))
+                    .flatMap(ids -> meant(name).stream().filter(ids::contains)))
+        .map(hidden -> Stream.concat(Stream.of(name), hidden).distinct().toList());
+  }
+
+  private static List<String> unambiguous(String name, List<String> ids) {
+    if (ids.size() > 1 && ids.get(0).equals(name)) {
+      throw ApiException.invalid(
+          "'%1$s' is an own column of some selected stations, and means %2$s at others; write %2$s, or select only the stations with that column"
+              .formatted(name, ids.get(1)));
+    }
+    return ids;
+  }
+
   private static Future<Condition> known(NodeApi node, Query query, Condition asked) {
     return VariableNames.common(asked.variable()).isEmpty()
         ? Future.succeededFuture(asked)
         : variables(node, query, asked.variable())
+            .map(ids -> unambiguous(asked.variable(), ids))
             .map(ids -> new Condition(ids.get(0), asked.op(), asked.values(), asked.unit()));
   }
 

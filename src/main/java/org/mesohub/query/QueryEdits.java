@@ -38,6 +38,7 @@ public final class QueryEdits {
   public static final int EDITS_MAX = 25_000;
 
   private final Query query;
+  private final Renames ofPeers;
   private final Set<StationSelector> named;
   private final List<String> variables;
   private final Map<String, Boolean> readTargets = new HashMap<>();
@@ -45,7 +46,8 @@ public final class QueryEdits {
   /** Whether an id is related to a named one. */
   private final Map<StationKey, Boolean> related = new HashMap<>();
 
-  private QueryEdits(Query query) {
+  private QueryEdits(Query query, Renames ofPeers) {
+    this.ofPeers = ofPeers;
     this.query = query;
     this.named = new HashSet<>(query.selection().stations());
     this.variables =
@@ -61,7 +63,15 @@ public final class QueryEdits {
    * their withdrawals, because another cluster may still have them in force.
    */
   public static List<Edit> of(Ledger ledger, Query query) {
-    return new QueryEdits(query).select(ledger.all(), ledger.renames());
+    return of(ledger, query, Renames.NONE);
+  }
+
+  /**
+   * Also selects the edits under ids that the renames of peers, even withdrawn ones, have
+   * connected.
+   */
+  public static List<Edit> of(Ledger ledger, Query query, Renames ofPeers) {
+    return new QueryEdits(query, ofPeers).select(ledger.all(), ledger.renames());
   }
 
   private List<Edit> select(List<Edit> all, Renames renames) {
@@ -88,7 +98,12 @@ public final class QueryEdits {
             || selection.networks().contains(edit.station().network()))
         && (named.isEmpty()
             || related.computeIfAbsent(
-                edit.station(), id -> renames.related(id).stream().anyMatch(this::isNamed)))
+                edit.station(),
+                id ->
+                    renames.related(id).stream()
+                        .flatMap(one -> ofPeers.related(one).stream())
+                        .distinct()
+                        .anyMatch(this::isNamed)))
         && (!(edit.change() instanceof Change.Rule rule) || applies(rule));
   }
 
@@ -123,7 +138,8 @@ public final class QueryEdits {
         && !query.history()
         && (query.variables().isEmpty()
             || query.selection().bbox() != null
-            || !Projection.named(new QueryEdits(query).variables, Moves.COLUMNS).isEmpty());
+            || !Projection.named(new QueryEdits(query, Renames.NONE).variables, Moves.COLUMNS)
+                .isEmpty());
   }
 
   /** A query that names all stored ids of the stations that it names by one. */

@@ -21,6 +21,7 @@ import org.mesohub.query.VersionRead.Days;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
+import org.mesohub.station.Renames;
 
 /**
  * The rules, moves and renames of a federated read, as far as its clusters have reported them. A
@@ -67,8 +68,9 @@ record EditUnion(
       Predicate<Edit> accepted) {
     var all = new ArrayList<>(union.all());
     peers.forEach(peer -> peer.edits.stream().filter(accepted).forEach(all::add));
-    Query named = QueryEdits.withStoredIds(query, new Ledger(all).renames());
-    var localEdits = new ArrayList<>(QueryEdits.of(local, named));
+    Renames renames = new Ledger(all).renames();
+    Query named = QueryEdits.withStoredIds(query, renames);
+    var localEdits = new ArrayList<>(QueryEdits.of(local, named, renames));
     if (moves != null) {
       localEdits.addAll(moves.apply(named));
     }

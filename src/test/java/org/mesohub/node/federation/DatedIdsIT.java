@@ -528,4 +528,27 @@ class DatedIdsIT {
     put("NEW", 1, 10);
     assertThat(run("station rename %s/OLD NEW --join")).contains("withdraw that rename");
   }
+
+  @Test
+  void aPeersRuleOutlastsTheOwnersWithdrawalOfARename() throws Exception {
+    put("OLD", 0, 10);
+    String rename = edit("OLD", "rename: 'NEW'");
+    clusters.settle();
+    new StationCalls(clusters.at("b")).edit(json("NEW", OFFSET));
+    withdraw(rename);
+    clusters.settle();
+    assertThat(read("b", "OLD", "")).isEqualTo("OLD=9");
+  }
+
+  @Test
+  void anOwnColumnWithAShortNameHidesNoOtherStation(@TempDir Path files) throws Exception {
+    put("lwe_thickness_of_precipitation_amount[mm]", "A", 0, 77);
+    Path table = Files.writeString(files.resolve("b.csv"), "s,t,r\nB," + START + ",88\n");
+    Path mapping =
+        Files.writeString(files.resolve("b.map"), "station = s\ntime = t\nrain[mm] = r\n");
+    run("put " + table + " --network %s --mapping " + mapping);
+    assertThat(run("get --network %s -v rain")).contains(",77", ",88");
+    assertThat(RecoveryRig.run(owner, "get", "--network", network, "--where", "rain>3").text())
+        .contains("is an own column of some selected stations");
+  }
 }

@@ -815,8 +815,12 @@ public class FederationIT {
 
   @Test
   void a_list_that_ends_at_the_hop_limit_is_incomplete() throws Exception {
-    start(true, "a b", "b c", "c d", "d e", "e f");
-    assertThat(new HttpProbe(at("a").port()).get("/v2/stations/metadata").text())
-        .contains("fan-out limit");
+    start(true, "a b", "b c", "c d", "d e", "e f", "f");
+    put(at("f"), "1", "FAR", 0, "50");
+    eventually(
+        "the list is refused",
+        () ->
+            assertThat(new HttpProbe(at("a").port()).get("/v2/stations/metadata?scope=all").text())
+                .contains("fan-out limit"));
   }
 }
