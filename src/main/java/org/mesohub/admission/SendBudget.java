@@ -107,8 +107,7 @@ public final class SendBudget {
 
   /** What a client is told when its response does not fit. */
   public static ApiException exhausted() {
-    return new ApiException(
-        ApiException.Reason.OVERLOADED,
+    return ApiException.overloaded(
         "the node's send buffers are full of responses that clients have not read yet; read the"
             + " open responses, send fewer requests at once, and try again");
   }

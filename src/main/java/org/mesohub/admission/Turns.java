@@ -252,8 +252,7 @@ public final class Turns {
   }
 
   private static void forget(Waiter waiter) {
-    waiter.turn.fail(
-        new ApiException(ApiException.Reason.UNAVAILABLE, "the request was cancelled"));
+    waiter.turn.fail(ApiException.unavailable("the request was cancelled"));
   }
 
   /** Turns away who has waited too long. */
@@ -292,8 +291,7 @@ public final class Turns {
   }
 
   private ApiException overloaded(String why) {
-    return new ApiException(
-        ApiException.Reason.OVERLOADED,
+    return ApiException.overloaded(
         places + " " + what + " " + why + "; try again when one has finished");
   }
 }

@@ -59,8 +59,7 @@ public final class WorkingMemory {
               entered -> {
                 if (bytes > HeapPool.SMALL_BYTES && !HeapPool.PROCESS.makeRoom(bytes)) {
                   blocks.leave(caller, weight);
-                  throw new ApiException(
-                      ApiException.Reason.OVERLOADED,
+                  throw ApiException.overloaded(
                       "other requests hold the memory that the selected stations need; try again later");
                 }
                 reservedBytes.addAndGet(bytes);

@@ -389,7 +389,6 @@ public interface NodeApi {
     }
   }
 
-  /** Outcome of a compaction. */
   record CompactOutcome(
       long days, long chunksBefore, long chunksAfter, long bytesBefore, long bytesAfter) {}
 

@@ -19,7 +19,6 @@ import org.pcollections.TreePMap;
  * @param byName ascending
  */
 public record Registers(long epoch, TreePMap<String, Value> byName) {
-  /** Largest value. */
   public static final int VALUE_BYTES_MAX = 64 << 10;
 
   /** Names and values of all together: they are in every snapshot. */

@@ -78,7 +78,6 @@ public final class Snapshots {
 
   private Snapshots() {}
 
-  /** The state as bytes. */
   public static byte[] encode(CatalogueState state) {
     return pieces(state).toByteArray();
   }

@@ -23,7 +23,6 @@ public final class StationPages {
 
   private static final int EDITS_FORMAT = 2;
 
-  /** Stations of a page, at most. */
   @Internal(shared = true)
   public static final int PAGE_STATIONS_MAX = 4_096;
 

@@ -8,7 +8,6 @@ import io.vertx.core.Future;
  * after its deadline at the latest.
  */
 public interface ReplicatedLog {
-  /** Largest entry, in bytes. */
   int ENTRY_BYTES_MAX = 1 << 20;
 
   /**

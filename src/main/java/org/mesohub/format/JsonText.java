@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 public final class JsonText {
   private JsonText() {}
 
-  /** A string in quotes. */
   public static String quote(String text) {
     var quoted = new StringBuilder(text.length() + 2).append('"');
     for (int i = 0; i < text.length(); i++) {

@@ -80,7 +80,6 @@ public final class KnownStations {
     return count;
   }
 
-  /** The key of a number. */
   @Internal
   public StationKey key(int number) {
     return entries[number].key;

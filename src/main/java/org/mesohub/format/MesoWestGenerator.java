@@ -43,7 +43,6 @@ public final class MesoWestGenerator {
     }
   }
 
-  /** A file. */
   @SuppressWarnings("ArrayRecordComponent")
   public record File(String name, byte[] bytes, int rows) {}
 

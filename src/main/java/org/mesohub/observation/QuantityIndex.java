@@ -33,7 +33,6 @@ public final class QuantityIndex {
     }
   }
 
-  /** The index of the columns of some vectors. */
   public static QuantityIndex of(List<ColumnVector> vectors) {
     var columns = new ArrayList<Column>(vectors.size());
     vectors.forEach(vector -> columns.add(vector.column()));

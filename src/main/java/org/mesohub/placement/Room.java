@@ -27,7 +27,6 @@ public record Room(long capacityBytes, boolean full, String why) {
   /** Kept back for the log, compaction and what is under way: this share of the whole. */
   private static final int RESERVE_SHARE = 20;
 
-  /** Largest reserve, bytes. */
   private static final long RESERVE_BYTES_MAX = 512L << 20;
 
   /** Smallest reserve of a capacity, bytes: a few of the largest log entries. */

@@ -33,7 +33,6 @@ public record AnswerBatch(
     this(rows, flags, origins, origin, null);
   }
 
-  /** The same without origins. */
   public AnswerBatch withoutOrigins() {
     return new AnswerBatch(rows, flags, List.of(), null, sources);
   }

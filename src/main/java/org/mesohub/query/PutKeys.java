@@ -72,7 +72,6 @@ public final class PutKeys {
     this.keysMax = keysMax;
   }
 
-  /** Adds the keys of some rows. */
   public void add(ObservationBatch rows) {
     long dayEnd = Long.MIN_VALUE;
     long dayStart = Long.MAX_VALUE;

@@ -10,7 +10,6 @@ public final class ReadProfile {
   /** The name of the HTTP header and the gRPC trailer that carry {@link #serverTiming}. */
   public static final String HEADER = "server-timing";
 
-  /** What is counted. */
   public enum Count {
     /** Reads whose result was looked up in the cache. */
     PREPARED,

@@ -32,7 +32,6 @@ public record RowSources(List<List<Source>> sets, int @Nullable [] index) {
     return index == null ? 0 : index[row];
   }
 
-  /** The sources of a row. */
   public List<Source> of(int row) {
     return sets.get(indexOf(row));
   }

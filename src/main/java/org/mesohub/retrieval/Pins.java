@@ -37,7 +37,6 @@ public final class Pins {
     void close();
   }
 
-  /** A state and the pin on it. */
   public record Pinned(CatalogueState state, Pin pin) implements AutoCloseable {
     /**
      * Makes something that is to close this in the end; closes it when that fails, whatever the
@@ -88,7 +87,6 @@ public final class Pins {
     return open.lower(new Entry(runsEpoch, 0, 0)) != null;
   }
 
-  /** Number of pins held. */
   public long held() {
     return open.size();
   }

@@ -18,7 +18,6 @@ public final class ChunkId implements Comparable<ChunkId> {
     this.hash = hash;
   }
 
-  /** The id of some content. */
   public static ChunkId of(byte[] content) {
     return of(List.of(ByteBuffer.wrap(content)));
   }

@@ -18,7 +18,6 @@ public record ObjectContent(long size, ChunkId root, int height) {
     return Math.max(1, (size + TreeHash.BLOCK_BYTES - 1) / TreeHash.BLOCK_BYTES);
   }
 
-  /** Bytes of a block. */
   public int blockBytes(long block) {
     return (int) Math.min(TreeHash.BLOCK_BYTES, Math.max(0, size - block * TreeHash.BLOCK_BYTES));
   }

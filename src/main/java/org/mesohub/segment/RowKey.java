@@ -11,7 +11,6 @@ import org.mesohub.observation.StationKey;
  * @param timeMicros microseconds since 1970-01-01T00:00Z
  */
 public record RowKey(StationKey station, long timeMicros) implements Comparable<RowKey> {
-  /** The key of a row of a batch. */
   public static RowKey of(ObservationBatch rows, int row) {
     return new RowKey(rows.stationAt(row), rows.timeMicros()[row]);
   }

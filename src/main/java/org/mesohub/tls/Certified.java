@@ -13,7 +13,6 @@ import java.util.Base64;
 public record Certified(X509Certificate certificate, PrivateKey key) {
   private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
-  /** The certificate as PEM. */
   public String certificatePem() {
     try {
       return pem("CERTIFICATE", certificate.getEncoded());

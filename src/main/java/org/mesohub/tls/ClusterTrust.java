@@ -57,7 +57,6 @@ public record ClusterTrust(
         : Optional.empty();
   }
 
-  /** The fingerprint of a certificate. */
   static String fingerprint(X509Certificate certificate) throws CertificateException {
     try {
       return HexFormat.of()

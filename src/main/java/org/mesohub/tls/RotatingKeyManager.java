@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * overlaps a rotation still gets the key of the certificate that it chose. Thread-safe.
  */
 final class RotatingKeyManager extends X509ExtendedKeyManager implements Shareable {
-  /** A certificate chain and its key. */
   record Material(List<X509Certificate> chain, PrivateKey key) {}
 
   private final List<Material> series = new CopyOnWriteArrayList<>();

@@ -25,7 +25,6 @@ import org.mesohub.format.read.RejectReporter;
  * {@code None} or {@code 1.2.3}, or a name in Latin-1, must cost at most its row, not the file.
  */
 public final class JsonParts {
-  /** Longest part, bytes. */
   static final int PART_BYTES_MAX = 32 << 20;
 
   private static final int SLICE_BYTES = 1 << 12;

@@ -41,10 +41,8 @@ public final class RequestCodec {
   /** Most stations, networks or values of one condition in a request. */
   public static final int LIST_MAX = 10_000;
 
-  /** Most conditions of a request. */
   static final int CONDITIONS_MAX = 100;
 
-  /** Most variables of a request. */
   static final int VARIABLES_MAX = 1_000;
 
   private static final int SOURCE_BYTES_MAX = 256;

@@ -58,7 +58,7 @@ public final class BufferedBody implements BodySource {
   private AnswerStream requireOpen(AnswerStream result) {
     if (closed) {
       result.close();
-      throw new ApiException(ApiException.Reason.UNAVAILABLE, "the request was cancelled");
+      throw ApiException.unavailable("the request was cancelled");
     }
     return result;
   }

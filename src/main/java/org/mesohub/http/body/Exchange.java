@@ -280,8 +280,7 @@ public final class Exchange {
         .map(
             granted -> {
               if (rc.response().closed()) {
-                throw new ApiException(
-                    ApiException.Reason.UNAVAILABLE, "the client has disconnected");
+                throw ApiException.unavailable("the client has disconnected");
               }
               return granted;
             });

@@ -3,7 +3,6 @@ package org.mesohub.http.body;
 import org.mesohub.admission.Shares;
 import org.mesohub.admission.WorkingMemory;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.query.InvalidQueryException;
@@ -55,8 +54,7 @@ public final class RowMemory {
                 .formatted(cellsMax()));
       }
       if (!tryHold(cells)) {
-        throw new ApiException(
-            Reason.OVERLOADED,
+        throw ApiException.overloaded(
             "the memory for buffered rows is held by responses that this or other clients have"
                 + " not read yet; try again later");
       }

@@ -61,8 +61,7 @@ final class SharedBody implements BodySource {
   }
 
   private static ApiException differs() {
-    return new ApiException(
-        ApiException.Reason.UNAVAILABLE,
+    return ApiException.unavailable(
         "the recomputed response differs from the part already sent; try again");
   }
 

@@ -92,8 +92,7 @@ public final class SpoolSpace implements SpillSpace {
   }
 
   private static ApiException noSpace() {
-    return new ApiException(
-        ApiException.Reason.OVERLOADED,
+    return ApiException.overloaded(
         "this response must sort its rows on disk, and the spool (http.spool) or the disk is full; try again later, or request fewer days, stations or variables");
   }
 

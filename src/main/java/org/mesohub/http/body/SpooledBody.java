@@ -161,8 +161,7 @@ final class SpooledBody implements BodySource {
               ApiException.Reason.TOO_LARGE,
               "Range: this file has more than %,d bytes; download it without Range, request fewer rows, or raise http.spool"
                   .formatted(spool.fileBytesMax()))
-          : new ApiException(
-              ApiException.Reason.OVERLOADED,
+          : ApiException.overloaded(
               "Range: no disk space for this file now; download it without Range or try again"
                   + " later");
     }

@@ -71,8 +71,7 @@ public record EventRoutes(MetadataCaches caches) {
     Shares listeners = exchange.guard().listeners();
     String caller = exchange.caller().name();
     if (!listeners.tryTake(caller, 1)) {
-      throw new ApiException(
-          ApiException.Reason.OVERLOADED,
+      throw ApiException.overloaded(
           "%d event streams are open; the limit is %d, lower for a single client; try again later"
               .formatted(listeners.taken(), WebGuard.LISTENERS_MAX));
     }

@@ -21,7 +21,6 @@ final class AdjustedMarks {
   /** A column of the header that may supply a target, with its label between spaces. */
   private record Source(int position, String word) {}
 
-  /** A target of some channels. */
   private record Target(Channels channels, int index, List<Source> sources) {
     static Target of(List<Column> header, Channels channels, int index, Column column) {
       List<Column> quantity = Channels.quantities(List.of(column));

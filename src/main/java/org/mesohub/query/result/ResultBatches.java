@@ -20,7 +20,6 @@ import org.mesohub.segment.Sorter;
 
 /** Slices, aligns and concatenates result batches. */
 public final class ResultBatches {
-  /** Most rows of a batch. */
   public static final int ROWS_MAX = 8_192;
 
   /** Batches below this many rows are joined with their neighbours. */

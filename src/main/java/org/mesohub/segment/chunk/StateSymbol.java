@@ -12,7 +12,6 @@ final class StateSymbol {
   /** A zero with a minus sign; its number is 0 and its scale that of any present cell. */
   static final int NEGATIVE_ZERO = 3;
 
-  /** Number of symbols. */
   static final int COUNT = 4;
 
   /** By the bits of a state. */

@@ -22,7 +22,6 @@ public final class Histogram {
   final long min;
   final long gcd;
 
-  /** Largest quotient. */
   final long quotientMax;
 
   final long[] quotients;

@@ -30,7 +30,6 @@ public final class SymbolTable {
   /** Numbers so far above the base have no symbol: a table entry would not hold them. */
   static final long OFFSET_END = 1L << 56;
 
-  /** Most symbols of a table. */
   static final int SYMBOLS_MAX = 1 << Huffman.LENGTH_MAX;
 
   /** From this many numbers on, a coded stream has four parts that are decoded in step. */

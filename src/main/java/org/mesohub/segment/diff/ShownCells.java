@@ -34,7 +34,6 @@ public final class ShownCells {
     }
   }
 
-  /** Number of keys. */
   public int keys() {
     return groups.count();
   }

@@ -17,7 +17,6 @@ public record Every(Unit unit, long count) {
   private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,5})? *([a-z]+?)s?");
   private static final long SECONDS_MAX = 400 * 366 * 86_400L;
 
-  /** What is counted. */
   public enum Unit {
     SECONDS,
     DAYS,

@@ -34,7 +34,6 @@ final class Attributes {
 
   private Attributes() {}
 
-  /** Of a dataset. */
   static Map<String, Object> of(Dataset dataset) {
     Map<String, Object> all = new LinkedHashMap<>();
     if (AllDatasets.is(dataset)) {
@@ -116,7 +115,6 @@ final class Attributes {
     return all;
   }
 
-  /** Of a column. */
   static Map<String, Object> of(TableColumn column, Dataset dataset) {
     Map<String, Object> all = new LinkedHashMap<>();
     if (AllDatasets.is(dataset)) {

@@ -276,7 +276,6 @@ public record Dataset(
     return TableColumns.of(answer);
   }
 
-  /** A column by its name. */
   static TableColumn column(List<TableColumn> columns, String name, String where) {
     for (TableColumn column : columns) {
       if (column.name().equals(name)) {

@@ -74,7 +74,6 @@ public final class Meteogram {
   private final SeriesRequest request;
   private final double[] seconds;
 
-  /** A curve with its values. */
   private record Drawn(Panel.Curve curve, Column column, double[] values) {}
 
   /** A panel with those of its curves that the station has. */

@@ -80,7 +80,6 @@ public final class ColumnReport {
     for (int i = 0; i < names.size(); i += NAMES_PER_NOTE) {
       table
           .context()
-          .sink()
           .note(
               names.stream()
                   .skip(i)

@@ -115,8 +115,7 @@ public final class FlagFields {
   public static FormatException unused(String target) {
     return new FormatException(
         "the mapping has 'failed' or 'passed' for %s; map the flags as in 'air_temperature_qc = COLUMN', or remove the line"
-            .formatted(target),
-        0);
+            .formatted(target));
   }
 
   /** What the stored form of a flag depends on. */
@@ -229,7 +228,6 @@ public final class FlagFields {
               .collect(Collectors.joining(", ", "", shown.size() > CODES_SHOWN_MAX ? ", ..." : ""));
       table
           .context()
-          .sink()
           .warn(
               "the flags %s of '%s' %s; to declare the codes that fail, put the file with a --mapping that has the line 'failed : CODE, CODE'"
                   .formatted(list, table.name(index), consequence));

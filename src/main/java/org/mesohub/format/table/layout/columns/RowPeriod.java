@@ -108,7 +108,6 @@ public enum RowPeriod {
     if (!hasDates) {
       table
           .context()
-          .sink()
           .warn(
               "all times are midnight, so each row was taken to summarize the date that it shows; if the rows are readings, or close the day before, state that with --mapping");
     }
@@ -175,7 +174,6 @@ public enum RowPeriod {
   private static RowPeriod unclear(Table table, String reason) {
     table
         .context()
-        .sink()
         .warn(
             reason
                 + "; values without an interval were stored as readings, and replace those of the same time: state their interval with --mapping");
@@ -185,7 +183,6 @@ public enum RowPeriod {
   private RowPeriod announced(Table table) {
     table
         .context()
-        .sink()
         .note(
             this == DAY
                 ? "each row summarizes its date, and is stored at 23:59 of it"

@@ -55,7 +55,6 @@ public final class StatedZones {
             name ->
                 table
                     .context()
-                    .sink()
                     .warn(
                         "the table mentions the zone %s, but its times were read in %s, as given"
                             .formatted(name, given)));

@@ -209,11 +209,9 @@ public final class MappedPlanner {
         || headed.rows().stream().anyMatch(row -> row.isEmptyFrom(headed.width()))) {
       return headed;
     }
-    context
-        .sink()
-        .warn(
-            "the cells after column %d have no heading, and are not stored; if the rows are shifted, correct the file and put it again"
-                .formatted(headed.width()));
+    context.warn(
+        "the cells after column %d have no heading, and are not stored; if the rows are shifted, correct the file and put it again"
+            .formatted(headed.width()));
     List<String> names = new ArrayList<>(headed.names());
     names.addAll(Collections.nCopies(headed.paddedWidth() - headed.width(), ""));
     return headed.withNames(names);
@@ -299,8 +297,7 @@ public final class MappedPlanner {
                     ? "no row matches its 'where'"
                     : "missing are: " + String.join(", ", absent),
                 heading.substring(0, Math.min(heading.length(), HEADING_CHARS_SHOWN)),
-                likeliest == null ? ", or name the columns $1, $2 and so on" : ""),
-        0);
+                likeliest == null ? ", or name the columns $1, $2 and so on" : ""));
   }
 
   private int index(String reference) {
@@ -309,8 +306,7 @@ public final class MappedPlanner {
         && Collections.frequency(table.names(), table.name(index)) > 1) {
       throw new FormatException(
           "the table has two columns '%s'; rename one of them, or map it by its position, $%d"
-              .formatted(reference, index + 1),
-          0);
+              .formatted(reference, index + 1));
     }
     return use(index);
   }
@@ -343,10 +339,10 @@ public final class MappedPlanner {
   public TableSection open() {
     mapping.warnings().forEach(context.sink()::warn);
     if (!mapping.source().note().isEmpty()) {
-      context.sink().note(mapping.source().note());
+      context.note(mapping.source().note());
     }
     if (mapping.source().warnsOf(table.names())) {
-      context.sink().warn(mapping.source().warning());
+      context.warn(mapping.source().warning());
     }
     if (!mapping.isWide()
         && indexes(Role.STATION).length == 0
@@ -432,7 +428,7 @@ public final class MappedPlanner {
     int[] indexes = indexes(Role.STATION);
     String titled = titles.get("station");
     if (indexes.length == 0 && titled != null && context.settings().station().isEmpty()) {
-      context.sink().note("the station is " + titled);
+      context.note("the station is " + titled);
       return KeyField.station(context, titled);
     }
     report.role("the station", indexes);
@@ -503,8 +499,7 @@ public final class MappedPlanner {
     if (mapped.isEmpty()) {
       throw new FormatException(
           "the table has none of the columns that %s stores; nothing was stored: put it with a --mapping that names its columns"
-              .formatted(profile.isEmpty() ? "the mapping" : profile),
-          0);
+              .formatted(profile.isEmpty() ? "the mapping" : profile));
     }
   }
 
@@ -546,8 +541,7 @@ public final class MappedPlanner {
             name -> {
               throw new FormatException(
                   "the mapping has 'missing', 'scale', 'trace' or 'zero' for '%s', but maps no such column to a variable; correct the name"
-                      .formatted(name),
-                  0);
+                      .formatted(name));
             });
   }
 
@@ -588,11 +582,9 @@ public final class MappedPlanner {
         .filter(unit -> profile.isEmpty() && setting(mapping.scales(), index, reference) == null)
         .ifPresent(
             unit ->
-                context
-                    .sink()
-                    .warn(
-                        "the header of '%s' says %s, but the mapping says %s, which is used"
-                            .formatted(table.name(index), unit, column.unit())));
+                context.warn(
+                    "the header of '%s' says %s, but the mapping says %s, which is used"
+                        .formatted(table.name(index), unit, column.unit())));
     boolean isCustomized =
         setting(mapping.scales(), index, reference) != null
             || setting(mapping.columnMissing(), index, reference) != null
@@ -636,8 +628,7 @@ public final class MappedPlanner {
       if (traces != null && !Trace.occursIn(column.variable())) {
         throw new FormatException(
             "the mapping has 'trace' for '%s', which is not precipitation, snow or ice; use 'zero' or 'missing'"
-                .formatted(name),
-            0);
+                .formatted(name));
       }
       numbers.codes(
           Objects.requireNonNullElse(traces, List.of()),
@@ -676,7 +667,7 @@ public final class MappedPlanner {
               }
               if (taken.size() == before) {
                 throw new FormatException(
-                    "no heading matches the mapping's '" + reference + "'; correct it", 0);
+                    "no heading matches the mapping's '" + reference + "'; correct it");
               }
             });
     checkColumnSettings(taken);
@@ -693,8 +684,7 @@ public final class MappedPlanner {
     if (star < 0) {
       throw new FormatException(
           "the mapping has 'station = *', so '%s' needs a * where the headings name the station"
-              .formatted(reference),
-          0);
+              .formatted(reference));
     }
     return Pattern.compile(
         Pattern.quote(reference.substring(0, star))
@@ -738,7 +728,7 @@ public final class MappedPlanner {
       public void finish() {
         all.finish();
         if (!skipped.isEmpty()) {
-          context.sink().note("not stored: " + String.join(", ", skipped));
+          context.note("not stored: " + String.join(", ", skipped));
         }
       }
     };
@@ -760,18 +750,15 @@ public final class MappedPlanner {
     if (named.isEmpty()) {
       throw new FormatException(
           "the variable '%s' has no unit; nothing was stored: add '%s = %s' to the mapping, with the unit for the ?"
-              .formatted(name.text(), ColumnNames.describe(guess.column()), name.text()),
-          0);
+              .formatted(name.text(), ColumnNames.describe(guess.column()), name.text()));
     }
-    context
-        .sink()
-        .warn(
-            "the table gives no unit for %s, which stands for %s; for another unit, add '%s = %s' to the mapping"
-                .formatted(
-                    name.text(),
-                    ColumnNames.describe(named.get()),
-                    ColumnNames.describe(guess.column()),
-                    name.text()));
+    context.warn(
+        "the table gives no unit for %s, which stands for %s; for another unit, add '%s = %s' to the mapping"
+            .formatted(
+                name.text(),
+                ColumnNames.describe(named.get()),
+                ColumnNames.describe(guess.column()),
+                name.text()));
     return guess.with(named.get());
   }
 
@@ -784,11 +771,9 @@ public final class MappedPlanner {
     }
     Optional<String> unit = UnitNames.code(name.unit(), mapped.unit());
     if (unit.isEmpty() && !name.unit().equals(mapped.unit())) {
-      context
-          .sink()
-          .warn(
-              "the unit '%s' of %s is unknown, so the mapping's %s is used"
-                  .formatted(name.unit(), name.text(), mapped.unit()));
+      context.warn(
+          "the unit '%s' of %s is unknown, so the mapping's %s is used"
+              .formatted(name.unit(), name.text(), mapped.unit()));
     }
     return unit.map(mapped::withUnit).orElse(mapped);
   }
@@ -800,8 +785,7 @@ public final class MappedPlanner {
         || !mapping.columnMissing().isEmpty()
         || !mapping.constants().isEmpty()) {
       throw new FormatException(
-          "the mapping has no time, so it describes a station list, which takes no *, 'where', 'require', 'scale', 'missing COLUMN' or constant position; remove that",
-          0);
+          "the mapping has no time, so it describes a station list, which takes no *, 'where', 'require', 'scale', 'missing COLUMN' or constant position; remove that");
     }
     var list =
         new StationListSection(table, station(), KeyField.network(context, indexes(Role.NETWORK)));

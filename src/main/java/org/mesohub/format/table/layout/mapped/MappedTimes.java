@@ -64,11 +64,9 @@ final class MappedTimes {
         && !timing.isStandardTime()
         && !given.getRules().isFixedOffset()
         && StatedZones.isStandardTime(table, indexes)) {
-      context
-          .sink()
-          .warn(
-              "the heading of the time says standard time, but %s has daylight saving time; give a fixed offset such as -05:00"
-                  .formatted(given));
+      context.warn(
+          "the heading of the time says standard time, but %s has daylight saving time; give a fixed offset such as -05:00"
+              .formatted(given));
     }
     field = new TimeField(table, TimeField.Known.zone(stated), given, indexes);
     if (timing.isStandardTime()) {
@@ -116,8 +114,7 @@ final class MappedTimes {
     if (named == null) {
       throw new FormatException(
           "the title's zone '%s' is not known; nothing was stored: correct it to an offset such as -07:00"
-              .formatted(text),
-          0);
+              .formatted(text));
     }
     return named;
   }
@@ -142,8 +139,7 @@ final class MappedTimes {
     if (repeats > 1 && 3 * repeats > dates.length) {
       throw new FormatException(
           "%d of the first %d rows repeat a date, and would replace each other; nothing was stored: put one file for each station, or a --mapping with 'station = COLUMN'"
-              .formatted(repeats, dates.length),
-          0);
+              .formatted(repeats, dates.length));
     }
     if (dates.length > SPARSE_ROWS_MAX
         && timing.seconds() == DAY_SECONDS
@@ -151,7 +147,6 @@ final class MappedTimes {
             .allMatch(i -> Math.abs(dates[i] - dates[i - 1]) > Day.MICROS)) {
       table
           .context()
-          .sink()
           .warn(
               "the rows are stored as daily values, but none of the first are on consecutive days; if they summarize longer periods, revert the put");
     }

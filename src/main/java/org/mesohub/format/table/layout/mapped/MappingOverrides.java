@@ -62,8 +62,7 @@ public final class MappingOverrides {
     if (index < 0) {
       throw new FormatException(
           "the table has no column '%s'; nothing was stored: correct the mapping"
-              .formatted(reference),
-          0);
+              .formatted(reference));
     }
     return index;
   }
@@ -82,8 +81,7 @@ public final class MappingOverrides {
             index -> {
               throw new FormatException(
                   "beside 'columns : detected', 'missing' and 'scale' do not apply to '%s'; nothing was stored: correct the name, or remove 'columns : detected' and name all columns"
-                      .formatted(table.name(index)),
-                  0);
+                      .formatted(table.name(index)));
             });
   }
 
@@ -92,15 +90,13 @@ public final class MappingOverrides {
     requireNumbers(any -> false);
     if (!mapping.filters().isEmpty() || !mapping.constants().isEmpty()) {
       throw new FormatException(
-          "this format takes no 'where', 'require' or constant beside 'columns : detected'; nothing was stored: remove that line and name all columns",
-          0);
+          "this format takes no 'where', 'require' or constant beside 'columns : detected'; nothing was stored: remove that line and name all columns");
     }
     if (!Set.of(Role.TIME).containsAll(mapping.roles().keySet())
         || !Arrays.equals(role(Role.TIME, index), new int[] {index})) {
       throw new FormatException(
           "this format has its time in '%s' and its station in its header; nothing was stored: correct only its variables, or pass --station"
-              .formatted(table.name(index)),
-          0);
+              .formatted(table.name(index)));
     }
   }
 
@@ -122,8 +118,7 @@ public final class MappingOverrides {
     if (indexes.length > 1) {
       throw new FormatException(
           "several columns are given as the %s; nothing was stored: choose one, or write a complete mapping"
-              .formatted(role.name().toLowerCase(Locale.ROOT)),
-          0);
+              .formatted(role.name().toLowerCase(Locale.ROOT)));
     }
     return indexes.length == 0 ? -1 : indexes[0];
   }

@@ -151,7 +151,7 @@ final class PlainColumns {
       }
       ColumnGuess guess = guess(index, headings.heading(index));
       if (!names.add(table.name(index)) && guess.basis() == Basis.EXACT) {
-        throw new FormatException("CSV heading names a column twice; name each once", 0);
+        throw new FormatException("CSV heading names a column twice; name each once");
       }
       guesses.put(index, guess);
       if (guess.basis() == Basis.EXACT) {
@@ -572,7 +572,6 @@ final class PlainColumns {
             if (unitless.contains(index)) {
               table
                   .context()
-                  .sink()
                   .warn(
                       "column '%s' has no unit, and was stored as %s rather than as a known variable: add the unit to its heading, or use --mapping"
                           .formatted(table.name(index), ColumnNames.describe(own)));

@@ -172,9 +172,7 @@ public final class PlainPlanner {
     if (station == null) {
       corrections.requireNumbers(any -> false);
       draft.known("station = *");
-      context
-          .sink()
-          .note("the headings name the stations: " + String.join(", ", stationColumns.keySet()));
+      context.note("the headings name the stations: " + String.join(", ", stationColumns.keySet()));
       Set<String> drafted = new HashSet<>();
       stationColumns.forEach((id, indexes) -> steps.add(stationStep(plan, id, indexes, drafted)));
     } else if (variable >= 0 && value >= 0) {
