@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -100,8 +99,14 @@ public final class HistoryTrim {
     }
     var trimmed =
         new VersionBatch(rows.withColumns(columns), versions.origins(), versions.origin());
-    int[] picks = IntStream.range(0, keep.length).filter(row -> keep[row]).toArray();
-    return picks.length == keep.length ? trimmed : Batches.gather(trimmed, picks, picks.length);
+    var picks = new int[keep.length];
+    int count = 0;
+    for (int row = 0; row < keep.length; row++) {
+      if (keep[row]) {
+        picks[count++] = row;
+      }
+    }
+    return count == keep.length ? trimmed : Batches.gather(trimmed, picks, count);
   }
 
   /**

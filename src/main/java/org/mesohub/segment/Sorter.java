@@ -2,7 +2,6 @@ package org.mesohub.segment;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.vector.ColumnGather;
@@ -29,7 +28,7 @@ public final class Sorter {
     ObservationBatch sorted = order == null ? ranked : Batches.gather(ranked, order, ranked.rows());
     return new Sorted(
         new VersionBatch(sorted, List.of(origin), new int[sorted.rows()]),
-        order == null ? IntStream.range(0, sorted.rows()).toArray() : order);
+        order == null ? identity(sorted.rows()) : order);
   }
 
   /**
@@ -54,7 +53,7 @@ public final class Sorter {
       parts.add(new ColumnScatter.Part(batch, 0, batch.rows(), place));
       place += batch.rows();
     }
-    var scatter = new ColumnScatter(parts, IntStream.range(0, rows).toArray(), rows);
+    var scatter = new ColumnScatter(parts, identity(rows), rows);
     return new ObservationBatch(rows, stations, station, timeMicros, scatter.columns());
   }
 
@@ -75,5 +74,13 @@ public final class Sorter {
         ColumnGather.ints(ordered.rank(), rows.station(), rows.rows()),
         rows.timeMicros(),
         rows.columns());
+  }
+
+  private static int[] identity(int rows) {
+    var identity = new int[rows];
+    for (int i = 0; i < rows; i++) {
+      identity[i] = i;
+    }
+    return identity;
   }
 }

@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-
 import io.vertx.grpc.server.Service;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;

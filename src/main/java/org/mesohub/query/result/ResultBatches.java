@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -110,7 +109,11 @@ public final class ResultBatches {
     if (from == 0 && to == batch.rows().rows()) {
       return batch;
     }
-    return gather(batch, IntStream.range(from, to).toArray());
+    var picks = new int[to - from];
+    for (int i = 0; i < picks.length; i++) {
+      picks[i] = from + i;
+    }
+    return gather(batch, picks);
   }
 
   /** The rows at some positions, in the order given. */
