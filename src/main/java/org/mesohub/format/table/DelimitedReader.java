@@ -208,10 +208,7 @@ public final class DelimitedReader implements FormatReader, LineSplitter.Lines {
         plan(false);
         return;
       }
-      sampleHasRows |=
-          !row.isComment()
-              && !beginsTable(row, headingText)
-              && row.cells().stream().anyMatch(CellKinds::isValue);
+      sampleHasRows |= !row.isComment() && !beginsTable(row, headingText) && row.hasValues();
     }
     sample.add(row);
     sampleWeight += row.weight();
@@ -263,7 +260,7 @@ public final class DelimitedReader implements FormatReader, LineSplitter.Lines {
       return true;
     }
     return first.equals(headingText)
-        ? row.cells().stream().noneMatch(CellKinds::isValue) && !row.isEmptyFrom(1)
+        ? !row.hasValues() && !row.isEmptyFrom(1)
         : !row.isComment() && TableSample.isHeading(row);
   }
 }

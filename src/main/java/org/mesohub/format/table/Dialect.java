@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.text.CsvFields;
+import org.mesohub.format.text.LineSplitter;
 
 /**
  * How the lines of a table are split, detected from its first lines: the separator is the one that
@@ -128,7 +129,8 @@ record Dialect(char separator, int width, boolean joinsClock) {
     int width = 1;
     for (byte[] line : lines) {
       boolean blanks = separator == CsvFields.BLANKS;
-      if ((!blanks && indexOf(line, separator) < 0) || fields.split(line, 0, line.length) < 2) {
+      if ((!blanks && LineSplitter.indexOf(line, 0, line.length, (byte) separator) < 0)
+          || fields.split(line, 0, line.length) < 2) {
         continue;
       }
       if (blanks) {
@@ -157,15 +159,6 @@ record Dialect(char separator, int width, boolean joinsClock) {
   /** Whether a cell may be a heading: not a piece of a row that was cut at the wrong separator. */
   private static boolean isName(String cell) {
     return !cell.isEmpty() && !Character.isDigit(cell.charAt(0)) && !CUT_ROW.matcher(cell).find();
-  }
-
-  private static int indexOf(byte[] line, char c) {
-    for (int i = 0; i < line.length; i++) {
-      if (line[i] == c) {
-        return i;
-      }
-    }
-    return -1;
   }
 
   /** Whether the heading has one field fewer than the rows, and no line without values as many. */

@@ -1,15 +1,12 @@
 package org.mesohub.format.table;
 
-import java.time.LocalDate;
-import java.time.Month;
-import java.time.Year;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.TimeSyntax;
-import org.mesohub.observation.Day;
+import org.mesohub.observation.Timestamps;
 
 /**
  * A fast path for patterns of numbers and literals. What it cannot read goes to the full syntax.
@@ -91,21 +88,12 @@ final class DigitTimeSyntax implements TimeSyntax {
   }
 
   private boolean resolve(ClockTime out) {
-    int year = values[0];
-    int month = values[1];
-    int day = values[2];
-    long micros = ((values[3] * 60L + values[4]) * 60 + values[5]) * 1_000_000;
-    if (year < 1
-        || month < 1
-        || month > 12
-        || day < 1
-        || day > Month.of(month).length(Year.isLeap(year))
-        || values[4] > 59
-        || values[5] > 59
-        || micros > Day.MICROS) {
+    long date = ClockTime.date(values[0], values[1], values[2]);
+    long clock = ClockTime.clock(values[3], values[4], values[5], 0);
+    if (date == Timestamps.INVALID || clock < 0) {
       return false;
     }
-    out.shownMicros = LocalDate.of(year, month, day).toEpochDay() * Day.MICROS + micros;
+    out.shownMicros = date + clock;
     out.offsetSeconds = ClockTime.NO_OFFSET;
     out.hasShortYear = false;
     return true;

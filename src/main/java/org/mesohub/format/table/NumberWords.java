@@ -1,7 +1,6 @@
 package org.mesohub.format.table;
 
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -9,15 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Compass;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Trace;
 
 /** The words that stand for numbers in some columns: compass points, a trace, a lower bound. */
 final class NumberWords {
-  private static final List<String> POINTS =
-      List.of(
-          "N", "NNE", "NE", "ENE", "E", "ESE", "SE", "SSE", "S", "SSW", "SW", "WSW", "W", "WNW",
-          "NW", "NNW");
 
   private static final BigDecimal POINT_DEGREES = new BigDecimal("22.5");
   private static final Set<String> NO_DIRECTION =
@@ -57,9 +53,9 @@ final class NumberWords {
   static @Nullable BigDecimal number(Column column, String word) {
     String upper = word.toUpperCase(Locale.ROOT);
     if (isDirection(column)) {
-      int point = POINTS.indexOf(upper);
+      int point = Compass.POINTS.indexOf(upper);
       if (point < 0) {
-        point = POINTS.indexOf(CARDINAL.matcher(upper).replaceAll(NumberWords::letter));
+        point = Compass.POINTS.indexOf(CARDINAL.matcher(upper).replaceAll(NumberWords::letter));
       }
       // North is 360, because 0 means calm in most archives.
       return point < 0

@@ -81,6 +81,14 @@ public final class Table {
     return sample.context();
   }
 
+  public void warn(String text) {
+    context().warn(text);
+  }
+
+  public void note(String text) {
+    context().note(text);
+  }
+
   public boolean hasHeading() {
     return headingRow >= 0;
   }
@@ -164,13 +172,11 @@ public final class Table {
   }
 
   public List<Heading> headings() {
-    List<Heading> known = headings;
-    if (known == null) {
-      known =
+    if (headings == null) {
+      headings =
           IntStream.range(0, width()).mapToObj(i -> Heading.of(uncommented(i), unit(i))).toList();
-      headings = known;
     }
-    return known;
+    return headings;
   }
 
   public Heading heading(int index) {
@@ -211,20 +217,18 @@ public final class Table {
 
   /** The sampled rows of full width, up to the next heading. */
   public List<TableRow> rows() {
-    List<TableRow> known = rows;
-    if (known == null) {
-      known = new ArrayList<>();
+    if (rows == null) {
+      rows = new ArrayList<>();
       for (TableRow row : sample.rows().subList(firstRow, sample.rows().size())) {
         if (DelimitedReader.beginsTable(row, headingText())) {
           break;
         }
         if (row.count() >= width() && row.isEmptyFrom(paddedWidth())) {
-          known.add(row);
+          rows.add(row);
         }
       }
-      rows = known;
     }
-    return known;
+    return rows;
   }
 
   /** A cell that only this table's heading has; empty without a heading. */

@@ -38,6 +38,11 @@ public final class TableRow {
     return fields.strings().stream().map(String::strip).toList();
   }
 
+  /** Whether a cell is a number or a time. */
+  public boolean hasValues() {
+    return cells().stream().anyMatch(CellKinds::isValue);
+  }
+
   /** The first cell that is not empty. */
   public String firstCell() {
     for (int i = 0; i < count(); i++) {

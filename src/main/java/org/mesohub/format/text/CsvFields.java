@@ -53,11 +53,8 @@ public final class CsvFields {
 
   /** Splits a record; returns the number of fields, {@link #OPEN_QUOTE} or {@link #MALFORMED}. */
   public int split(byte[] b, int off, int end) {
-    return hasQuote(b, off, end) ? splitQuoted(b, off, end) : splitPlain(b, off, end);
-  }
-
-  private static boolean hasQuote(byte[] b, int off, int end) {
-    return LineSplitter.indexOf(b, off, end, (byte) '"') >= 0;
+    boolean hasQuote = LineSplitter.indexOf(b, off, end, (byte) '"') >= 0;
+    return hasQuote ? splitQuoted(b, off, end) : splitPlain(b, off, end);
   }
 
   /** Splits at every separator, quotes or not. */
@@ -182,16 +179,14 @@ public final class CsvFields {
   }
 
   private int splitQuoted(byte[] b, int off, int end) {
-    QuotedLineParser parser = quotedParser;
-    if (parser == null) {
-      parser = new QuotedLineParser((char) separator, new Unquoted());
-      quotedParser = parser;
+    if (quotedParser == null) {
+      quotedParser = new QuotedLineParser((char) separator, new Unquoted());
     }
     if (unquoted.length < end - off + 2) {
       unquoted = new byte[2 * (end - off + 2)];
     }
     bytes = unquoted;
-    return switch (parser.parse(b, off, end)) {
+    return switch (quotedParser.parse(b, off, end)) {
       case PARSED -> count;
       case OPEN_QUOTE -> OPEN_QUOTE;
       case MALFORMED -> MALFORMED;

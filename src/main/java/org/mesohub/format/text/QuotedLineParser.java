@@ -44,10 +44,7 @@ final class QuotedLineParser {
   }
 
   Result parse(byte[] b, int from, int to) {
-    Iterator<Boolean> strict = records;
-    if (strict == null) {
-      strict = open(false);
-    }
+    Iterator<Boolean> strict = records == null ? open(false) : records;
     sawPaddedQuote = false;
     Result result = next(strict, b, from, to);
     records = result == Result.PARSED ? strict : null;

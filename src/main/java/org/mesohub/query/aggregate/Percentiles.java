@@ -43,9 +43,7 @@ public final class Percentiles {
   private void sort() {
     sorted = new double[values.size()];
     cumulative = new long[sorted.length];
-    for (int number = 0; number < sorted.length; number++) {
-      sorted[number] = Double.longBitsToDouble(values.key(number));
-    }
+    Arrays.setAll(sorted, number -> Double.longBitsToDouble(values.key(number)));
     Arrays.sort(sorted);
     long seen = 0;
     for (int at = 0; at < sorted.length; at++) {

@@ -289,8 +289,7 @@ public final class Derivation {
     }
     Stream.of(outputs).forEach(output -> available.add(output.vector(rows)));
     available.add(marks.vector(rows));
-    return new ObservationBatch(
-        rows, batch.stations(), batch.station(), batch.timeMicros(), available);
+    return batch.withColumns(available);
   }
 
   private void read(Air air, List<ColumnVector> given, ObservationBatch batch, int row) {

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -127,9 +128,7 @@ public final class SummaryCodec {
       BitSet days = BitSet.valueOf(bytes());
       long oldestCommit = in.getLong();
       var stations = new StationSummary[in.getInt()];
-      for (int i = 0; i < stations.length; i++) {
-        stations[i] = station();
-      }
+      Arrays.setAll(stations, i -> station());
       return new ChunkStations(List.of(stations), firstDay, days, oldestCommit);
     }
 

@@ -86,7 +86,7 @@ public final class LatestScan {
       last = Math.max(last, Day.epochDayOf(slice.last().timeMicros()));
     }
     if (first == last) {
-      merged(unit);
+      collect(new MergeScan(scan, MergeGroupCursor.of(unit, scan)));
       return;
     }
     for (int day = last; day >= first && found.size() < wanted; day--) {
@@ -99,10 +99,6 @@ public final class LatestScan {
       }
       findBackwards(MergeGroup.split(slices));
     }
-  }
-
-  private void merged(MergeGroup unit) {
-    collect(new MergeScan(scan, MergeGroupCursor.of(unit, scan)));
   }
 
   /**

@@ -153,35 +153,7 @@ final class HitCollector {
   }
 
   /** The rows as they were added. */
-  Hits asAdded() {
-    return hits();
-  }
-
-  /** The rows in key order: a counting sort by day, of the series in the order of their keys. */
-  List<Hits> inKeyOrder(TimeRange range, int batchRows) {
-    int firstDay = range.firstDay().epochDay();
-    var next = new int[TilePeriod.days(range) + 1];
-    for (int row = 0; row < rows; row++) {
-      next[Day.epochDayOf(times[row]) - firstDay + 1]++;
-    }
-    for (int day = 1; day < next.length; day++) {
-      next[day] += next[day - 1];
-    }
-    var order = new int[rows];
-    for (CollectedStations.Run run : stations.sorted()) {
-      for (int row = run.from; row < run.to; row++) {
-        order[next[Day.epochDayOf(times[row]) - firstDay]++] = row;
-      }
-    }
-    SeriesHits all = hits();
-    var batches = new ArrayList<Hits>();
-    for (int from = 0; from < rows; from += batchRows) {
-      batches.add(all.picking(Arrays.copyOfRange(order, from, Math.min(rows, from + batchRows))));
-    }
-    return batches;
-  }
-
-  private SeriesHits hits() {
+  SeriesHits asAdded() {
     var vectors = new HashMap<Column, ColumnVector>();
     for (int i = 0; i < returned.length; i++) {
       Column column = columns.get(returned[i]);
@@ -200,5 +172,29 @@ final class HitCollector {
         sources.of(source),
         false,
         bounds);
+  }
+
+  /** The rows in key order: a counting sort by day, of the series in the order of their keys. */
+  List<Hits> inKeyOrder(TimeRange range, int batchRows) {
+    int firstDay = range.firstDay().epochDay();
+    var next = new int[TilePeriod.days(range) + 1];
+    for (int row = 0; row < rows; row++) {
+      next[Day.epochDayOf(times[row]) - firstDay + 1]++;
+    }
+    for (int day = 1; day < next.length; day++) {
+      next[day] += next[day - 1];
+    }
+    var order = new int[rows];
+    for (CollectedStations.Run run : stations.sorted()) {
+      for (int row = run.from; row < run.to; row++) {
+        order[next[Day.epochDayOf(times[row]) - firstDay]++] = row;
+      }
+    }
+    SeriesHits all = asAdded();
+    var batches = new ArrayList<Hits>();
+    for (int from = 0; from < rows; from += batchRows) {
+      batches.add(all.picking(Arrays.copyOfRange(order, from, Math.min(rows, from + batchRows))));
+    }
+    return batches;
   }
 }

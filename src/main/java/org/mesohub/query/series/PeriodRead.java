@@ -1,7 +1,6 @@
 package org.mesohub.query.series;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
@@ -34,10 +33,7 @@ record PeriodRead(
 
   /** A tile with only some of the scan's columns. */
   OpenTile open(int tile, List<Column> some) throws IOException {
-    var own = new ArrayList<TileIndex>();
-    for (Column column : some) {
-      own.add(index(column));
-    }
+    List<TileIndex> own = some.stream().map(this::index).toList();
     return new OpenTile(reader, index, some, own, tile);
   }
 

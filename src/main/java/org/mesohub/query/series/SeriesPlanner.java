@@ -2,7 +2,6 @@ package org.mesohub.query.series;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -104,7 +103,7 @@ public final class SeriesPlanner {
             : files.reads(at, periods(at, scan.scope()), scan, query.selection());
     var shared =
         new SeriesScan.Shared(
-            positions(projection.stored(), scan),
+            projection.stored().stream().mapToInt(scan.columns()::indexOf).toArray(),
             !query.hint().isOrdered(),
             BestRows.of(query, projection, scan),
             SumScan.Plan.of(PartialSums.of(query, projection), projection.review()),
@@ -178,9 +177,5 @@ public final class SeriesPlanner {
       }
     }
     return false;
-  }
-
-  private static int[] positions(Collection<Column> columns, ScanContext scan) {
-    return columns.stream().mapToInt(scan.columns()::indexOf).toArray();
   }
 }

@@ -111,7 +111,7 @@ final class SeriesScan implements HitCursor {
         take(end);
         return new ArrayDeque<>(
                 inOrder && rows.rows() > 0
-                    ? List.of(rows.asAdded())
+                    ? List.<Hits>of(rows.asAdded())
                     : rows.inKeyOrder(window, batchRows))
             ::poll;
       }

@@ -65,11 +65,7 @@ final class TilePeriods {
   }
 
   static long rows(List<Map.Entry<Day, DayEntry>> days) {
-    long rows = 0;
-    for (Map.Entry<Day, DayEntry> day : days) {
-      rows += day.getValue().rows();
-    }
-    return rows;
+    return days.stream().mapToLong(day -> day.getValue().rows()).sum();
   }
 
   private static TilePeriod period(List<Map.Entry<Day, DayEntry>> days) {

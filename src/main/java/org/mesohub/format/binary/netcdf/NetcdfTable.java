@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.cf.CfColumn;
 import org.mesohub.format.binary.cf.CfColumns;
 import org.mesohub.format.binary.cf.CfVariable;
@@ -44,6 +45,7 @@ final class NetcdfTable {
       List.of("station_id", "station", "wmo_platform_code", "Site_ID");
 
   private final Layer layer;
+  private final RowSink sink;
   private final Header header;
   private final Storage storage;
   private final ColumnMapping mapping;
@@ -58,6 +60,7 @@ final class NetcdfTable {
   NetcdfTable(Layer layer, Header header, Storage storage) {
     AdjustedMark.check(header.texts());
     this.layer = layer;
+    this.sink = layer.sink();
     this.header = header;
     this.storage = storage;
     this.mapping = ColumnMapping.parse(layer.options().hints().mapping());
@@ -67,7 +70,7 @@ final class NetcdfTable {
       throw DECODING.damaged("its number of records is not set");
     }
     this.geometry = new Geometry(header, time);
-    this.variables = new TableVariables(header, geometry, time, mapping, layer.sink());
+    this.variables = new TableVariables(header, geometry, time, mapping, sink);
     this.entries = variables.entries;
     this.bounds = bounds();
     this.outer =
@@ -94,11 +97,9 @@ final class NetcdfTable {
         || header.length(others.get(0)) != 2
         || !time.shape().stream()
             .allMatch(one -> header.length(one) == 1 || found.shape().contains(one))) {
-      layer
-          .sink()
-          .warn(
-              "the netCDF time bounds %s are not a pair of numbers for each time, so they are ignored"
-                  .formatted(ArchiveMembers.label(found.name())));
+      sink.warn(
+          "the netCDF time bounds %s are not a pair of numbers for each time, so they are ignored"
+              .formatted(ArchiveMembers.label(found.name())));
       return null;
     }
     return found;
@@ -156,13 +157,13 @@ final class NetcdfTable {
     warnOfIndexIds();
     warnOfZone();
     TimeCoordinate times = times();
-    var csv = new CsvFeed(layer, "netCDF", readers.open(layer.options(), layer.sink()));
+    var csv = new CsvFeed(layer, "netCDF", readers.open(layer.options(), sink));
     var rows = new TableRows(outputs(times, csv), times, geometry.isArray(), csv);
     walk(rows::write);
     rows.finish();
     for (Entry entry : entries) {
       if (values(entry.variable()).hasInvalid()) {
-        ValidRange.warn(entry.variable().name(), layer.sink());
+        ValidRange.warn(entry.variable().name(), sink);
       }
     }
   }
@@ -171,11 +172,9 @@ final class NetcdfTable {
   private void warnOfZone() {
     String zone = header.texts().getOrDefault("TimeZone", "").strip();
     if (zone.matches("[-+]?[0-9.]*[1-9][0-9.]*")) {
-      layer
-          .sink()
-          .warn(
-              "the netCDF attribute TimeZone is %s, but the times were read by their units, as UTC unless those have an offset; if they are local, add the offset to the units and put the file with --replace"
-                  .formatted(ArchiveMembers.label(zone)));
+      sink.warn(
+          "the netCDF attribute TimeZone is %s, but the times were read by their units, as UTC unless those have an offset; if they are local, add the offset to the units and put the file with --replace"
+              .formatted(ArchiveMembers.label(zone)));
     }
   }
 
@@ -195,12 +194,9 @@ final class NetcdfTable {
     double first = count == 0 ? Double.NaN : ids.number(0);
     if ((first == 0 || first == 1)
         && LongStream.range(0, count).allMatch(i -> ids.number(i) == first + i)) {
-      layer
-          .sink()
-          .warn(
-              "the netCDF variable %s only numbers the stations, so their ids are %d to %d, which other files may use for other stations; mark a variable of ids with cf_role = timeseries_id, name it in a --mapping, or give the file its own --network"
-                  .formatted(
-                      ArchiveMembers.label(id.name()), (long) first, (long) first + count - 1));
+      sink.warn(
+          "the netCDF variable %s only numbers the stations, so their ids are %d to %d, which other files may use for other stations; mark a variable of ids with cf_role = timeseries_id, name it in a --mapping, or give the file its own --network"
+              .formatted(ArchiveMembers.label(id.name()), (long) first, (long) first + count - 1));
     }
   }
 
@@ -221,7 +217,7 @@ final class NetcdfTable {
     geometry.walk(
         outer,
         this::values,
-        layer.sink(),
+        sink,
         (station, row) -> {
           if (station >= 0) {
             visitor.visit(station, row);
@@ -255,13 +251,11 @@ final class NetcdfTable {
               entries.get(i).levelAxis() != null));
     }
     CfColumns.Time surveyed = times.survey(this::walk);
-    List<CfColumn> columns = CfColumns.of(located, surveyed, mapping, layer.sink());
+    List<CfColumn> columns = CfColumns.of(located, surveyed, mapping, sink);
     if (times.isIrregular() && columns.stream().anyMatch(CfColumn::spansBounds)) {
-      layer
-          .sink()
-          .warn(
-              "the netCDF time bounds have more than %d different lengths, so statistics and amounts are stored at their end without an interval"
-                  .formatted(TimeCoordinate.LENGTHS_MAX));
+      sink.warn(
+          "the netCDF time bounds have more than %d different lengths, so statistics and amounts are stored at their end without an interval"
+              .formatted(TimeCoordinate.LENGTHS_MAX));
     }
     List<CfFlags> flags = CfColumns.flags(described, columns, mapping);
     var builder =
@@ -346,11 +340,9 @@ final class NetcdfTable {
           }
         });
     if (heights.size() > TableVariables.LEVELS_MAX) {
-      layer
-          .sink()
-          .warn(
-              "the netCDF coordinate %s has more than %d values, so it is stored as a column and not as levels"
-                  .formatted(ArchiveMembers.label(variable.name()), TableVariables.LEVELS_MAX));
+      sink.warn(
+          "the netCDF coordinate %s has more than %d values, so it is stored as a column and not as levels"
+              .formatted(ArchiveMembers.label(variable.name()), TableVariables.LEVELS_MAX));
       heights.clear();
     }
     Map<Double, String> byValue = new TreeMap<>();

@@ -137,19 +137,17 @@ final class XmlPart implements AutoCloseable {
   }
 
   private XMLStreamReader reader() throws IOException {
-    XMLStreamReader known = reader;
-    if (known == null) {
+    if (reader == null) {
       XMLInputFactory factory = new InputFactoryImpl();
       factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
       factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
       try {
-        known = factory.createXMLStreamReader(in);
+        reader = factory.createXMLStreamReader(in);
       } catch (XMLStreamException e) {
         throw invalid(String.valueOf(e.getMessage()));
       }
-      reader = known;
     }
-    return known;
+    return reader;
   }
 
   private int next() throws IOException {

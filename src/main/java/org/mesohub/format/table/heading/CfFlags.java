@@ -150,7 +150,7 @@ public final class CfFlags {
               .filter(i -> isFlags.computeIfAbsent(i, at -> variables.get(at).isFlags()))
               .map(i -> schemes.computeIfAbsent(i, at -> Scheme.of(at, variables.get(at))))
               .toList();
-      if (!own.isEmpty() && !isMapped && !isKey(variable)) {
+      if (!own.isEmpty() && !isMapped && !OwnNames.KEYS.contains(variable.name)) {
         String heading = variable.name + VariableDictionary.FLAGS;
         int replaced =
             IntStream.range(0, variables.size())
@@ -184,10 +184,6 @@ public final class CfFlags {
   /** Whether the variable at a position is one of those that these flags are made from. */
   public boolean reads(int position) {
     return schemes.stream().anyMatch(scheme -> scheme.position == position);
-  }
-
-  private static boolean isKey(Source variable) {
-    return OwnNames.KEYS.contains(variable.name);
   }
 
   /** QARTOD's aggregate flag overrules those of the single tests. */

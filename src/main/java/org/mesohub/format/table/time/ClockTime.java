@@ -22,7 +22,7 @@ public final class ClockTime {
   public boolean hasShortYear;
 
   /** The start of a day, or {@link Timestamps#INVALID}. */
-  static long date(long year, long month, long day) {
+  public static long date(long year, long month, long day) {
     boolean valid =
         year >= 1
             && year <= 9999
@@ -36,7 +36,7 @@ public final class ClockTime {
   }
 
   /** Microseconds since midnight, or -1. 24:00 is the midnight that ends the day. */
-  static long clock(long hour, long minute, long second, long micros) {
+  public static long clock(long hour, long minute, long second, long micros) {
     if ((hour | minute | second | micros) < 0 || hour > 24 || minute > 59 || second > 59) {
       return -1;
     }

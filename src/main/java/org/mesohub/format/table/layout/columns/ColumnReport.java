@@ -2,8 +2,6 @@ package org.mesohub.format.table.layout.columns;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import org.mesohub.format.RowSink;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.Column;
@@ -69,8 +67,7 @@ public final class ColumnReport {
   }
 
   public void sendNotes() {
-    RowSink sink = table.context().sink();
-    notes.forEach(sink::note);
+    notes.forEach(table::note);
     list("stored under their own names: ", custom);
     list("stored as attributes: ", attributes);
     list("not stored: ", skipped);
@@ -78,13 +75,8 @@ public final class ColumnReport {
 
   private void list(String lead, List<String> names) {
     for (int i = 0; i < names.size(); i += NAMES_PER_NOTE) {
-      table
-          .context()
-          .note(
-              names.stream()
-                  .skip(i)
-                  .limit(NAMES_PER_NOTE)
-                  .collect(Collectors.joining(", ", lead, "")));
+      List<String> some = names.subList(i, Math.min(names.size(), i + NAMES_PER_NOTE));
+      table.note(lead + String.join(", ", some));
     }
   }
 }

@@ -226,11 +226,9 @@ public final class FlagFields {
               .limit(CODES_SHOWN_MAX)
               .map(RejectReporter::quote)
               .collect(Collectors.joining(", ", "", shown.size() > CODES_SHOWN_MAX ? ", ..." : ""));
-      table
-          .context()
-          .warn(
-              "the flags %s of '%s' %s; to declare the codes that fail, put the file with a --mapping that has the line 'failed : CODE, CODE'"
-                  .formatted(list, table.name(index), consequence));
+      table.warn(
+          "the flags %s of '%s' %s; to declare the codes that fail, put the file with a --mapping that has the line 'failed : CODE, CODE'"
+              .formatted(list, table.name(index), consequence));
     }
   }
 }

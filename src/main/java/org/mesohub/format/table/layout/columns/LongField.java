@@ -83,7 +83,7 @@ public final class LongField implements FieldReader {
       column =
           column.withSensor(
               sensors.computeIfAbsent(name, any -> numbers.distinct(wanted).sensor()));
-      table.context().note("'%s' is %s".formatted(name, ColumnNames.describe(column)));
+      table.note("'%s' is %s".formatted(name, ColumnNames.describe(column)));
       known = field.apply(name, column);
       fields.put(key, known);
     }

@@ -106,10 +106,8 @@ public enum RowPeriod {
       return unclear(table, "the dates are a week or more apart, so their period is unknown");
     }
     if (!hasDates) {
-      table
-          .context()
-          .warn(
-              "all times are midnight, so each row was taken to summarize the date that it shows; if the rows are readings, or close the day before, state that with --mapping");
+      table.warn(
+          "all times are midnight, so each row was taken to summarize the date that it shows; if the rows are readings, or close the day before, state that with --mapping");
     }
     time.atEndOfDay(row -> true);
     return (endsMonths ? MONTH : DAY).announced(table);
@@ -172,21 +170,17 @@ public enum RowPeriod {
   }
 
   private static RowPeriod unclear(Table table, String reason) {
-    table
-        .context()
-        .warn(
-            reason
-                + "; values without an interval were stored as readings, and replace those of the same time: state their interval with --mapping");
+    table.warn(
+        reason
+            + "; values without an interval were stored as readings, and replace those of the same time: state their interval with --mapping");
     return INSTANT;
   }
 
   private RowPeriod announced(Table table) {
-    table
-        .context()
-        .note(
-            this == DAY
-                ? "each row summarizes its date, and is stored at 23:59 of it"
-                : "each row summarizes its month, and is stored at 23:59 of the last day");
+    table.note(
+        this == DAY
+            ? "each row summarizes its date, and is stored at 23:59 of it"
+            : "each row summarizes its month, and is stored at 23:59 of the last day");
     return this;
   }
 

@@ -53,10 +53,8 @@ public final class StatedZones {
         .findFirst()
         .ifPresent(
             name ->
-                table
-                    .context()
-                    .warn(
-                        "the table mentions the zone %s, but its times were read in %s, as given"
-                            .formatted(name, given)));
+                table.warn(
+                    "the table mentions the zone %s, but its times were read in %s, as given"
+                        .formatted(name, given)));
   }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 
@@ -42,7 +41,7 @@ final class MappedHeadings {
     Table table = upper;
     for (int i = 0; i < CONTINUATIONS_MAX; i++) {
       TableRow line = table.next();
-      if (line == null || line.cells().stream().anyMatch(CellKinds::isValue)) {
+      if (line == null || line.hasValues()) {
         break;
       }
       List<String> names = new ArrayList<>();

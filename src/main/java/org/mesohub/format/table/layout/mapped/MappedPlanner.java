@@ -223,7 +223,7 @@ public final class MappedPlanner {
       TableRow row = sample.rows().get(i);
       if (references.stream().allMatch(name -> find(candidate, name) >= 0)
           && !row.isComment()
-          && row.cells().stream().anyMatch(CellKinds::isValue)
+          && row.hasValues()
           && mapping.roles().getOrDefault(Role.TIME, List.of()).stream()
               .limit(1)
               .allMatch(
@@ -240,9 +240,7 @@ public final class MappedPlanner {
     int time = find(headed, mapping.roles().getOrDefault(Role.TIME, List.of()).get(0));
     for (int i = 0; i < HEADER_ROWS_MAX; i++) {
       TableRow next = rest.next();
-      if (next == null
-          || next.cell(time).matches("(?s).*[0-9].*")
-          || next.cells().stream().anyMatch(CellKinds::isValue)) {
+      if (next == null || next.cell(time).matches("(?s).*[0-9].*") || next.hasValues()) {
         break;
       }
       rest = rest.skipRow();

@@ -145,10 +145,8 @@ final class MappedTimes {
         && timing.seconds() == DAY_SECONDS
         && IntStream.range(1, dates.length)
             .allMatch(i -> Math.abs(dates[i] - dates[i - 1]) > Day.MICROS)) {
-      table
-          .context()
-          .warn(
-              "the rows are stored as daily values, but none of the first are on consecutive days; if they summarize longer periods, revert the put");
+      table.warn(
+          "the rows are stored as daily values, but none of the first are on consecutive days; if they summarize longer periods, revert the put");
     }
   }
 

@@ -1,6 +1,7 @@
 package org.mesohub.format.table.layout.plain;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
@@ -64,14 +65,9 @@ final class HeadlessDraft {
   private static boolean isMixedArray(Table table) {
     List<String> patterns =
         List.of("[0-9]{1,3}", "(19|20)[0-9]{2}", "[0-3]?[0-9]{1,2}", "[0-9]{1,4}");
-    if (table.width() <= patterns.size() || table.rows().isEmpty()) {
-      return false;
-    }
-    for (int i = 0; i < patterns.size(); i++) {
-      if (!table.rows().get(0).cell(i).matches(patterns.get(i))) {
-        return false;
-      }
-    }
-    return true;
+    return table.width() > patterns.size()
+        && !table.rows().isEmpty()
+        && IntStream.range(0, patterns.size())
+            .allMatch(i -> table.rows().get(0).cell(i).matches(patterns.get(i)));
   }
 }

@@ -570,11 +570,9 @@ final class PlainColumns {
             Column own = ownColumn(column, kind);
             report.column(index, own);
             if (unitless.contains(index)) {
-              table
-                  .context()
-                  .warn(
-                      "column '%s' has no unit, and was stored as %s rather than as a known variable: add the unit to its heading, or use --mapping"
-                          .formatted(table.name(index), ColumnNames.describe(own)));
+              table.warn(
+                  "column '%s' has no unit, and was stored as %s rather than as a known variable: add the unit to its heading, or use --mapping"
+                      .formatted(table.name(index), ColumnNames.describe(own)));
             }
             return knownField(index, own, false, false);
           });

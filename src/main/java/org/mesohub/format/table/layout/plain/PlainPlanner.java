@@ -97,7 +97,7 @@ public final class PlainPlanner {
     Table headed = sample.likeliest();
     if (headed != null) {
       Table table = GroupHeadings.joined(headed).withUnitRowIfAny();
-      if (table.rows().stream().anyMatch(PlainPlanner::hasValues)
+      if (table.rows().stream().anyMatch(TableRow::hasValues)
           || table.headings().stream().anyMatch(KeyHeadings::isOnlyTime)) {
         return table;
       }
@@ -120,7 +120,7 @@ public final class PlainPlanner {
     int width = sample.rows().get(firstRow).count();
     for (int i = firstRow - 1; i >= Math.max(0, firstRow - 2); i--) {
       TableRow row = sample.rows().get(i);
-      if (row.count() != width || hasValues(row)) {
+      if (row.count() != width || row.hasValues()) {
         break;
       }
       Table table = sample.under(i).withUnitRowIfAny();
@@ -130,10 +130,6 @@ public final class PlainPlanner {
       }
     }
     return sample.withoutHeading(firstRow);
-  }
-
-  private static boolean hasValues(TableRow row) {
-    return row.cells().stream().anyMatch(CellKinds::isValue);
   }
 
   public TableSection open() {
@@ -147,7 +143,9 @@ public final class PlainPlanner {
     }
     TimeColumns times = times();
     used.addAll(times.indexes());
-    claimNetwork();
+    if (networkIndex >= 0) {
+      claim("network", networkIndex);
+    }
     Map<String, List<Integer>> stationColumns = stationColumns();
     KeyField station = stationColumns.isEmpty() ? station() : null;
     TimeField time = time(times);
@@ -234,26 +232,18 @@ public final class PlainPlanner {
     return Objects.requireNonNull(plan, "a table without a time has an open question");
   }
 
-  private void role(String role, int... indexes) {
+  private void claim(String role, int... indexes) {
+    IntStream.of(indexes).forEach(used::add);
+    draft.role(role, indexes);
     if (!columns.hasOwnKeys) {
-      report.role(role, indexes);
-    }
-  }
-
-  private void claimNetwork() {
-    if (networkIndex >= 0) {
-      used.add(networkIndex);
-      draft.role("network", networkIndex);
-      role("the network", networkIndex);
+      report.role("the " + role, indexes);
     }
   }
 
   private KeyField station() {
     int[] joined = corrections.role(Role.STATION);
     if (joined.length > 1) {
-      IntStream.of(joined).forEach(used::add);
-      draft.role("station", joined);
-      role("the station", joined);
+      claim("station", joined);
       return KeyField.station(context, joined);
     }
     boolean isGiven = !context.settings().station().isEmpty();
@@ -286,9 +276,7 @@ public final class PlainPlanner {
       return KeyField.station(context, otherId());
     }
     if (stationIndex >= 0) {
-      used.add(stationIndex);
-      draft.role("station", stationIndex);
-      role("the station", stationIndex);
+      claim("station", stationIndex);
       KeyField ids = KeyField.station(context, stationIndex);
       return columns.hasOwnKeys ? ids : ids.fromDataFrame();
     }
@@ -347,8 +335,7 @@ public final class PlainPlanner {
           "time = ?");
       return null;
     }
-    draft.role("time", times.positions());
-    role("the time", times.positions());
+    claim("time", times.positions());
     TimeField time = times.field(table);
     StatedZones.check(table, times.positions());
     if (columns.isOwn) {

@@ -96,11 +96,9 @@ abstract class ArchiveLayout implements TableLayout {
       return null;
     }
     if (table.context().settings().missing().stream().anyMatch(CellKinds::isNumber)) {
-      table
-          .context()
-          .note(
-              "each %s column has its own missing codes, which replace the numbers in the mapping's 'missing'"
-                  .formatted(title));
+      table.note(
+          "each %s column has its own missing codes, which replace the numbers in the mapping's 'missing'"
+              .formatted(title));
     }
     String unit = unit(own, index, meant, mapped);
     return writer(
@@ -147,11 +145,9 @@ abstract class ArchiveLayout implements TableLayout {
             && Units.conversion(own.unit(), mapped.unit()).isIdentity())) {
       return mapped.unit();
     }
-    table
-        .context()
-        .warn(
-            "the mapping reads '%s' as %s, but in this %s table it has the unit %s, which is used"
-                .formatted(table.name(index), ColumnNames.describe(mapped), title, own.unit()));
+    table.warn(
+        "the mapping reads '%s' as %s, but in this %s table it has the unit %s, which is used"
+            .formatted(table.name(index), ColumnNames.describe(mapped), title, own.unit()));
     return own.unit();
   }
 }

@@ -81,7 +81,7 @@ final class ArchiveStations {
       joined.append(name.group(i) == null ? "" : name.group(i));
     }
     String id = joined.toString().toUpperCase(Locale.ROOT);
-    table.context().note("the station is " + id + ", by the file's name");
+    table.note("the station is " + id + ", by the file's name");
     return Optional.of(KeyField.station(table.context(), id));
   }
 

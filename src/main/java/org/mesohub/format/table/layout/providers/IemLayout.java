@@ -157,12 +157,8 @@ public final class IemLayout implements TableLayout {
     ColumnGuess guess = ColumnGuess.of(table.heading(index), false, false);
     if (converted != null) {
       Column original = VariableDictionary.named("iem", converted.original).orElseThrow().column();
-      return Optional.of(
-          moved(
-              table,
-              index,
-              Column.decimal(original.variable(), original.intervalSeconds(), converted.unit),
-              report));
+      var column = Column.decimal(original.variable(), original.intervalSeconds(), converted.unit);
+      return Optional.of(moved(table, index, column, report));
     }
     if (oneMinute && ONE_MINUTE.containsKey(name)) {
       return Optional.of(moved(table, index, ONE_MINUTE.get(name), report));

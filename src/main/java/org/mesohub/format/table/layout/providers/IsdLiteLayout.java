@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.source.noaa.Decoder;
 import org.mesohub.format.source.noaa.IsdLiteColumns;
-import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TablePlan;
@@ -47,9 +46,7 @@ public final class IsdLiteLayout extends ArchiveLayout {
             .filter(row -> isNamed || FIXED_WIDTH.matcher(row.text()).matches())
             .filter(IsdLiteColumns::isRow)
             .count();
-    return matching > 0
-            && 2 * matching >= rows.size() - first
-            && rows.get(first).cells().stream().anyMatch(CellKinds::isValue)
+    return matching > 0 && 2 * matching >= rows.size() - first && rows.get(first).hasValues()
         ? sample.withoutHeading(first).withNames(IsdLiteColumns.NAMES)
         : null;
   }
@@ -73,11 +70,9 @@ public final class IsdLiteLayout extends ArchiveLayout {
     if (id.isBlank() || id.equals("-")) {
       throw ArchiveStations.noStation(TITLE, "has no station column and no file name");
     }
-    table
-        .context()
-        .warn(
-            "ISD-Lite names its station only in a file name such as 720000-99999-2023; the rows are stored as station '%s': pass --station for another"
-                .formatted(id));
+    table.warn(
+        "ISD-Lite names its station only in a file name such as 720000-99999-2023; the rows are stored as station '%s': pass --station for another"
+            .formatted(id));
     return KeyField.station(table.context(), id);
   }
 

@@ -65,12 +65,9 @@ public final class LcdLayout extends ArchiveLayout {
           "LCD times are the station's local standard time; nothing was stored: pass its zone, as --zone America/Chicago or --zone -06:00",
           Question.of(ReadOption.ZONE, "LCD times are the station's local standard time"));
     }
-    table
-        .context()
-        .note(
-            "LCD %s, with %s units"
-                .formatted(
-                    version.description(), version == LcdVersion.METRIC ? "metric" : "English"));
+    table.note(
+        "LCD %s, with %s units"
+            .formatted(version.description(), version == LcdVersion.METRIC ? "metric" : "English"));
     List<FieldReader> fields = new ArrayList<>(List.of(version.guard(table)));
     fields.addAll(fields(table, station, date));
     return new TablePlan("lcd", table, time)
@@ -114,10 +111,8 @@ public final class LcdLayout extends ArchiveLayout {
               .formatted(zone, zone.getRules().getStandardOffset(now)));
     }
     if (indexes(table, "Daily").contains(index) && LcdVersion.of(table) == LcdVersion.METRIC) {
-      table
-          .context()
-          .warn(
-              "LCD version 2 has a day's summary at the start of that day, where the mapping stores it; without a mapping it is stored at 23:59");
+      table.warn(
+          "LCD version 2 has a day's summary at the start of that day, where the mapping stores it; without a mapping it is stored at 23:59");
     }
     return super.mappedField(table, index, mapped);
   }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.source.noaa.Decoder;
@@ -111,10 +110,8 @@ public final class NdbcLayout extends ArchiveLayout {
 
   @Override
   Table withOwnNames(Table mapped) {
-    return Stream.ofNullable(find(mapped.sample()))
-        .filter(own -> own.names().equals(mapped.names()))
-        .findAny()
-        .orElse(mapped);
+    Table own = find(mapped.sample());
+    return own != null && own.names().equals(mapped.names()) ? own : mapped;
   }
 
   @Override

@@ -132,11 +132,9 @@ public final class SynopticCsvLayout implements TableLayout {
       if (code.isPresent()) {
         return Fields.of(table, index, usual.withUnit(code.get()).withSensor(sensor));
       }
-      table
-          .context()
-          .warn(
-              "column '%s' has the unknown unit '%s', and is stored under its own name instead of %s"
-                  .formatted(table.name(index), unit, usual.variable()));
+      table.warn(
+          "column '%s' has the unknown unit '%s', and is stored under its own name instead of %s"
+              .formatted(table.name(index), unit, usual.variable()));
     }
     Column custom =
         (usual == null

@@ -125,15 +125,12 @@ final class ListPeriods {
             TimeField.orderQuestion(sample, orders));
       }
     }
-    DateOrder order = orders.size() == 1 ? orders.iterator().next() : null;
-    if (order != null && !sample.isCustomary(order)) {
+    DateOrder order = orders.isEmpty() ? null : orders.iterator().next();
+    if (order != null && orders.size() == 1 && !sample.isCustomary(order)) {
       context.note(
           "dates such as '%s' are read as %s".formatted(sample.example(), order.description()));
     }
-    return new CommonTimeSyntax(
-        order != null || orders.isEmpty() ? order : orders.iterator().next(),
-        context.yearMax(),
-        false);
+    return new CommonTimeSyntax(order, context.yearMax(), false);
   }
 
   private @Nullable ZoneId zone() {
@@ -174,14 +171,10 @@ final class ListPeriods {
   private @Nullable Bound parse(String cell) {
     Matcher coarse = YEAR_OR_MONTH.matcher(cell);
     if (coarse.matches()) {
+      int year = Integer.parseInt(coarse.group(1));
       String month = coarse.group(2);
       return new Bound(
-          LocalDateTime.of(
-              Integer.parseInt(coarse.group(1)),
-              month == null ? 1 : Integer.parseInt(month),
-              1,
-              0,
-              0),
+          LocalDateTime.of(year, month == null ? 1 : Integer.parseInt(month), 1, 0, 0),
           month == null ? ChronoUnit.YEARS : ChronoUnit.MONTHS,
           null);
     }

@@ -177,11 +177,9 @@ public final class StationListLayout implements TableLayout {
     Column column = given;
     if (column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)) {
       if (table.indexOfKey(METRIC_LISTS) < 0) {
-        table
-            .context()
-            .warn(
-                "column '%s' has no unit and is stored only as an attribute: rename it to elevation_m or elevation_ft"
-                    .formatted(table.name(index)));
+        table.warn(
+            "column '%s' has no unit and is stored only as an attribute: rename it to elevation_m or elevation_ft"
+                .formatted(table.name(index)));
         return;
       }
       column = column.withUnit("m");

@@ -95,11 +95,10 @@ public final class StationListSection implements TableSection {
     Map<String, Integer> last = new HashMap<>();
     positions.forEach((index, column) -> last.put(column.variable(), index));
     taken.addAll(last.values());
-    var columns =
+    others =
         new ListColumns(
             table, taken, renamed, ignored, row -> keys.stream().map(row::cell).toList());
-    others(columns);
-    return columns;
+    return others;
   }
 
   public void others(ListColumns columns) {
@@ -198,20 +197,19 @@ public final class StationListSection implements TableSection {
 
   /** Reports a history of sites whose dates are not recognized. */
   private void checkSite(StationRecord record) {
-    Map<StationKey, String> seen = sites;
-    if (seen == null) {
+    if (sites == null) {
       return;
     }
     Description description = record.description();
     String site = description.get(Field.LATITUDE) + " " + description.get(Field.LONGITUDE);
-    String before = seen.put(record.key(), site);
+    String before = sites.put(record.key(), site);
     if (before != null && !before.equals(site)) {
       sites = null;
       context.warn(
           "station %s has undated lines with different positions, and the last one applies to all times; if it moved, give their dates in a column 'from'"
               .formatted(record.key().station()));
-    } else if (seen.size() == STATIONS_PER_CALL) {
-      seen.clear();
+    } else if (sites.size() == STATIONS_PER_CALL) {
+      sites.clear();
     }
   }
 
