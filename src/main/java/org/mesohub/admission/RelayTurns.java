@@ -1,5 +1,7 @@
 package org.mesohub.admission;
 
+import java.util.Arrays;
+
 /**
  * Per-hop admission queues: one fair queue ({@code Turns}) for each number of clusters that a query
  * has passed through. A forwarded query holds its slot here while it waits for a slot of the next
@@ -45,11 +47,7 @@ public final class RelayTurns {
 
   /** Places taken now. */
   public int taken() {
-    int taken = 0;
-    for (Turns some : turns) {
-      taken += some.taken();
-    }
-    return taken;
+    return Arrays.stream(turns).mapToInt(Turns::taken).sum();
   }
 
   /** Whether somebody waits for a place. */

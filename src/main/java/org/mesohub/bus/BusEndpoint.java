@@ -379,7 +379,7 @@ public final class BusEndpoint {
   /** Milliseconds since a peer's last response; -1 if it never responded. */
   public long silentMillis(String peerId) {
     BusPeerState peer = peers.get(peerId);
-    return peer == null ? -1 : peer.silentMillis().orElse(-1L);
+    return peer == null ? -1 : peer.silentMillis();
   }
 
   /** Sets the reason that failed calls to a peer report; null if it is unknown. */

@@ -90,10 +90,8 @@ final class BusPeerState {
     return next;
   }
 
-  /** Milliseconds since the peer's last response; empty if it never responded. */
-  Optional<Long> silentMillis() {
-    return hasResponded
-        ? Optional.of((System.nanoTime() - lastResponseNanos) / 1_000_000)
-        : Optional.empty();
+  /** Milliseconds since the peer's last response; -1 if it never responded. */
+  long silentMillis() {
+    return hasResponded ? (System.nanoTime() - lastResponseNanos) / 1_000_000 : -1;
   }
 }

@@ -64,15 +64,11 @@ public final class BusWatchdog implements AutoCloseable {
 
   /** The health of all peers, sorted by id. */
   public List<PeerState> peers() {
-    return endpoint.peerIds().stream().sorted().map(this::state).toList();
+    return endpoint.peerIds().stream().sorted().map(this::peer).toList();
   }
 
   /** The health of a node; an unknown node is reported as never having responded. */
   public PeerState peer(String id) {
-    return state(id);
-  }
-
-  private PeerState state(String id) {
     long silent = endpoint.silentMillis(id);
     return new PeerState(
         id,

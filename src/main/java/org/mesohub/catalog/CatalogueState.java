@@ -295,8 +295,7 @@ public record CatalogueState(
     obsolete.removeAll(changed.pages());
     pages.removeAll(obsolete);
     Stream.concat(delta.getShortenedList().stream(), delta.getBatchesList().stream())
-        .flatMap(batch -> batch.getPagesList().stream())
-        .forEach(hash -> pages.add(ChunkId.ofHash(hash.toByteArray())));
+        .forEach(batch -> pages.addAll(Catalogue.ids(batch.getPagesList())));
     CatalogueState next =
         pages.equals(Set.copyOf(stationPages)) ? this : withStationPages(List.copyOf(pages));
     return next.with(

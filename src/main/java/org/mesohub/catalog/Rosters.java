@@ -24,7 +24,7 @@ public final class Rosters {
 
   /** The roster that an entry makes. */
   public static Roster of(ChangeMembers command) {
-    return fromProto(command.getBasis() + 1, command.getMembersList());
+    return of(command.getBasis() + 1, command.getMembersList());
   }
 
   /** A state with other members, for a recovery, which no log entry could make. */
@@ -81,10 +81,6 @@ public final class Rosters {
 
   /** The roster of an epoch that messages name. */
   public static Roster of(long epoch, List<ListedMember> listed) {
-    return fromProto(epoch, listed);
-  }
-
-  static Roster fromProto(long epoch, List<ListedMember> listed) {
     List<Member> all = new ArrayList<>();
     Set<String> leaving = new HashSet<>();
     for (ListedMember one : listed) {

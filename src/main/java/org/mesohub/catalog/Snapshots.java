@@ -243,7 +243,7 @@ public final class Snapshots {
         retention(snapshot),
         Catalogue.ids(snapshot.getStationPagesList()),
         restore(snapshot),
-        Rosters.fromProto(snapshot.getMembersEpoch(), snapshot.getMembersList()),
+        Rosters.of(snapshot.getMembersEpoch(), snapshot.getMembersList()),
         Registers.fromProto(snapshot.getRegistersEpoch(), snapshot.getRegistersList()),
         snapshot.hasObjects() ? StoredObjects.fromProto(snapshot.getObjects()) : StoredObjects.NONE,
         InlineChunks.of(days.values()),

@@ -245,8 +245,7 @@ public final class TokenWindow {
    */
   TokenWindow keep(int tokens, long nowMicros) {
     TokenWindow now = expire(nowMicros);
-    TokenRun all = now.all(now.forgotten());
-    return new TokenWindow(List.of(all.keep(tokens, now.cut)), now.cut, tokensMax);
+    return new TokenWindow(List.of(now.all().keep(tokens, now.cut)), now.cut, tokensMax);
   }
 
   /**

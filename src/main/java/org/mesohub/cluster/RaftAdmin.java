@@ -108,13 +108,12 @@ public final class RaftAdmin {
 
   /** Whether a node is a voter, on either side of a joint configuration. */
   public boolean hasVoter(String nodeId) {
-    return members(RaftPeerRole.FOLLOWER).stream()
-        .anyMatch(peer -> peer.getId().toString().equals(nodeId));
+    return ids(voters()).contains(nodeId);
   }
 
   /** Whether a node is a voter whose election priority does not match the given contact flag. */
   public boolean hasOtherPriority(String nodeId, boolean contact) {
-    return members(RaftPeerRole.FOLLOWER).stream()
+    return voters().stream()
         .anyMatch(
             peer ->
                 peer.getId().toString().equals(nodeId)
@@ -127,7 +126,7 @@ public final class RaftAdmin {
    * @param aliveMillis time without a response after which a follower counts as down
    */
   public boolean staysAlive(String excludedId, Progress progress, long aliveMillis) {
-    Set<String> remaining = new HashSet<>(ids(members(RaftPeerRole.FOLLOWER)));
+    Set<String> remaining = new HashSet<>(ids(voters()));
     remaining.remove(excludedId);
     long alive =
         remaining.stream()
@@ -179,8 +178,8 @@ public final class RaftAdmin {
     return peers.stream().map(peer -> peer.getId().toString()).collect(Collectors.toSet());
   }
 
-  private List<RaftPeer> members(RaftPeerRole role) {
-    return List.copyOf(division.getRaftConf().getAllPeers(role));
+  private List<RaftPeer> voters() {
+    return List.copyOf(division.getRaftConf().getAllPeers(RaftPeerRole.FOLLOWER));
   }
 
   /** Changes the configuration by compare-and-set; fails during a joint configuration. */
@@ -355,15 +354,10 @@ public final class RaftAdmin {
    */
   private Optional<RaftPeerId> transferTarget(Set<String> excluded) {
     List<RaftPeer> voters =
-        members(RaftPeerRole.FOLLOWER).stream()
-            .filter(peer -> !excluded.contains(peer.getId().toString()))
-            .toList();
+        voters().stream().filter(peer -> !excluded.contains(peer.getId().toString())).toList();
     int highest = voters.stream().mapToInt(RaftPeer::getPriority).max().orElse(0);
     Set<String> contacts =
-        voters.stream()
-            .filter(peer -> peer.getPriority() == highest)
-            .map(peer -> peer.getId().toString())
-            .collect(Collectors.toSet());
+        ids(voters.stream().filter(peer -> peer.getPriority() == highest).toList());
     return Progress.of(division).followers().entrySet().stream()
         .filter(follower -> contacts.contains(follower.getKey()))
         .filter(follower -> follower.getValue().contactMillis() < transferTimeoutMillis)

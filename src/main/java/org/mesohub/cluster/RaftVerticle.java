@@ -5,6 +5,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.join.JoinHandshake;
@@ -68,19 +69,13 @@ public final class RaftVerticle extends VerticleBase {
    * the services that other members need are running.
    */
   public void takePart() {
-    JoinHandshake current = handshake;
-    if (current != null) {
-      current.startPeriodicRounds();
-    }
+    withHandshake(JoinHandshake::startPeriodicRounds);
   }
 
   /** Aborts the join handshake, because another part of this node failed to start. */
   public void abandon() {
     abandoned = true;
-    JoinHandshake current = handshake;
-    if (current != null) {
-      current.close();
-    }
+    withHandshake(JoinHandshake::close);
   }
 
   /**
@@ -89,9 +84,13 @@ public final class RaftVerticle extends VerticleBase {
    */
   public void fence(String reason) {
     fenceReason = reason;
+    withHandshake(current -> current.retire(reason));
+  }
+
+  private void withHandshake(Consumer<JoinHandshake> action) {
     JoinHandshake current = handshake;
     if (current != null) {
-      current.retire(reason);
+      action.accept(current);
     }
   }
 
@@ -134,20 +133,8 @@ public final class RaftVerticle extends VerticleBase {
               return mayOpen;
             })
         .compose(this::open)
-        .onFailure(
-            failure -> {
-              JoinHandshake current = handshake;
-              if (current != null) {
-                current.close();
-              }
-            })
-        .onSuccess(
-            opened -> {
-              JoinHandshake current = handshake;
-              if (current != null) {
-                current.onLogOpened(log());
-              }
-            });
+        .onFailure(failure -> withHandshake(JoinHandshake::close))
+        .onSuccess(opened -> withHandshake(current -> current.onLogOpened(log())));
   }
 
   private Future<?> open(boolean joins) {
@@ -217,10 +204,7 @@ public final class RaftVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    JoinHandshake current = handshake;
-    if (current != null) {
-      current.close();
-    }
+    withHandshake(JoinHandshake::close);
     RatisLog opened = log;
     if (opened == null) {
       return Future.succeededFuture();

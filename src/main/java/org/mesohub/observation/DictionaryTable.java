@@ -75,12 +75,8 @@ final class DictionaryTable {
   /** The variable with an id; flags of a variable are one themselves. */
   Optional<Variable> variable(String id) {
     Variable known = variables.get(id);
-    boolean flags =
-        known == null
-            && id.endsWith(VariableDictionary.FLAGS)
-            && variables.containsKey(
-                id.substring(0, id.length() - VariableDictionary.FLAGS.length()));
-    return flags
+    String flagged = known == null ? PlainNames.flagged(id) : null;
+    return flagged != null && variables.containsKey(flagged)
         ? Optional.of(new Variable(id, null, "", ValueKind.TEXT))
         : Optional.ofNullable(known);
   }

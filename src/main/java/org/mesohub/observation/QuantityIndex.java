@@ -55,8 +55,8 @@ public final class QuantityIndex {
     for (int i : positions.getOrDefault(Quantity.of(variable, older), List.of())) {
       found = withMatch(found, i, older);
     }
-    if (variable.endsWith(VariableDictionary.FLAGS)) {
-      String flagged = variable.substring(0, variable.length() - VariableDictionary.FLAGS.length());
+    String flagged = PlainNames.flagged(variable);
+    if (flagged != null) {
       for (int i : positions.getOrDefault(Quantity.of(flagged, older), List.of())) {
         found = withMatch(found, i, older);
       }

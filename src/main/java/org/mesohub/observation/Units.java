@@ -29,89 +29,48 @@ public final class Units {
   private static final Map<String, String> NAMES = new HashMap<>();
   private static final Map<String, Conversion> CONVERSIONS = new ConcurrentHashMap<>();
 
+  /** Code, quantity, numerator, denominator, offset and other names of each {@link Unit}. */
+  private static final String TABLE =
+      """
+      K         | temperature      | 1              | 1       | 0      | kelvin, degk, degree_k
+      Cel       | temperature      | 1              | 1       | 273.15 | c, degc, celsius, degree_c, °c, deg c, degrees c
+      [degF]    | temperature      | 5              | 9       | 459.67 | f, degf, fahrenheit, degree_f, °f, deg f, degrees f
+      m/s       | speed            | 1              | 1       | 0      | mps, ms-1, m s-1, mpers, m/sec, meter/sec, meter/second, meters/sec, meters/second
+      km/h      | speed            | 1000           | 3600    | 0      | kph, kmh, kmph, km/hr, kilometers/hour
+      [kn_i]    | speed            | 1852           | 3600    | 0      | kt, kts, kn, knot, knots
+      [mi_i]/h  | speed            | 1609.344       | 3600    | 0      | mph, mi/h, miles/hour, miles per hour
+      mm/h      | speed            | 1              | 3600000 | 0      | mm/hr, mm h-1
+      cm/h      | speed            | 1              | 360000  | 0      | cm/hr
+      [in_i]/h  | speed            | 0.0254         | 3600    | 0      | in/h, in/hr
+      Pa        | pressure         | 1              | 1       | 0      | pascal, pascals
+      hPa       | pressure         | 100            | 1       | 0      | hectopascal
+      kPa       | pressure         | 1000           | 1       | 0      | kilopascal
+      mbar      | pressure         | 100            | 1       | 0      | mb, millibar, millibars
+      [in_i'Hg] | pressure         | 3386.388640341 | 1       | 0      | inhg, in_hg, in hg
+      mm[Hg]    | pressure         | 133.322387415  | 1       | 0      | mmhg
+      m         | length           | 1              | 1       | 0      | meter, metre, meters, metres
+      km        | length           | 1000           | 1       | 0      | kilometer, kilometre
+      cm        | length           | 0.01           | 1       | 0      | centimeter, centimetre, centimeters
+      mm        | length           | 0.001          | 1       | 0      | millimeter, millimetre, millimeters
+      [in_i]    | length           | 0.0254         | 1       | 0      | in, inch, inches
+      [ft_i]    | length           | 0.3048         | 1       | 0      | ft, foot, feet
+      [mi_i]    | length           | 1609.344       | 1       | 0      | mi, mile, miles, statute miles
+      1         | fraction         | 1              | 1       | 0      | fraction
+      %         | fraction         | 0.01           | 1       | 0      | percent, pct
+      V         | voltage          | 1              | 1       | 0      | volt, volts
+      mV        | voltage          | 0.001          | 1       | 0      | millivolt, millivolts
+      deg       | angle            | 1              | 1       | 0      | degree, degrees, °, degree_north, degree_east
+      W/m2      | irradiance       | 1              | 1       | 0      | w/m^2, w/m**2, w m-2, wm-2, watt/meter2
+      J/m2      | radiant exposure | 1              | 1       | 0      | j/m^2, j m-2
+      kJ/m2     | radiant exposure | 1000           | 1       | 0      | kj/m^2, kj m-2
+      MJ/m2     | radiant exposure | 1000000        | 1       | 0      | mj/m^2, mj m-2
+      Ly        | radiant exposure | 41840          | 1       | 0      | langley, langleys
+      J/cm2     | radiant exposure | 10000          | 1       | 0      | j/cm^2, j cm-2
+      W.h/m2    | radiant exposure | 3600           | 1       | 0      | wh/m2, wh/m^2, wh m-2
+      """;
+
   static {
-    unit("K", "temperature", "1", "1", "0", "kelvin", "degk", "degree_k");
-    unit(
-        "Cel",
-        "temperature",
-        "1",
-        "1",
-        "273.15",
-        "c",
-        "degc",
-        "celsius",
-        "degree_c",
-        "°c",
-        "deg c",
-        "degrees c");
-    unit(
-        "[degF]",
-        "temperature",
-        "5",
-        "9",
-        "459.67",
-        "f",
-        "degf",
-        "fahrenheit",
-        "degree_f",
-        "°f",
-        "deg f",
-        "degrees f");
-    unit(
-        "m/s",
-        "speed",
-        "1",
-        "1",
-        "0",
-        "mps",
-        "ms-1",
-        "m s-1",
-        "mpers",
-        "m/sec",
-        "meter/sec",
-        "meter/second",
-        "meters/sec",
-        "meters/second");
-    unit("km/h", "speed", "1000", "3600", "0", "kph", "kmh", "kmph", "km/hr", "kilometers/hour");
-    unit("[kn_i]", "speed", "1852", "3600", "0", "kt", "kts", "kn", "knot", "knots");
-    unit(
-        "[mi_i]/h",
-        "speed",
-        "1609.344",
-        "3600",
-        "0",
-        "mph",
-        "mi/h",
-        "miles/hour",
-        "miles per hour");
-    unit("mm/h", "speed", "1", "3600000", "0", "mm/hr", "mm h-1");
-    unit("cm/h", "speed", "1", "360000", "0", "cm/hr");
-    unit("[in_i]/h", "speed", "0.0254", "3600", "0", "in/h", "in/hr");
-    unit("Pa", "pressure", "1", "1", "0", "pascal", "pascals");
-    unit("hPa", "pressure", "100", "1", "0", "hectopascal");
-    unit("kPa", "pressure", "1000", "1", "0", "kilopascal");
-    unit("mbar", "pressure", "100", "1", "0", "mb", "millibar", "millibars");
-    unit("[in_i'Hg]", "pressure", "3386.388640341", "1", "0", "inhg", "in_hg", "in hg");
-    unit("mm[Hg]", "pressure", "133.322387415", "1", "0", "mmhg");
-    unit("m", "length", "1", "1", "0", "meter", "metre", "meters", "metres");
-    unit("km", "length", "1000", "1", "0", "kilometer", "kilometre");
-    unit("cm", "length", "0.01", "1", "0", "centimeter", "centimetre", "centimeters");
-    unit("mm", "length", "0.001", "1", "0", "millimeter", "millimetre", "millimeters");
-    unit("[in_i]", "length", "0.0254", "1", "0", "in", "inch", "inches");
-    unit("[ft_i]", "length", "0.3048", "1", "0", "ft", "foot", "feet");
-    unit("[mi_i]", "length", "1609.344", "1", "0", "mi", "mile", "miles", "statute miles");
-    unit("1", "fraction", "1", "1", "0", "fraction");
-    unit("%", "fraction", "0.01", "1", "0", "percent", "pct");
-    unit("V", "voltage", "1", "1", "0", "volt", "volts");
-    unit("mV", "voltage", "0.001", "1", "0", "millivolt", "millivolts");
-    unit("deg", "angle", "1", "1", "0", "degree", "degrees", "°", "degree_north", "degree_east");
-    unit("W/m2", "irradiance", "1", "1", "0", "w/m^2", "w/m**2", "w m-2", "wm-2", "watt/meter2");
-    unit("J/m2", "radiant exposure", "1", "1", "0", "j/m^2", "j m-2");
-    unit("kJ/m2", "radiant exposure", "1000", "1", "0", "kj/m^2", "kj m-2");
-    unit("MJ/m2", "radiant exposure", "1000000", "1", "0", "mj/m^2", "mj m-2");
-    unit("Ly", "radiant exposure", "41840", "1", "0", "langley", "langleys");
-    unit("J/cm2", "radiant exposure", "10000", "1", "0", "j/cm^2", "j cm-2");
-    unit("W.h/m2", "radiant exposure", "3600", "1", "0", "wh/m2", "wh/m^2", "wh m-2");
+    TABLE.lines().forEach(line -> unit(line.split(" +\\| ", -1)));
   }
 
   private Units() {}
@@ -190,24 +149,13 @@ public final class Units {
     return Objects.requireNonNull(UNITS.get(code));
   }
 
-  private static void unit(
-      String code,
-      String quantity,
-      String numerator,
-      String denominator,
-      String offset,
-      String... names) {
-    BigDecimal num = new BigDecimal(numerator);
-    BigInteger scale = BigInteger.TEN.pow(num.scale());
-    UNITS.put(
-        code,
-        new Unit(
-            quantity,
-            num.unscaledValue(),
-            new BigInteger(denominator).multiply(scale),
-            new BigDecimal(offset)));
+  private static void unit(String[] fields) {
+    String code = fields[0];
+    BigDecimal num = new BigDecimal(fields[2]);
+    BigInteger den = new BigInteger(fields[3]).multiply(BigInteger.TEN.pow(num.scale()));
+    UNITS.put(code, new Unit(fields[1], num.unscaledValue(), den, new BigDecimal(fields[4])));
     NAMES.put(code.toLowerCase(Locale.ROOT), code);
-    for (String name : names) {
+    for (String name : fields[5].split(", ", -1)) {
       NAMES.put(name, code);
     }
   }

@@ -2,7 +2,6 @@ package org.mesohub.recovery;
 
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Journal;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.proto.internal.v1.CommitRecord;
@@ -42,12 +41,10 @@ public final class BackupLineage {
   }
 
   private static @Nullable Journal journal(byte[] catalogue) {
-    CatalogueState state;
     try {
-      state = Snapshots.decode(catalogue);
+      return Snapshots.decode(catalogue).retention().journal();
     } catch (RuntimeException e) {
       return null;
     }
-    return state.retention().journal();
   }
 }

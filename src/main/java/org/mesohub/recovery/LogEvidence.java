@@ -19,16 +19,7 @@ public record LogEvidence(
   /** What the log must contain. */
   public List<Evidence> list() {
     List<Evidence> evidence = new ArrayList<>();
-    mark.ifPresent(
-        marked ->
-            evidence.add(
-                new Evidence(
-                    marked.history(),
-                    String.format(
-                        Locale.ROOT,
-                        "the commit mark (commit %d, %,d rows)",
-                        marked.commit(),
-                        marked.rows()))));
+    mark.map(marked -> new Evidence(marked.history(), describe(marked))).ifPresent(evidence::add);
     checkpoint.ifPresent(
         head ->
             evidence.add(
@@ -36,6 +27,11 @@ public record LogEvidence(
                     head.history(),
                     "the store's checkpoint (commit %d)".formatted(head.commit()))));
     return evidence;
+  }
+
+  private static String describe(CommitMark mark) {
+    return String.format(
+        Locale.ROOT, "the commit mark (commit %d, %,d rows)", mark.commit(), mark.rows());
   }
 
   /** Whether the store belongs to some log. */

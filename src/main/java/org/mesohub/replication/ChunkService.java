@@ -7,7 +7,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertx.grpc.server.Service;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,6 @@ import org.mesohub.proto.internal.v1.PutChunksRequest;
 import org.mesohub.proto.internal.v1.PutChunksResponse;
 import org.mesohub.proto.internal.v1.StatResponse;
 import org.mesohub.segment.ChunkId;
-import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
 
@@ -93,17 +91,9 @@ public final class ChunkService {
         .compose(
             chunks ->
                 request.getReplace()
-                    ? replace(request.getCondemnEpoch(), chunks)
+                    ? Futures.oneByOne(chunks, one -> local.replace(request.getCondemnEpoch(), one))
                     : local.put(request.getCondemnEpoch(), chunks))
         .map(PutChunksResponse.getDefaultInstance());
-  }
-
-  private Future<Void> replace(long condemnEpoch, List<Blob> chunks) {
-    Future<Void> done = Future.succeededFuture();
-    for (Blob chunk : chunks) {
-      done = done.compose(before -> local.replace(condemnEpoch, chunk));
-    }
-    return done;
   }
 
   private Future<GetChunkResponse> get(GetChunkRequest request) {

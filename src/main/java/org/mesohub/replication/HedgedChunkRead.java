@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.segment.ChunkId;
@@ -149,14 +150,8 @@ final class HedgedChunkRead {
             : reasons.stream().allMatch(r -> r == Reason.NOT_FOUND || r == Reason.CORRUPT)
                 ? Reason.CORRUPT
                 : Reason.UNAVAILABLE;
-    var details = new StringBuilder();
-    failures.forEach(
-        (member, error) ->
-            details
-                .append(details.isEmpty() ? "" : "; ")
-                .append(member)
-                .append(": ")
-                .append(error.getMessage()));
+    var details = new StringJoiner("; ");
+    failures.forEach((member, error) -> details.add(member + ": " + error.getMessage()));
     @Nullable Throwable cause = failures.values().stream().findFirst().orElse(null);
     return new StoreException(
         reason, "no member could supply chunk " + id + " (" + details + ")", cause);

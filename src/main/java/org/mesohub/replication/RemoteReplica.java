@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.placement.Member;
 import org.mesohub.proto.internal.v1.ChunkServiceGrpcClient;
@@ -159,15 +160,12 @@ final class RemoteReplica implements Replica {
       result.fail(unreachable(closed ? "this node is shutting down" : lastFailure));
       return;
     }
-    var sent =
-        new Object() {
-          @Nullable GrpcClientRequest<Q, R> request;
-        };
+    var sent = new AtomicReference<@Nullable GrpcClientRequest<Q, R>>();
     long timer =
         vertx.setTimer(
             limits.callMs(),
             id -> {
-              GrpcClientRequest<Q, R> request = sent.request;
+              GrpcClientRequest<Q, R> request = sent.get();
               if (request != null) {
                 request.cancel();
               }
@@ -185,7 +183,7 @@ final class RemoteReplica implements Replica {
                 request.cancel();
                 return Future.failedFuture("timed out");
               }
-              sent.request = request;
+              sent.set(request);
               request.timeout(limits.callMs(), TimeUnit.MILLISECONDS);
               Future<R> received = request.response().compose(this::singleMessage);
               request.end(message);
@@ -212,16 +210,13 @@ final class RemoteReplica implements Replica {
 
   private <Q, R> Future<R> singleMessage(GrpcClientResponse<Q, R> response) {
     Promise<R> promise = Promise.promise();
-    var last =
-        new Object() {
-          @Nullable R message;
-        };
-    response.handler(message -> last.message = message);
+    var last = new AtomicReference<@Nullable R>();
+    response.handler(last::set);
     response.exceptionHandler(promise::tryFail);
     response.endHandler(
         end -> {
           GrpcStatus status = response.status();
-          R message = last.message;
+          R message = last.get();
           if (status == null || (status == GrpcStatus.OK && message == null)) {
             promise.tryFail("the connection closed before the response was complete");
           } else if (status == GrpcStatus.OK && message != null) {

@@ -14,8 +14,6 @@ import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
-import org.mesohub.store.StoreException;
-import org.mesohub.store.StoreException.Reason;
 
 /**
  * The channels to all current members, this node first. An unchanged member keeps its channel, and
@@ -87,8 +85,7 @@ final class ReplicaChannels {
   private record RemovedMember(Member member) implements Replica {
     private <T> Future<T> unavailable() {
       return Future.failedFuture(
-          new StoreException(
-              Reason.UNAVAILABLE, member.id() + " is no longer a member of this cluster", null));
+          ReplicaErrors.unavailable(member.id() + " is no longer a member of this cluster"));
     }
 
     @Override

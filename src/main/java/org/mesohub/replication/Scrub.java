@@ -212,9 +212,7 @@ public final class Scrub implements AutoCloseable {
     try {
       byte[] bytes = StoreFutures.await(local.get(id), TIMEOUT_MS);
       consecutiveFailures = 0;
-      outcome =
-          new Outcome(
-              before.chunks + 1, before.bytes + bytes.length, before.corrupt, before.healed);
+      outcome = before.plus(new Outcome(1, bytes.length, 0, 0));
       throttle.done(CHUNK_OVERHEAD_BYTES + bytes.length);
     } catch (StoreException e) {
       if (e.reason() == Reason.CORRUPT) {
@@ -225,8 +223,7 @@ public final class Scrub implements AutoCloseable {
       } else if (e.reason() != Reason.NOT_FOUND) {
         skipUnreadable(id, e);
       } else if (isHealed(() -> restoreIfListed(id))) {
-        outcome =
-            new Outcome(before.chunks + 1, before.bytes, before.corrupt + 1, before.healed + 1);
+        outcome = before.plus(new Outcome(1, 0, 1, 1));
       }
     }
   }

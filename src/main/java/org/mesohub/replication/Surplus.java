@@ -114,18 +114,13 @@ public final class Surplus {
   /** The ids that the latest committed membership assigns to other members, which all have them. */
   private Future<Set<ChunkId>> fullyReplicated(Set<ChunkId> ids) {
     return Futures.attempt(() -> membershipBarrier.get().<Void>mapEmpty())
-        .compose(
-            passed -> {
-              Map<ChunkId, List<Member>> placement = misplaced(ids);
-              return fullyReplicated(placement.keySet(), placement);
-            });
+        .compose(passed -> presentOnAll(misplaced(ids)));
   }
 
   /** The ids that all their assigned members store; an unresponsive member counts as empty. */
-  private Future<Set<ChunkId>> fullyReplicated(
-      Set<ChunkId> ids, Map<ChunkId, List<Member>> holders) {
+  private Future<Set<ChunkId>> presentOnAll(Map<ChunkId, List<Member>> holders) {
     Map<String, Set<ChunkId>> idsByMember = new HashMap<>();
-    for (ChunkId id : ids) {
+    for (ChunkId id : holders.keySet()) {
       for (Member member : holders.getOrDefault(id, List.of())) {
         idsByMember.computeIfAbsent(member.id(), added -> new HashSet<>()).add(id);
       }
@@ -146,7 +141,7 @@ public final class Surplus {
         .transform(
             ended -> {
               Set<ChunkId> replicated = new HashSet<>();
-              for (ChunkId id : ids) {
+              for (ChunkId id : holders.keySet()) {
                 List<Member> all = holders.getOrDefault(id, List.of());
                 if (!all.isEmpty()
                     && all.stream()

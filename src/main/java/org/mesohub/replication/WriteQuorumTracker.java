@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.StoreException;
@@ -110,11 +111,11 @@ final class WriteQuorumTracker {
    * @param outstanding members with outstanding responses; may include members that failed
    */
   synchronized StoreException failure(Collection<String> outstanding) {
-    var details = new StringBuilder();
-    failures.forEach((member, error) -> add(details, member, error.getMessage()));
+    var details = new StringJoiner("; ");
+    failures.forEach((member, error) -> details.add(member + ": " + error.getMessage()));
     List<String> pending =
         outstanding.stream().filter(member -> !failures.containsKey(member)).toList();
-    pending.forEach(member -> add(details, member, "no response yet"));
+    pending.forEach(member -> details.add(member + ": no response yet"));
     boolean full =
         !failures.isEmpty() && failures.values().stream().allMatch(f -> f.reason() == Reason.FULL);
     @Nullable Throwable cause = failures.values().stream().findFirst().orElse(null);
@@ -123,10 +124,6 @@ final class WriteQuorumTracker {
         "chunks must be durable on %d members and are not (%s). Check these members, then try again."
             .formatted(quorum, details),
         cause);
-  }
-
-  private static void add(StringBuilder details, String member, @Nullable String error) {
-    details.append(details.isEmpty() ? "" : "; ").append(member).append(": ").append(error);
   }
 
   private Tally tally(ChunkId id) {

@@ -254,16 +254,12 @@ final class JoinHandler {
     return startChange("adding node " + node, () -> openLog.admin().add(voter));
   }
 
-  private interface Change {
-    CompletableFuture<Void> begin();
-  }
-
-  private Verdict startChange(String description, Change change) {
+  private Verdict startChange(String description, Supplier<CompletableFuture<Void>> change) {
     if (changing.compareAndSet(false, true)) {
       LOG.info("{}", description);
       CompletableFuture<Void> result;
       try {
-        result = change.begin();
+        result = change.get();
       } catch (RuntimeException e) {
         result = CompletableFuture.failedFuture(e);
       }

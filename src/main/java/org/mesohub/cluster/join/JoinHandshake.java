@@ -156,7 +156,7 @@ public final class JoinHandshake {
   }
 
   private Incarnation loadIncarnation() throws IOException {
-    Path log = logFolder();
+    Path log = config.groupFolder();
     boolean hasOthers = config.voters().size() > 1;
     LogScan scan = LogScan.of(config);
     List<String> problems = RaftFolder.damage(config, scan, witness.evidence(), witness.hasData());
@@ -251,7 +251,7 @@ public final class JoinHandshake {
           .executeBlocking(
               () -> {
                 releaseLog(tally);
-                incarnation = Incarnation.replace(config.raftFolder(), logFolder());
+                incarnation = Incarnation.replace(config.raftFolder(), config.groupFolder());
                 incarnations.clear();
                 return incarnation;
               })
@@ -291,7 +291,7 @@ public final class JoinHandshake {
   private void releaseLog(JoinTally responses) throws IOException {
     Optional<String> reason = RaftFolder.retired(config).or(() -> startupCheck.conflict(responses));
     if (reason.isPresent()) {
-      witness.setAside(logFolder(), reason.get());
+      witness.setAside(config.groupFolder(), reason.get());
     }
     witness.reset();
     startupCheck = DivergenceCheck.NONE;
@@ -328,17 +328,13 @@ public final class JoinHandshake {
             });
   }
 
-  private Path logFolder() {
-    return config.groupFolder();
-  }
-
   /** Whether the last known membership marks this node for removal. */
   private boolean isLeaving() {
     return membership.now().leaving().contains(config.nodeId());
   }
 
   private boolean hasLog() {
-    return Files.exists(logFolder());
+    return Files.exists(config.groupFolder());
   }
 
   /**
@@ -456,7 +452,7 @@ public final class JoinHandshake {
               incarnation =
                   incarnation.transition(config.raftFolder(), standing, seenGeneration + 1);
               if (joins) {
-                RaftFolder.deleteLog(config.raftFolder(), logFolder());
+                RaftFolder.deleteLog(config.raftFolder(), config.groupFolder());
                 incarnations.clear(); // records of other new nodes are obsolete
               }
               return joins;
@@ -502,10 +498,11 @@ public final class JoinHandshake {
                 vertx.executeBlocking(
                     () -> {
                       long now = clockMicros.getAsLong();
-                      HardStateRecovery.resumeInLaterTerm(logFolder(), config.nodeId(), term, now);
+                      HardStateRecovery.resumeInLaterTerm(
+                          config.groupFolder(), config.nodeId(), term, now);
                       voteLost = false;
                       damage = null;
-                      incarnation = Incarnation.of(config.raftFolder(), logFolder());
+                      incarnation = Incarnation.of(config.raftFolder(), config.groupFolder());
                       return incarnation;
                     }))
         .onSuccess(voter -> mayOpen())

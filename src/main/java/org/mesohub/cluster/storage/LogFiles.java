@@ -95,8 +95,7 @@ public final class LogFiles {
         }
       }
     }
-    List<Path> snapshots = snapshots(group);
-    for (Path snapshot : snapshots) {
+    for (Path snapshot : snapshots(group)) {
       if (!hasChecksum(snapshot) && SnapshotFile.readIfIntact(snapshot).isPresent()) {
         MD5FileUtil.computeAndSaveMd5ForFile(snapshot.toFile());
       } else if (!hasChecksum(snapshot)) {
