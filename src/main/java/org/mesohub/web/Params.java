@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.query.InvalidQueryException;
@@ -139,18 +140,10 @@ public final class Params {
   /** Numbers separated by commas, so many of them. */
   public double[] numbers(String name, String form, int... counts) {
     List<String> parts = list(name);
-    boolean fits = false;
-    for (int count : counts) {
-      fits |= parts.size() == count;
-    }
-    if (!fits) {
+    if (IntStream.of(counts).noneMatch(count -> count == parts.size())) {
       throw new InvalidQueryException("%s: '%s' is not %s".formatted(name, get(name), form));
     }
-    var numbers = new double[parts.size()];
-    for (int i = 0; i < numbers.length; i++) {
-      numbers[i] = number(name, parts.get(i));
-    }
-    return numbers;
+    return parts.stream().mapToDouble(part -> number(name, part)).toArray();
   }
 
   /** The number of a commit; 0, the latest, when it is not given. */

@@ -83,21 +83,15 @@ public final class ResponseMetadata {
     Map<String, String> texts = new LinkedHashMap<>();
     String sources =
         credits.list().stream().map(ResponseMetadata::text).collect(Collectors.joining(", "));
-    if (!sources.isEmpty()) {
-      texts.put(SOURCES, sources);
-    }
     String licences =
         credits.licences().stream()
             .filter(licensed -> !licensed.licence().isEmpty())
             .map(ResponseMetadata::text)
             .collect(Collectors.joining("; "));
-    if (!licences.isEmpty()) {
-      texts.put(LICENCES, licences);
-    }
-    String incomplete = incomplete(peers);
-    if (!incomplete.isEmpty()) {
-      texts.put(INCOMPLETE, incomplete);
-    }
+    texts.put(SOURCES, sources);
+    texts.put(LICENCES, licences);
+    texts.put(INCOMPLETE, incomplete(peers));
+    texts.values().removeIf(String::isEmpty);
     return texts;
   }
 

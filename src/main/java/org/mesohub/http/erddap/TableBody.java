@@ -158,9 +158,8 @@ public final class TableBody implements BodySource {
       table.cancel();
     }
     memory.close();
-    AnswerStream current = result;
-    if (current != null) {
-      current.close();
+    if (result != null) {
+      result.close();
     }
   }
 }

@@ -84,12 +84,10 @@ public final class StaticAssets {
   }
 
   private synchronized Future<Release> release() {
-    Future<Release> release = loaded;
-    if (release == null || release.failed()) {
-      release = vertx.executeBlocking(() -> readAll(web.mapTiles()), false);
-      loaded = release;
+    if (loaded == null || loaded.failed()) {
+      loaded = vertx.executeBlocking(() -> readAll(web.mapTiles()), false);
     }
-    return release;
+    return loaded;
   }
 
   private static Release readAll(MapTiles tiles) throws IOException {

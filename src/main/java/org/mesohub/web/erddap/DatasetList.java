@@ -12,11 +12,8 @@ import org.mesohub.format.FormulaGuard;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.Params;
 import org.mesohub.web.table.Cells;
-import org.mesohub.web.table.HtmlWriter;
-import org.mesohub.web.table.JsonTableWriter;
+import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.Rows;
-import org.mesohub.web.table.SeparatedWriter;
-import org.mesohub.web.table.SeparatedWriter.Heading;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
 
@@ -195,15 +192,12 @@ public record DatasetList(List<String> names, List<List<String>> rows) {
             .map(name -> new TableColumn(name, TableColumn.Source.STATION, null, ""))
             .toList();
     return switch (type) {
-      case "csv", "csvp", "csv0" ->
-          new SeparatedWriter(
-              columns, ',', type.endsWith("0") ? Heading.NONE : Heading.NAMES, guard::apply);
-      case "tsv", "tsvp", "tsv0" ->
-          new SeparatedWriter(
-              columns, '\t', type.endsWith("0") ? Heading.NONE : Heading.NAMES, guard::apply);
-      case "json" -> new JsonTableWriter(columns, false);
-      case "html", "htmlTable" -> new HtmlWriter(columns, false);
-      case "jsonlKVP", "jsonlCSV1", "jsonlCSV" -> FileType.parse(type).writer(Dataset.ANY, columns);
+      case "csv", "csvp" -> OutputFormat.csv.writer(columns, guard);
+      case "tsv", "tsvp" -> OutputFormat.tsv.writer(columns, guard);
+      case "json" -> OutputFormat.json.writer(columns, guard);
+      case "html", "htmlTable" -> OutputFormat.html.writer(columns, guard);
+      case "csv0", "tsv0", "jsonlKVP", "jsonlCSV1", "jsonlCSV" ->
+          FileType.parse(type).writer(Dataset.ANY, columns, guard);
       default ->
           throw new InvalidQueryException(
               "fileType=."

@@ -14,10 +14,6 @@ final class DerivedColumns {
 
   private DerivedColumns() {}
 
-  static boolean isRequested(List<String> parts) {
-    return OptionNames.isOn(parts, ".derive");
-  }
-
   static List<TableColumn> with(List<TableColumn> stored) {
     var all = new ArrayList<>(stored);
     for (Derived derived : Derived.values()) {

@@ -4,13 +4,12 @@ import org.mesohub.format.JsonText;
 
 /** Refusals as ERDDAP words them; clients show or search the text. */
 public final class ErrorText {
-  private static final String NOTHING = "Your query produced no matching results. (nRows = 0)";
 
   private ErrorText() {}
 
   /** What to say when no row matches. */
   public static String nothingFound() {
-    return NOTHING;
+    return "Your query produced no matching results. (nRows = 0)";
   }
 
   /** The body of a refusal. */

@@ -5,7 +5,6 @@ import java.util.List;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Quality;
-import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
 
@@ -45,11 +44,7 @@ final class FailedChecks {
     return all;
   }
 
-  /** The cells with columns named as tables have them; answers have labels: {@code TMPF:range}. */
-  static Cells named(Cells.Texts marks, List<TableColumn> table) {
-    return marks.map(cell -> named(cell, table));
-  }
-
+  /** Replaces the labels in marks, as in {@code TMPF:range}, by the table's column names. */
   static String named(String marks, List<TableColumn> table) {
     var named = new ArrayList<String>();
     for (String mark : marks.split(" ", -1)) {

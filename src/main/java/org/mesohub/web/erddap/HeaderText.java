@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.JsonText;
+import org.mesohub.observation.Timestamps;
 import org.mesohub.web.table.TableColumn;
 
 /** What OPeNDAP clients and other ERDDAPs read before they ask for data. */
@@ -55,24 +56,19 @@ public final class HeaderText {
     out.append("Attributes {\n s {\n");
     for (TableColumn column : columns) {
       out.append("  " + column.name() + " {\n");
-      Attributes.of(column, dataset).forEach((name, value) -> das(out, "    ", name, value));
+      Attributes.of(column, dataset).forEach((name, value) -> das(out, name, value));
       out.append("  }\n");
     }
     out.append(" }\n  NC_GLOBAL {\n");
-    Attributes.of(dataset).forEach((name, value) -> das(out, "    ", name, value));
+    Attributes.of(dataset).forEach((name, value) -> das(out, name, value));
     out.append("  }\n}\n");
     return out;
   }
 
-  private static void das(ByteBuilder out, String indent, String name, Object value) {
+  private static void das(ByteBuilder out, String name, Object value) {
     boolean numbers = value instanceof double[];
-    out.append(
-        "%s%s %s %s;\n"
-            .formatted(
-                indent,
-                numbers ? "Float64" : "String",
-                name,
-                numbers ? numbers((double[]) value, ", ", "") : JsonText.quote((String) value)));
+    String text = numbers ? text(value) : JsonText.quote((String) value);
+    out.append("    %s %s %s;\n".formatted(numbers ? "Float64" : "String", name, text));
   }
 
   private static String numbers(double[] values, String separator, String suffix) {
@@ -110,10 +106,7 @@ public final class HeaderText {
                 } else if (isTime && name.equals("actual_range")) {
                   String range =
                       Arrays.stream((double[]) value)
-                          .mapToObj(
-                              seconds ->
-                                  org.mesohub.observation.Timestamps.format(
-                                      ((long) seconds) * 1_000_000))
+                          .mapToObj(seconds -> Timestamps.format(((long) seconds) * 1_000_000))
                           .collect(Collectors.joining("\\n"));
                   out.append(column.name() + "," + name + ",\"" + range + "\"\n");
                 } else {

@@ -30,11 +30,6 @@ final class Matching {
   private List<RowReader> speeds = List.of();
   private boolean summed;
 
-  /** Which rows to look at. */
-  interface Choice {
-    boolean has(int row);
-  }
-
   Matching(TableRequest request) {
     this.wanted = request.columns().size();
     this.needed = request.needed();
@@ -71,20 +66,20 @@ final class Matching {
     var cells = new ArrayList<>(rows.cells());
     for (int i = 0; i < cells.size(); i++) {
       if (FailedChecks.hasLabels(needed.get(i)) && cells.get(i) instanceof Cells.Texts marks) {
-        cells.set(i, FailedChecks.named(marks, needed));
+        cells.set(i, marks.map(this::named));
       }
     }
     return new Rows(rows.count(), cells);
   }
 
-  Rows of(ObservationBatch batch, @Nullable Choice choice) {
+  Rows of(ObservationBatch batch, @Nullable IntPredicate choice) {
     return of(batch, choice, List.of());
   }
 
   /**
    * @param credits as {@link Rows#credits}
    */
-  Rows of(ObservationBatch batch, @Nullable Choice choice, List<Set<Credit>> credits) {
+  Rows of(ObservationBatch batch, @Nullable IntPredicate choice, List<Set<Credit>> credits) {
     RowReader from = reader;
     if (from == null) {
       throw new IllegalStateException("no response has begun");
@@ -101,7 +96,7 @@ final class Matching {
       var picks = new int[rows.count()];
       int count = 0;
       for (int row = 0; row < rows.count(); row++) {
-        if (choice == null || choice.has(row)) {
+        if (choice == null || choice.test(row)) {
           picks[count++] = row;
         }
       }

@@ -1,6 +1,7 @@
 package org.mesohub.web.erddap;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,9 +102,7 @@ final class RaggedNetcdfWriter implements TableWriter {
       }
     }
     var sizes = new long[stations];
-    for (int i = 0; i < stations; i++) {
-      sizes[i] = (long) starts[i + 1] - starts[i];
-    }
+    Arrays.setAll(sizes, i -> (long) starts[i + 1] - starts[i]);
     variables.add(
         Variable.counts(
             "rowSize",
@@ -167,12 +166,7 @@ final class RaggedNetcdfWriter implements TableWriter {
       return List.of(Variable.of(column, attributes, "timeseries", ids, count));
     }
     Cells networks = stations.cells().get(index("network"));
-    var qualified =
-        new Cells.Texts(
-            IntStream.range(0, count).toArray(),
-            IntStream.range(0, count)
-                .mapToObj(i -> networks.text(i) + "/" + ids.text(i))
-                .toArray(String[]::new));
+    Cells qualified = Cells.texts(count, i -> networks.text(i) + "/" + ids.text(i));
     var role = new LinkedHashMap<>(attributes);
     role.put("long_name", "Network and station id");
     attributes.remove("cf_role");
@@ -207,7 +201,7 @@ final class RaggedNetcdfWriter implements TableWriter {
   private int[] starts(Rows rows) {
     int station = index("station");
     int network = index("network");
-    var starts = new ArrayList<Integer>();
+    var starts = IntStream.builder();
     for (int row = 0; row < rows.count(); row++) {
       if (row == 0
           || differ(rows.cells().get(station), row)
@@ -216,7 +210,7 @@ final class RaggedNetcdfWriter implements TableWriter {
       }
     }
     starts.add(rows.count());
-    return starts.stream().mapToInt(Integer::intValue).toArray();
+    return starts.build().toArray();
   }
 
   private int index(String name) {

@@ -39,7 +39,6 @@ final class Restriction {
   /** The greatest rounding error of a converted value, which has at least two decimals. */
   private static final double CONVERTED = 0.005;
 
-  private final Dataset dataset;
   private final List<Constraint> rest = new ArrayList<>();
   private final List<Condition> where = new ArrayList<>();
   private TimeRange range = TimeRange.ALL;
@@ -52,8 +51,7 @@ final class Restriction {
   private final double[] box = {-180, -90, 180, 90};
 
   Restriction(TableRequest request) {
-    this.dataset = request.dataset();
-    this.networks = dataset.networks();
+    this.networks = request.dataset().networks();
     for (Constraint constraint : request.constraints()) {
       switch (constraint.column().source()) {
         case TIME -> time(constraint);
@@ -107,7 +105,7 @@ final class Restriction {
     }
     Set<String> wanted =
         listed
-            ? Set.of(distinct(constraint.text().replaceAll("[()]", "").split("\\|")))
+            ? Set.copyOf(List.of(constraint.text().replaceAll("[()]", "").split("\\|")))
             : Set.of(constraint.text());
     if (before.isEmpty()) {
       return wanted;
@@ -116,10 +114,6 @@ final class Restriction {
     both.retainAll(wanted);
     nothing |= both.isEmpty();
     return both.isEmpty() ? before : both;
-  }
-
-  private static String[] distinct(String[] texts) {
-    return new HashSet<>(List.of(texts)).toArray(String[]::new);
   }
 
   private void value(Constraint constraint) {

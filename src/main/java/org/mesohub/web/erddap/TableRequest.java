@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -100,7 +99,7 @@ public record TableRequest(
     List<String> parts = DapText.parts(query);
     OptionNames.checkTable(parts);
     Quality quality = quality(DapText.option(parts, QUALITY));
-    boolean derives = DerivedColumns.isRequested(parts);
+    boolean derives = OptionNames.isOn(parts, ".derive");
     List<TableColumn> offered =
         FailedChecks.withAdjusted(
             UnitOption.apply(parts, derives ? DerivedColumns.with(known) : known),
@@ -236,16 +235,14 @@ public record TableRequest(
   }
 
   private static Quality quality(String name) {
-    for (Quality quality : Quality.values()) {
-      if (name.equals(quality.name().toLowerCase(Locale.ROOT))) {
-        return quality;
-      }
-    }
-    if (!name.isEmpty()) {
-      throw new InvalidQueryException(
-          QUALITY + ": '" + name + "' is not one of keep, mark and remove");
-    }
-    return Quality.KEEP;
+    return switch (name) {
+      case "", "keep" -> Quality.KEEP;
+      case "mark" -> Quality.MARK;
+      case "remove" -> Quality.REMOVE;
+      default ->
+          throw new InvalidQueryException(
+              QUALITY + ": '" + name + "' is not one of keep, mark and remove");
+    };
   }
 
   /** The same, with what is known of places where positions are asked for. */
@@ -317,7 +314,7 @@ public record TableRequest(
     return !calls.isEmpty()
         && (calls.get(0).isLatest()
             || (calls.get(0).name().equals("distinct") && STATION.containsAll(names())))
-        && new Restriction(this).rest().isEmpty();
+        && rest().isEmpty();
   }
 
   /** Which rows to ask the node for: all that match, and perhaps more. */
@@ -417,10 +414,9 @@ public record TableRequest(
 
   /** Columns of the answer, then those that constraints and places look at besides. */
   public List<TableColumn> needed() {
-    var names = new HashSet<String>();
+    Set<String> names = names();
     var needed = new ArrayList<>(columns);
-    columns.forEach(column -> names.add(column.name()));
-    for (Constraint constraint : new Restriction(this).rest()) {
+    for (Constraint constraint : rest()) {
       if (names.add(constraint.column().name())) {
         needed.add(constraint.column());
       }

@@ -110,10 +110,9 @@ public final class MesonetAnswer {
 
   /** Appends what comes before the first station. */
   public void head(ByteBuilder out) {
-    if (request.isTable()) {
-      return;
+    if (!request.isTable()) {
+      out.append(json.head());
     }
-    out.append(json.head());
   }
 
   /**
@@ -247,8 +246,9 @@ public final class MesonetAnswer {
       }
       series = new StationColumns(sensors);
       held.put(key, series);
-      if (!sites.containsKey(key)) {
-        place(key, batch, row);
+      if (!sites.containsKey(key) && positions != null) {
+        // A station that no list describes is where its first row says.
+        places.put(key, ObservedSites.position(positions.apply(batch), row));
       }
     }
     return series;
@@ -492,15 +492,6 @@ public final class MesonetAnswer {
         sources.add(network, previous);
       }
     }
-  }
-
-  /** Where a station is that no list describes: as its first row says. */
-  private void place(StationKey key, ObservationBatch batch, int row) {
-    Channels from = positions;
-    if (from == null) {
-      return;
-    }
-    places.put(key, ObservedSites.position(from.apply(batch), row));
   }
 
   /**

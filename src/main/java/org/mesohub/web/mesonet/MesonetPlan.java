@@ -298,12 +298,8 @@ public final class MesonetPlan {
   @Deprecated
   public static Selection reporting(List<Found> found, MesonetRequest request) {
     Selection rows = of(request, found.stream().map(MesonetPlan::selector).toList());
-    return new Selection(
-        rows.range(),
-        rows.stations(),
-        rows.networks(),
-        rows.bbox(),
-        request.wanted().present(request.checks().removeImpossible()));
+    return rows.filteredBy(
+        rows.bbox(), request.wanted().present(request.checks().removeImpossible()));
   }
 
   private static StationSelector selector(Found one) {

@@ -44,7 +44,6 @@ public record MesonetRequest(
     Checks checks,
     Output output,
     ResponseOptions options) {
-  private static final long MINUTE_MICROS = 60_000_000L;
 
   /** Longest {@code recent} or {@code within}, minutes: a year and a day. */
   private static final long MINUTES_MAX = 366L * 24 * 60;
@@ -418,18 +417,15 @@ public record MesonetRequest(
 
   static TimeRange series(Params params, long nowMicros) {
     boolean span = params.has("start") || params.has("end");
-    if (span == params.has("recent")) {
-      throw new InvalidQueryException(
-          "time: give either start and end as YYYYMMDDhhmm, or recent in minutes");
-    }
+    Products.refuse(
+        span == params.has("recent"),
+        "time: give either start and end as YYYYMMDDhhmm, or recent in minutes");
     if (!span) {
       return new TimeRange(nowMicros - minutes("recent", params.get("recent")), nowMicros + 1);
     }
     long start = time("start", params.get("start"));
     long end = time("end", params.get("end"));
-    if (end < start) {
-      throw new InvalidQueryException("end: it is before start; swap the two");
-    }
+    Products.refuse(end < start, "end: it is before start; swap the two");
     return new TimeRange(start, end + 1);
   }
 
@@ -448,7 +444,7 @@ public record MesonetRequest(
               .formatted(params.get("within")));
     }
     long before =
-        within.isEmpty() ? WITHIN_DEFAULT * MINUTE_MICROS : minutes("within", within.get(0));
+        within.isEmpty() ? WITHIN_DEFAULT * Times.MINUTE : minutes("within", within.get(0));
     long after =
         within.isEmpty() ? before : within.size() == 1 ? 0 : minutes("within", within.get(1));
     return new TimeRange(at - before, at + after + 1);
@@ -459,16 +455,12 @@ public record MesonetRequest(
     if (range.isEmpty()) {
       return TimeRange.ALL;
     }
-    if (range.size() > 2) {
-      throw new InvalidQueryException(
-          "obrange: give START or START,END, each as YYYYMMDD or YYYYMMDDhhmm");
-    }
+    Products.refuse(
+        range.size() > 2, "obrange: give START or START,END, each as YYYYMMDD or YYYYMMDDhhmm");
     long start = bound(range.get(0), 0);
     return new TimeRange(
         start,
-        range.size() == 1
-            ? TimeRange.TIME_END_MICROS
-            : bound(range.get(1), 24 * 60 * MINUTE_MICROS - 1) + 1);
+        range.size() == 1 ? TimeRange.TIME_END_MICROS : bound(range.get(1), Times.DAY - 1) + 1);
   }
 
   /**
@@ -486,7 +478,7 @@ public record MesonetRequest(
       throw new InvalidQueryException(
           "%s: '%s' is not minutes from 0 to %d".formatted(name, text, MINUTES_MAX));
     }
-    return (long) (minutes * MINUTE_MICROS);
+    return (long) (minutes * Times.MINUTE);
   }
 
   /** {@code YYYYMMDDhhmm}, or what {@link Timestamps} reads. */

@@ -102,7 +102,7 @@ public final class MesonetText {
     for (Found found : stations) {
       if (json.tells(found.site())) {
         out.append(objects++ == 0 ? "" : ",\n");
-        json.station(found, null, out);
+        json.station(found, null, null, out);
       }
     }
     out.append("],");

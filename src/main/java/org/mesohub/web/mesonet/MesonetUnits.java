@@ -20,7 +20,6 @@ final class MesonetUnits {
           Map.entry("Cel", "Celsius"),
           Map.entry("[degF]", "Fahrenheit"),
           Map.entry("K", "Kelvin"),
-          Map.entry("m/s", "m/s"),
           Map.entry("[kn_i]", "knots"),
           Map.entry("[mi_i]/h", "mph"),
           Map.entry("km/h", "kph"),
@@ -30,11 +29,9 @@ final class MesonetUnits {
           Map.entry("mm", "Millimeters"),
           Map.entry("cm", "Centimeters"),
           Map.entry("[in_i]", "Inches"),
-          Map.entry("m", "m"),
           Map.entry("[ft_i]", "ft"),
           Map.entry("[mi_i]", "Statute miles"),
           Map.entry("deg", "Degrees"),
-          Map.entry("%", "%"),
           Map.entry("W/m2", "W/m**2"),
           Map.entry("", "code"));
 
@@ -87,7 +84,7 @@ final class MesonetUnits {
               .formatted(part));
     }
     String name = part.substring(bar + 1).strip();
-    String unit = Units.code(name.equals("m") ? "m" : name).orElse("");
+    String unit = Units.code(name).orElse("");
     if (!Units.convertible(unit, group.metric)) {
       throw new InvalidQueryException(
           "units: %s is not available in '%s'; use %s"

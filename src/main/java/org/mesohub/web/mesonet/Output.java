@@ -31,21 +31,19 @@ public enum Output {
                   "output: expected json, geojson, or csv (timeseries only)");
           default -> JSON;
         };
-    if (output != JSON && kind != Kind.METADATA && params.isOn("qc_flags")) {
-      throw new InvalidQueryException(
-          "qc_flags: only output=json has flags; use that, or qc_remove_data=mark");
-    }
+    Products.refuse(
+        output != JSON && kind != Kind.METADATA && params.isOn("qc_flags"),
+        "qc_flags: only output=json has flags; use that, or qc_remove_data=mark");
     return output;
   }
 
   private static Output csv(Kind kind, Params params) {
-    if (kind != Kind.TIMESERIES) {
-      throw new InvalidQueryException(
-          "output: csv is for timeseries; /erddap/tabledap/ has csv of everything");
-    }
-    if (params.list("stid").size() != 1 || params.get("stid").contains("!")) {
-      throw new InvalidQueryException("output: csv is for one station, named by stid");
-    }
+    Products.refuse(
+        kind != Kind.TIMESERIES,
+        "output: csv is for timeseries; /erddap/tabledap/ has csv of everything");
+    Products.refuse(
+        params.list("stid").size() != 1 || params.get("stid").contains("!"),
+        "output: csv is for one station, named by stid");
     return CSV;
   }
 }

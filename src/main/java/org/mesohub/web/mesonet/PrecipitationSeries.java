@@ -147,12 +147,10 @@ record PrecipitationSeries(TimeRange range) implements Product {
     }
     gauge.finish();
     var byClass = new HashMap<Integer, ArrayDeque<Amount>>();
-    amounts.forEach(
-        one ->
-            byClass
-                .computeIfAbsent(
-                    Reconciliation.lengthClass(one.length()), absent -> new ArrayDeque<>())
-                .add(one));
+    for (Amount one : amounts) {
+      int lengthClass = Reconciliation.lengthClass(one.length());
+      byClass.computeIfAbsent(lengthClass, absent -> new ArrayDeque<>()).add(one);
+    }
     return byClass.entrySet().stream()
         .map(one -> new Reconciliation.Layer(one.getValue()::poll, one.getKey(), false))
         .toList();

@@ -1,9 +1,7 @@
 package org.mesohub.web.mesonet;
 
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.mesohub.format.ByteBuilder;
@@ -71,11 +69,8 @@ final class QualitySummary {
   }
 
   private void names(ByteBuilder out, String member, Function<Check, String> name) {
-    Map<String, String> byId = new TreeMap<>();
-    failed.forEach(check -> byId.put(check.id, name.apply(check)));
-    out.append(
-        byId.entrySet().stream()
-            .map(one -> JsonText.quote(one.getKey()) + ":" + JsonText.quote(one.getValue()))
-            .collect(Collectors.joining(",", ",\"" + member + "\":{", "}")));
+    var json = new JsonMembers();
+    failed.forEach(check -> json.text(check.id, name.apply(check)));
+    out.append(",\"" + member + "\":" + json);
   }
 }

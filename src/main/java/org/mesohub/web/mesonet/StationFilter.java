@@ -80,10 +80,9 @@ public record StationFilter(
 
   /** Fails unless some stations are named: everything at once is not what anybody wants. */
   static void demandSelector(Params params) {
-    if (SELECTORS.stream().noneMatch(params::has)) {
-      throw new InvalidQueryException(
-          "stations: select stations by stid, state, country, network, bbox or radius");
-    }
+    Products.refuse(
+        SELECTORS.stream().noneMatch(params::has),
+        "stations: select stations by stid, state, country, network, bbox or radius");
   }
 
   private static @Nullable BoundingBox box(Params params) {

@@ -61,10 +61,7 @@ final class StationJson {
   /** Positions of the sensors to write. */
   List<Integer> shown(StationColumns series) {
     if (!request.options().emptyVariables()) {
-      return IntStream.range(0, series.sensors.size())
-          .filter(i -> series.has(i) || series.hasUnadjustable(i))
-          .boxed()
-          .toList();
+      return reported(series).toList();
     }
     // A derived sensor and the empty one of its variable must be adjacent.
     List<String> order = series.sensors.stream().map(Sensor::name).toList();
@@ -84,12 +81,14 @@ final class StationJson {
     return !isFeature() || site.hasPosition();
   }
 
-  private boolean isFeature() {
-    return request.output() == Output.GEOJSON;
+  private static Stream<Integer> reported(StationColumns series) {
+    return IntStream.range(0, series.sensors.size())
+        .filter(i -> series.has(i) || series.hasUnadjustable(i))
+        .boxed();
   }
 
-  void station(Found found, @Nullable StationColumns series, ByteBuilder out) {
-    station(found, series, null, out);
+  private boolean isFeature() {
+    return request.output() == Output.GEOJSON;
   }
 
   /** The same with further members, which in a summary replace the observations. */
@@ -110,12 +109,9 @@ final class StationJson {
       summarized(series, site, out);
     } else if (request.kind() != Kind.METADATA) {
       observations(series, site, out);
-      boolean flagged = false;
-      if (series != null && request.checks().told() && isFlagged(series)) {
-        flagged = true;
-        if (request.kind() == Kind.TIMESERIES) {
-          quality(series, out);
-        }
+      boolean flagged = series != null && request.checks().told() && isFlagged(series);
+      if (series != null && flagged && request.kind() == Kind.TIMESERIES) {
+        quality(series, out);
       }
       out.append(",\"QC_FLAGGED\":" + flagged);
     }
@@ -202,11 +198,7 @@ final class StationJson {
     out.append(",\"SENSOR_VARIABLES\":{");
     if (series != null) {
       List<Integer> shown =
-          IntStream.range(0, series.sensors.size())
-              .filter(i -> series.has(i) || series.hasUnadjustable(i))
-              .boxed()
-              .collect(Collectors.toCollection(ArrayList::new));
-      shown.removeIf(i -> !request.product().shows(series.sensors.get(i)));
+          reported(series).filter(i -> request.product().shows(series.sensors.get(i))).toList();
       if (!shown.isEmpty()) {
         sensors(series, shown, site, out);
       }

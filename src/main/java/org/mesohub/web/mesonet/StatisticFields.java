@@ -57,13 +57,10 @@ record StatisticFields(Set<String> wanted) {
               json.json(name.replace("_", ""), JsonMembers.time(request.times(), site, value));
         }
       }
-      json.text(
-          "start", request.times().text(series.time[series.nearest(sensor, series.time[0])], site));
-      json.text(
-          "end",
-          request
-              .times()
-              .text(series.time[series.nearest(sensor, series.time[series.rows - 1])], site));
+      int first = series.nearest(sensor, series.time[0]);
+      int last = series.nearest(sensor, series.time[series.rows - 1]);
+      json.text("start", request.times().text(series.time[first], site));
+      json.text("end", request.times().text(series.time[last], site));
     }
     return json;
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -230,24 +231,15 @@ public final class Field {
     Map<StationKey, Value> left = new TreeMap<>(values);
     var dots = new ArrayList<Dot>(sites.size());
     for (Site site : sites) {
-      Value value = values.get(site.key());
+      StationKey key = site.key();
+      Value value = values.get(key);
       Located then = site.asAt(value == null ? request.timeMicros() : value.timeMicros());
       if (site.timeline().varies() && value != null && value.hasPosition()) {
-        dots.add(
-            new Dot(
-                site.key(),
-                value.latitude(),
-                value.longitude(),
-                then.name(),
-                left.remove(site.key())));
+        dots.add(new Dot(key, value.latitude(), value.longitude(), then.name(), left.remove(key)));
       } else if (then.hasPosition()) {
-        dots.add(
-            new Dot(
-                site.key(),
-                Double.parseDouble(then.latitude()),
-                Double.parseDouble(then.longitude()),
-                then.name(),
-                left.remove(site.key())));
+        double latitude = Double.parseDouble(then.latitude());
+        double longitude = Double.parseDouble(then.longitude());
+        dots.add(new Dot(key, latitude, longitude, then.name(), left.remove(key)));
       }
     }
     left.forEach(
@@ -295,23 +287,11 @@ public final class Field {
     Map<String, String> names = new HashMap<>();
     sites.forEach(site -> names.putIfAbsent(site.key().network(), site.networkName()));
     Map<String, Integer> positions = new LinkedHashMap<>();
-    var indices = new ByteBuilder(4 * dots.size());
-    for (Dot dot : dots) {
-      int next = positions.size();
-      int position = positions.computeIfAbsent(dot.key().network(), absent -> next);
-      indices.append(indices.size() == 0 ? "" : ",");
-      indices.append(Integer.toString(position));
-    }
-    out.append(",\"networks\":[");
-    String separator = "";
-    for (String id : positions.keySet()) {
-      String name = names.getOrDefault(id, "");
-      out.append(separator + "[" + JsonText.quote(id) + "," + JsonText.quote(name) + "]");
-      separator = ",";
-    }
-    out.append("],\"network\":[");
-    out.append(indices.array(), 0, indices.size());
-    out.append(']');
+    dots.forEach(dot -> positions.putIfAbsent(dot.key().network(), positions.size()));
+    Function<String, String> pair =
+        id -> "[" + JsonText.quote(id) + "," + JsonText.quote(names.getOrDefault(id, "")) + "]";
+    array(out, "networks", List.copyOf(positions.keySet()), id -> out.append(pair.apply(id)));
+    array(out, "network", dots, dot -> out.append("" + positions.get(dot.key().network())));
   }
 
   private static void texts(ByteBuilder out, String name, List<String> texts) {

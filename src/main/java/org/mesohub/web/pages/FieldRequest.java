@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
@@ -131,13 +132,7 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
    * stations of the last day vote; older ones do not, however many they are.
    */
   private static long newest(List<Site> sites, long nowMicros) {
-    long last =
-        sites.stream()
-            .filter(site -> site.rows() > 0)
-            .mapToLong(Site::lastMicros)
-            .filter(micros -> micros <= nowMicros)
-            .max()
-            .orElse(nowMicros);
+    long last = lastTimes(sites, nowMicros).max().orElse(nowMicros);
     if (nowMicros - last <= WITHIN_MAX * MINUTE) {
       return wholeMinute(last);
     }
@@ -163,13 +158,7 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
    * would else make a map of nothing but themselves.
    */
   public static long latest(List<Site> sites, long nowMicros) {
-    long[] last =
-        sites.stream()
-            .filter(site -> site.rows() > 0)
-            .mapToLong(Site::lastMicros)
-            .filter(micros -> micros <= nowMicros)
-            .sorted()
-            .toArray();
+    long[] last = lastTimes(sites, nowMicros).sorted().toArray();
     long newest =
         last.length == 0
             ? nowMicros
@@ -213,5 +202,12 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
   /** Whether directions are shown with the values. */
   boolean isWind() {
     return Arrays.asList("wind_speed", "wind_speed_of_gust").contains(variable);
+  }
+
+  private static LongStream lastTimes(List<Site> sites, long nowMicros) {
+    return sites.stream()
+        .filter(site -> site.rows() > 0)
+        .mapToLong(Site::lastMicros)
+        .filter(micros -> micros <= nowMicros);
   }
 }

@@ -117,7 +117,7 @@ public final class ArrowWriter implements TableWriter {
     for (int i = 0; i < columns.size(); i++) {
       Cells cells = rows.cells().get(i);
       int from = body.size();
-      body.append(Binary.present(cells, 0, rows.count()));
+      body.append(Binary.present(cells, rows.count()));
       buffer(body, from, buffers);
       values(cells, rows.count(), body, buffers);
     }
@@ -156,15 +156,13 @@ public final class ArrowWriter implements TableWriter {
   private static void values(Cells cells, int rows, ByteBuilder body, List<Extent> buffers) {
     int from = body.size();
     if (cells instanceof Cells.Texts texts) {
-      int end = 0;
       var bytes = new ByteBuilder(rows * ALIGNMENT);
       Binary.little(body, 0, Integer.BYTES);
       for (int row = 0; row < rows; row++) {
         if (cells.has(row)) {
           bytes.append(texts.encoded(row, Binary::utf8));
-          end = bytes.size();
         }
-        Binary.little(body, end, Integer.BYTES);
+        Binary.little(body, bytes.size(), Integer.BYTES);
       }
       buffer(body, from, buffers);
       from = body.size();

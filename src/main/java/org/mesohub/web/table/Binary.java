@@ -44,11 +44,11 @@ final class Binary {
   }
 
   /** One bit a row, the first lowest, set where there is a value. */
-  static byte[] present(Cells cells, int from, int to) {
-    var bits = new byte[(to - from + 7) / 8];
-    for (int row = from; row < to; row++) {
+  static byte[] present(Cells cells, int rows) {
+    var bits = new byte[(rows + 7) / 8];
+    for (int row = 0; row < rows; row++) {
       if (cells.has(row)) {
-        bits[(row - from) >> 3] |= (byte) (1 << ((row - from) & 7));
+        bits[row >> 3] |= (byte) (1 << (row & 7));
       }
     }
     return bits;

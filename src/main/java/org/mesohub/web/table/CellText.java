@@ -2,7 +2,6 @@ package org.mesohub.web.table;
 
 import java.nio.charset.StandardCharsets;
 import org.mesohub.format.ByteBuilder;
-import org.mesohub.format.CsvText;
 import org.mesohub.format.DecimalText;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.Timestamps;
@@ -38,18 +37,6 @@ public final class CellText {
         to[at++] = '"';
       }
       out.advance(at);
-    }
-  }
-
-  /** Appends a field, nothing for a missing value. */
-  static void field(Cells cells, int row, ByteBuilder out) {
-    if (!cells.has(row)) {
-      return;
-    }
-    if (cells instanceof Cells.Texts texts) {
-      out.append(texts.encoded(row, CsvText::field));
-    } else {
-      out.advance(write(cells, row, out.reserve(BYTES_MAX), out.size()));
     }
   }
 

@@ -3,7 +3,6 @@ package org.mesohub.web.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.query.InvalidQueryException;
@@ -48,16 +47,10 @@ public final class GeoJsonWriter implements TableWriter {
       return;
     }
     out.append("{\n  \"type\": \"FeatureCollection\",\n  \"propertyNames\": ");
-    out.append(
-        properties.stream()
-            .map(i -> JsonText.quote(columns.get(i).name()))
-            .collect(Collectors.joining(", ", "[", "]")));
+    List<TableColumn> shown = properties.stream().map(columns::get).toList();
+    out.append(JsonTableWriter.names(shown));
     out.append(",\n  \"propertyUnits\": ");
-    out.append(
-        properties.stream()
-            .map(i -> SeparatedWriter.units(columns.get(i)))
-            .map(units -> units.isEmpty() ? "null" : JsonText.quote(units))
-            .collect(Collectors.joining(", ", "[", "]")));
+    out.append(JsonTableWriter.units(shown));
     out.append(",\n  \"features\": [\n");
   }
 

@@ -59,8 +59,8 @@ public final class HtmlWriter implements TableWriter {
         out.append("<td>");
         if (cells instanceof Cells.Texts) {
           out.append(linked(escaped(cells.text(row))));
-        } else {
-          CellText.field(cells, row, out);
+        } else if (cells.has(row)) {
+          out.advance(CellText.write(cells, row, out.reserve(CellText.BYTES_MAX), out.size()));
         }
         out.append("</td>");
       }

@@ -3,7 +3,6 @@ package org.mesohub.web.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 
@@ -33,10 +32,7 @@ public final class JsonLinesWriter implements TableWriter {
   @Override
   public void head(ByteBuilder out) {
     if (heading) {
-      out.append(
-          columns.stream()
-              .map(column -> JsonText.quote(column.name()))
-              .collect(Collectors.joining(", ", "[", "]\n")));
+      out.append(JsonTableWriter.names(columns) + "\n");
     }
   }
 

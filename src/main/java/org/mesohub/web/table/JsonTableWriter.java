@@ -2,10 +2,9 @@ package org.mesohub.web.table;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 
@@ -36,15 +35,12 @@ public final class JsonTableWriter implements TableWriter {
   @Override
   public void head(ByteBuilder out) {
     out.append("{\n  \"table\": {\n    \"columnNames\": ");
-    out.append(list(TableColumn::name));
+    out.append(names(columns));
     out.append(",\n    \"columnTypes\": ");
-    out.append(list(column -> type(column)));
+    out.append(list(columns.stream().map(JsonTableWriter::type).map(JsonText::quote)));
     if (units) {
       out.append(",\n    \"columnUnits\": ");
-      out.append(
-          list(
-              column ->
-                  SeparatedWriter.units(column).isEmpty() ? null : SeparatedWriter.units(column)));
+      out.append(units(columns));
     }
     out.append(",\n    \"rows\": [");
   }
@@ -53,14 +49,17 @@ public final class JsonTableWriter implements TableWriter {
     return column.type() == TableColumn.Type.NUMBER ? "double" : "String";
   }
 
-  private String list(Function<TableColumn, @Nullable String> part) {
-    return columns.stream()
-        .map(
-            column -> {
-              String text = part.apply(column);
-              return text == null ? "null" : JsonText.quote(text);
-            })
-        .collect(Collectors.joining(", ", "[", "]"));
+  static String names(List<TableColumn> columns) {
+    return list(columns.stream().map(TableColumn::name).map(JsonText::quote));
+  }
+
+  static String units(List<TableColumn> columns) {
+    Stream<String> units = columns.stream().map(SeparatedWriter::units);
+    return list(units.map(unit -> unit.isEmpty() ? "null" : JsonText.quote(unit)));
+  }
+
+  private static String list(Stream<String> json) {
+    return json.collect(Collectors.joining(", ", "[", "]"));
   }
 
   @Override

@@ -65,7 +65,7 @@ public final class ParquetWriter implements TableWriter {
         Binary.little(values, Double.doubleToRawLongBits(cells.number(row)));
       }
     }
-    return new ParquetFile.Chunk(Binary.present(cells, 0, rows), values, null, null);
+    return new ParquetFile.Chunk(Binary.present(cells, rows), values, null, null);
   }
 
   @Override

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.DoubleUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,38 +34,25 @@ public record Rounding(DoubleUnaryOperator floor, double step) {
   private static final double MONTH = 30 * 86_400.0;
   private static final double YEAR = 360 * 86_400.0;
 
-  private static final Map<String, Double> SECONDS =
-      Map.ofEntries(
-          Map.entry("ms", 0.001),
-          Map.entry("msec", 0.001),
-          Map.entry("milli", 0.001),
-          Map.entry("millisec", 0.001),
-          Map.entry("millisecond", 0.001),
-          Map.entry("s", 1.0),
-          Map.entry("sec", 1.0),
-          Map.entry("second", 1.0),
-          Map.entry("m", 60.0),
-          Map.entry("min", 60.0),
-          Map.entry("minute", 60.0),
-          Map.entry("h", 3_600.0),
-          Map.entry("hr", 3_600.0),
-          Map.entry("hour", 3_600.0),
-          Map.entry("d", 86_400.0),
-          Map.entry("day", 86_400.0),
-          Map.entry("week", 604_800.0),
-          Map.entry("mon", MONTH),
-          Map.entry("month", MONTH),
-          Map.entry("yr", YEAR),
-          Map.entry("year", YEAR));
-
   /** Seconds of a unit of time, singular or plural; NaN for an unknown one. */
   public static double seconds(String unit) {
     String folded = unit.toLowerCase(Locale.ROOT);
-    Double known = SECONDS.get(folded);
-    if (known == null && folded.endsWith("s")) {
-      known = SECONDS.get(folded.substring(0, folded.length() - 1));
-    }
-    return known == null ? Double.NaN : known;
+    boolean plural = folded.endsWith("s") && Double.isNaN(secondsOfSingular(folded));
+    return secondsOfSingular(plural ? folded.substring(0, folded.length() - 1) : folded);
+  }
+
+  private static double secondsOfSingular(String unit) {
+    return switch (unit) {
+      case "ms", "msec", "milli", "millisec", "millisecond" -> 0.001;
+      case "s", "sec", "second" -> 1;
+      case "m", "min", "minute" -> 60;
+      case "h", "hr", "hour" -> 3_600;
+      case "d", "day" -> 86_400;
+      case "week" -> 604_800;
+      case "mon", "month" -> MONTH;
+      case "yr", "year" -> YEAR;
+      default -> Double.NaN;
+    };
   }
 
   /**
