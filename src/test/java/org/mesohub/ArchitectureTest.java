@@ -187,6 +187,8 @@ class ArchitectureTest {
           "LocalNode.redirecting/0",
           "LocalNode.split/1",
 
+          // The count of the local rows is not that of the whole result, which is unknown.
+          "FederatedResult.count/0",
           // Not a decorator: it holds the opposite end of its connection.
           "TunnelServer$Tunnel.refuse/1",
           "TunnelServer$Tunnel.reset/0");

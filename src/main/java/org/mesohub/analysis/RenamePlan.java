@@ -70,7 +70,7 @@ final class RenamePlan {
     if (source != null && holder != null) {
       if (!both.isEmpty() && hasAmounts(source) && hasAmounts(holder)) {
         warnings.accept(
-            "where both report rain amounts at different times, totals add up the two gauges; unless one is already flagged, withdraw this rename, run 'mesohub flag -s %s -v precipitation --from %s --as bad', and repeat it"
+            "where both report rain amounts at different times, totals add up the two gauges; unless one is already flagged, withdraw this rename, run 'mesohub flag -s %s -v precipitation --from %s --as bad --reason duplicate', and repeat it"
                 .formatted(
                     own.toMicros() <= other.toMicros() ? key : holder.key(),
                     time(both.fromMicros())));

@@ -28,12 +28,15 @@ public final class PeerAdjustments {
               List<Edit> found =
                   new Ledger(context == null ? List.of() : context.edits())
                       .inForce().stream()
+                          // An own edit under another id may apply only through a peer's rename.
                           .filter(
                               edit ->
-                                  (edit.change() instanceof Change.Adjust
-                                          || (edit.change() instanceof Change.Rename rename
-                                              && rename.join() != null))
-                                      && !edit.stamp().cluster().isEmpty())
+                                  !edit.stamp().cluster().isEmpty() || !rows.covers(edit.station()))
+                          .filter(
+                              edit ->
+                                  edit.change() instanceof Change.Adjust
+                                      || (edit.change() instanceof Change.Rename rename
+                                          && rename.join() != null))
                           .toList();
               for (PeerOutcome peer : result.peers()) {
                 if (found.isEmpty() && peer.isIncomplete()) {

@@ -1,6 +1,6 @@
 package org.mesohub.report;
 
-import java.util.List;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -19,8 +19,11 @@ import org.mesohub.station.Located;
 public record ReportStation(
     StationKey key, Description description, TimeRange rows, StationTimeline timeline)
     implements Located {
-  /** Selects all rows of the station. */
+  /** Selects the station by all its ids, since only a peer may know of a rename. */
   public Selection selection() {
-    return Selection.ALL.withStations(List.of(new StationSelector(key.network(), key.station())));
+    return Selection.ALL.withStations(
+        Stream.concat(Stream.of(key.station()), timeline.history().formerIds().stream())
+            .map(id -> new StationSelector(key.network(), id))
+            .toList());
   }
 }

@@ -6,9 +6,11 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.server.Service;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
@@ -24,6 +26,7 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.RequestCodec;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.proto.v1.ListEditsRequest;
@@ -136,15 +139,33 @@ public final class StationApi {
             List.of());
     NodeApi view = node.calledBy(call.caller());
     view.checkAccess(selection);
-    view.edits()
-        .list(
-            new StationEdits.Filter(
-                selection,
-                Set.copyOf(request.getKindsList()),
-                request.getWithdrawn(),
-                request.getAsOfCommit(),
-                any -> true))
+    Set<String> kinds = Set.copyOf(request.getKindsList());
+    withAllIds(view, selection)
+        .map(
+            all ->
+                new StationEdits.Filter(
+                    all, kinds, request.getWithdrawn(), request.getAsOfCommit(), any -> true))
+        .compose(view.edits()::list)
         .onComplete(entries -> write(call, entries.iterator()), call::fail);
+  }
+
+  /** Adds the other ids of the named stations, since only a peer may know of their renames. */
+  private static Future<Selection> withAllIds(NodeApi view, Selection named) {
+    if (named.stations().isEmpty()) {
+      return Future.succeededFuture(named);
+    }
+    NodeApi all = view.reaching(new Reach(Scope.AUTO, Reach.NO_DEADLINE));
+    return all.asksPeers(named)
+        .compose(asks -> asks ? all.listStations(named) : Future.succeededFuture())
+        .map(
+            listed -> {
+              var ids = new LinkedHashSet<>(named.stations());
+              for (var one : listed == null ? List.<NodeApi.StationInfo>of() : listed.items()) {
+                Stream.concat(Stream.of(one.key().station()), one.history().formerIds().stream())
+                    .forEach(id -> ids.add(new StationSelector(one.key().network(), id)));
+              }
+              return named.withStations(List.copyOf(ids));
+            });
   }
 
   private static void write(Call call, Iterator<StationEdits.Entry> remaining) {

@@ -542,7 +542,7 @@ class RuleCoverageIT {
     Run download = ok("a", "get -s $N -f csv --raw" + TENTH);
 
     assertThat(download.err).contains(named("7/$ was joined with $N"));
-    assertThat(put("b", "--dry-run", download.out).err).contains(named("7/$ was joined with $N"));
+    assertThat(put("b", "", download.out).err).contains(named("7/$ was joined with $N"));
     assertThat(put("a", "", download.out).err).contains(named("7/$ was joined with $N"));
     assertThat(stats("a", "precipitation", "sum")).containsExactly(2.0);
   }

@@ -551,4 +551,18 @@ class DatedIdsIT {
     assertThat(RecoveryRig.run(owner, "get", "--network", network, "--where", "rain>3").text())
         .contains("is an own column of some selected stations");
   }
+
+  @Test
+  void aPeersRuleIsListedAndComparedAfterTheOwnersRename() throws Exception {
+    put("OLD", 0, 10);
+    clusters.settle();
+    var peer = new StationCalls(clusters.at("b"));
+    String rule = peer.edit(json("OLD", OFFSET)).getEdits(0).getId();
+    edit("OLD", "rename: 'NEW'");
+    clusters.settle();
+    assertThat(RecoveryRig.run(peer.node(), "adjust", "--list", "-s", network + "/NEW").text())
+        .contains(rule);
+    assertThat(peer.edit(json("NEW", OFFSET.replace("-1", "2"))).getWarningsList())
+        .anyMatch(warning -> warning.contains("both apply"));
+  }
 }
