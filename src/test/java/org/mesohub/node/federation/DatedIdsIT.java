@@ -482,7 +482,7 @@ class DatedIdsIT {
     String advice = warnings.split("'mesohub ", -1)[1].split("'", -1)[0];
     run(advice);
     edit("OLD", "rename: 'NEW'");
-    assertRain("", 4);
+    assertRain("&every=all", 4);
   }
 
   @Test
