@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -213,6 +214,27 @@ final class FederatedNode implements NodeApi {
     return federation.trackers().size() > federation.contractPeers().size()
         ? new PeerCheckedPut(put, this)
         : put;
+  }
+
+  /**
+   * Whether a peer that can have edits may hold some rows. Fails if one is known to be down, so
+   * that puts neither wait for it nor open its circuit breaker.
+   */
+  Future<Boolean> mayHavePeerEdits(Selection rows) {
+    return federation
+        .lister()
+        .referrals(local, rows, Scope.AUTO)
+        .map(
+            referrals -> {
+              var names = new HashSet<>(referrals.stream().map(PeerOutcome::cluster).toList());
+              federation.contractPeers().forEach(names::remove);
+              for (var peer : federation.trackers()) {
+                if (names.contains(peer.cluster()) && !peer.isStreaming()) {
+                  throw ApiException.unavailable("cluster " + peer.cluster() + " is not connected");
+                }
+              }
+              return !names.isEmpty();
+            });
   }
 
   @Override

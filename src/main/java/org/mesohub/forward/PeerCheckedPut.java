@@ -21,7 +21,7 @@ import org.mesohub.station.Edit;
  * A put that warns if a peer's adjustment covers its rows, since they may be a download to which
  * that was applied. Only the peers that hold its days are queried, after the commit.
  */
-record PeerCheckedPut(PutSession put, NodeApi node) implements PutSession {
+record PeerCheckedPut(PutSession put, FederatedNode node) implements PutSession {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   @Override
@@ -63,7 +63,7 @@ record PeerCheckedPut(PutSession put, NodeApi node) implements PutSession {
     }
     NodeApi federated = node.reaching(new Reach(Scope.AUTO, System.nanoTime() + TIMEOUT_NANOS));
     return Future.succeededFuture(extent.rows())
-        .compose(federated::asksPeers)
+        .compose(node::mayHavePeerEdits)
         .compose(
             needsPeers ->
                 needsPeers
