@@ -369,4 +369,13 @@ public interface FederationApi {
    */
   record Counts(
       long asked, long avoided, long inVain, long failed, long rows, long repeated, long hedged) {}
+
+  /**
+   * What the peers last announced, including those that are down. Releases up to 0.3.0 announce
+   * nothing.
+   */
+  @Internal(shared = true)
+  default List<AnnouncedNetwork> announced() {
+    return List.of();
+  }
 }

@@ -99,6 +99,7 @@ public final class Catalogue {
       case RESTORE_PART -> Restores.part(now, entry.getRestorePart());
       case CHANGE_MEMBERS -> Rosters.change(now, entry.getChangeMembers());
       case SET_REGISTER -> Registers.set(now, entry.getSetRegister());
+      case SET_SETTING -> Registers.set(now, entry.getSetSetting());
       case SAVE_UPLOAD -> ObjectTransitions.save(now, entry.getSaveUpload());
       case COMMIT_OBJECT -> ObjectTransitions.commit(now, entry.getCommitObject());
       case DELETE_OBJECT -> ObjectTransitions.delete(now, entry.getDeleteObject());

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.catalog.Catalogue.Transition;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Register;
@@ -26,6 +27,10 @@ public record Registers(long epoch, TreePMap<String, Value> byName) {
 
   /** Name of the random value by which peers recognize that a cluster has another history. */
   public static final String CLUSTER_IDENTITY = "cluster/identity";
+
+  /** Prefix of the registers that need {@link Snapshots#WITH_SETTINGS}. */
+  @Internal(shared = true)
+  public static final String SETTINGS = "setting/";
 
   static final Registers EMPTY = new Registers(0, TreePMap.empty());
 

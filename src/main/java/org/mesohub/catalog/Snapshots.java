@@ -35,7 +35,7 @@ public final class Snapshots {
    * are deletions of other clusters, level 11 while there are reverts, level 13 once there are
    * edits of stations, level 14 once stations are joined or ids released.
    */
-  public static final int FEATURE_LEVEL = 14;
+  public static final int FEATURE_LEVEL = 15;
 
   /** Level that every voter must know before the catalogue names the members. */
   public static final int WITH_MEMBERS = 4;
@@ -72,6 +72,10 @@ public final class Snapshots {
   /** Level that every voter must know before stations are joined or an id is released. */
   @Internal(shared = true)
   public static final int WITH_DATED_IDS = 14;
+
+  /** Level that every voter must know before a setting is stored. */
+  @Internal(shared = true)
+  public static final int WITH_SETTINGS = 15;
 
   private static final int WITH_PARTS = 3;
   private static final int WITHOUT_PARTS = 2;
@@ -144,6 +148,9 @@ public final class Snapshots {
 
   /** Level that a release must know to read a state. */
   public static int levelOf(CatalogueState state) {
+    if (!state.registers().startingWith(Registers.SETTINGS).isEmpty()) {
+      return WITH_SETTINGS;
+    }
     if (!state.edits().isEmpty()) {
       return state.edits().batches().stream()
           .mapToInt(batch -> levelOf(batch.inline()))

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.Sharing;
+import org.mesohub.settings.Partner;
 import org.mesohub.tls.ClusterTrust;
 import org.mesohub.tls.PublicTls;
 
@@ -34,6 +35,7 @@ import org.mesohub.tls.PublicTls;
  * @param notices supplies warnings about these settings, one sentence each
  * @param owned (network, cluster) pairs written {@code network + "\t" + cluster}
  * @param acceptDeletionsFrom clusters whose deletions remove copies stored here
+ * @param partners supplies the current partners, by cluster name
  */
 public record FederationSettings(
     String cluster,
@@ -49,7 +51,45 @@ public record FederationSettings(
     Map<String, String> aliases,
     Supplier<List<String>> notices,
     Set<String> owned,
-    Set<String> acceptDeletionsFrom) {
+    Set<String> acceptDeletionsFrom,
+    @Internal(shared = true) Supplier<Map<String, Partner>> partners) {
+  @Internal(shared = true)
+  public FederationSettings {}
+
+  /** Creates settings without partners. */
+  public FederationSettings(
+      String cluster,
+      String node,
+      Endpoint own,
+      @Nullable PublicTls identity,
+      List<Peer> peers,
+      Duration patience,
+      int hops,
+      boolean transit,
+      int queriesPerSecond,
+      Map<String, Set<String>> closed,
+      Map<String, String> aliases,
+      Supplier<List<String>> notices,
+      Set<String> owned,
+      Set<String> acceptDeletionsFrom) {
+    this(
+        cluster,
+        node,
+        own,
+        identity,
+        peers,
+        patience,
+        hops,
+        transit,
+        queriesPerSecond,
+        closed,
+        aliases,
+        notices,
+        owned,
+        acceptDeletionsFrom,
+        Map::of);
+  }
+
   /** Creates settings that accept no deletions from other clusters. */
   public FederationSettings(
       String cluster,
@@ -113,6 +153,8 @@ public record FederationSettings(
    * @param push the filter of push replication to the peer; null for no push
    * @param pull the settings of pull replication from the peer; null for no pull
    * @param overflow whether puts are redirected to the peer while this cluster is full
+   * @param joint the networks held jointly with a partner; null for any other peer, with which all
+   *     are
    */
   public record Peer(
       String cluster,
@@ -123,10 +165,29 @@ public record FederationSettings(
       boolean added,
       @Nullable Choice push,
       @Nullable Pull pull,
-      boolean overflow) {
+      boolean overflow,
+      @Internal(shared = true) @Nullable Set<String> joint) {
+    @Internal(shared = true)
+    public Peer {}
+
+    /** Creates a peer that is not a partner. */
+    public Peer(
+        String cluster,
+        List<Endpoint> endpoints,
+        Dial dial,
+        @Nullable String token,
+        @Nullable ClusterTrust tls,
+        boolean added,
+        @Nullable Choice push,
+        @Nullable Pull pull,
+        boolean overflow) {
+      this(cluster, endpoints, dial, token, tls, added, push, pull, overflow, null);
+    }
+
     /** Returns a copy with the given endpoint as its only one. */
     Peer at(Endpoint endpoint) {
-      return new Peer(cluster, List.of(endpoint), dial, token, tls, added, push, pull, overflow);
+      return new Peer(
+          cluster, List.of(endpoint), dial, token, tls, added, push, pull, overflow, joint);
     }
 
     /** Omits the token, which is secret. */

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -649,6 +650,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   public List<PeerState> peers() {
     long now = System.nanoTime();
     return trackers().stream().map(tracker -> tracker.state(now)).toList();
+  }
+
+  @Override
+  @Internal(shared = true)
+  public List<AnnouncedNetwork> announced() {
+    return trackers().stream().flatMap(peer -> peer.announced().stream()).toList();
   }
 
   List<PeerTracker> trackers() {

@@ -121,7 +121,19 @@ public record GrpcServices(
    * @param list adds and removes peers
    * @param nodeId id of this node
    */
-  public record Federated(FederationApi api, SharedPeers list, String nodeId) {}
+  public record Federated(
+      FederationApi api,
+      SharedPeers list,
+      String nodeId,
+      @Internal(shared = true) List<SettingsCall<?>> settings) {
+    @Internal(shared = true)
+    public Federated {}
+
+    /** Without replicated settings. */
+    public Federated(FederationApi api, SharedPeers list, String nodeId) {
+      this(api, list, nodeId, List.of());
+    }
+  }
 
   private LegacyAccessPolicy legacyPolicy() {
     return new LegacyAccessPolicy(federation == null ? null : federation.api());
@@ -150,6 +162,7 @@ public record GrpcServices(
       services.add(ClusterService.of(context, cluster));
     }
     if (federation != null) {
+      services.add(SettingsCall.service(context, federation.settings()));
       services.add(
           FederationService.of(
               context,

@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +36,13 @@ import org.mesohub.forward.ForwardingVerticle;
 import org.mesohub.observation.Day;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.routing.Choice;
+import org.mesohub.routing.Grant;
 import org.mesohub.routing.Sharing;
 import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.PeerRegistry;
+import org.mesohub.service.SettingsCalls;
+import org.mesohub.settings.Partner;
+import org.mesohub.settings.Settings;
 import org.mesohub.tls.ClusterTrusts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +62,10 @@ final class FederationModule {
 
   private final NodeConfig config;
   private final PeerRegistry registry;
+  private final Settings settings;
+  private final SettingsCalls settingsCalls;
+  private final Supplier<Map<String, Partner>> partners;
+  private Map<String, Partner> appliedPartners;
   private final ClusterTrusts callers = new ClusterTrusts(List.of());
   private final ForwardingVerticle verticle;
   private final BooleanSupplier isLeader;
@@ -80,13 +90,13 @@ final class FederationModule {
     this.config = config;
     this.configuredPeers = withLoadedAuthorities(federation.peers());
     this.identifiedNanos = System.nanoTime() - IDENTIFY_NANOS;
-    this.registry =
-        new PeerRegistry(
-            vertx,
-            catalogue,
-            clusterId,
-            federation.peers(),
-            cluster == null ? () -> Snapshots.FEATURE_LEVEL : cluster::featureLevel);
+    IntSupplier featureLevel =
+        cluster == null ? () -> Snapshots.FEATURE_LEVEL : cluster::featureLevel;
+    this.settings = new Settings(catalogue, featureLevel);
+    this.settingsCalls = new SettingsCalls(vertx);
+    this.partners = settings.view(Partner.KIND, Partner::all);
+    this.appliedPartners = partners.get();
+    this.registry = new PeerRegistry(vertx, catalogue, clusterId, federation.peers(), featureLevel);
     this.isLeader = cluster == null ? () -> true : cluster.leadership()::isSelf;
     this.applied = registry.entries();
     this.verticle =
@@ -105,7 +115,8 @@ final class FederationModule {
                 config.networks().aliases(),
                 () -> clashes,
                 config.owned(),
-                federation.acceptDeletionsFrom()),
+                federation.acceptDeletionsFrom(),
+                partners),
             registry::identity,
             new ForwardingVerticle.Catalogue(
                 catalogue::state,
@@ -166,7 +177,9 @@ final class FederationModule {
   private void refreshPeers(Runnable onPeersChanged) {
     identify();
     SortedMap<String, Registers.Value> entries = registry.entries();
-    if (dirty || !entries.equals(applied)) {
+    Map<String, Partner> current = partners.get();
+    if (dirty || !entries.equals(applied) || !current.equals(appliedPartners)) {
+      appliedPartners = current;
       dirty = false;
       applied = entries;
       verticle
@@ -192,7 +205,8 @@ final class FederationModule {
     }
   }
 
-  private static Peer peer(NodeConfig.Peer peer, boolean added, Map<String, String> aliases) {
+  private Peer peer(NodeConfig.Peer peer, boolean added, Map<String, String> aliases) {
+    Partner partner = appliedPartners.get(peer.cluster());
     return new Peer(
         peer.cluster(),
         peer.endpoints().stream().map(a -> new Endpoint(a.host(), a.port())).toList(),
@@ -209,7 +223,8 @@ final class FederationModule {
         peer.pull() == null
             ? null
             : new Pull(choice(peer.pull().chosen(), aliases), peer.pull().every()),
-        peer.overflow());
+        peer.overflow(),
+        partner == null ? null : partner.granted(Grant.JOINT));
   }
 
   private static Choice choice(NodeConfig.Chosen chosen, Map<String, String> aliases) {
@@ -278,6 +293,14 @@ final class FederationModule {
   /** The trust anchors by which calling clusters are authenticated. */
   ClusterTrusts trusts() {
     return callers;
+  }
+
+  Settings settings() {
+    return settings;
+  }
+
+  SettingsCalls settingsCalls() {
+    return settingsCalls;
   }
 
   SharedPeers peerRegistry() {

@@ -167,7 +167,10 @@ final class Ports {
             readiness,
             cluster == null ? null : cluster.monitor(),
             new GrpcServices.Federated(
-                federation.api(), federation.peerRegistry(), config.nodeId()),
+                federation.api(),
+                federation.peerRegistry(),
+                config.nodeId(),
+                federation.settingsCalls().all()),
             webGuard,
             alerts,
             mqtt,

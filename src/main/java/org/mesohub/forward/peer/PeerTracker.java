@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Counts;
 import org.mesohub.api.FederationApi.Overflowing;
@@ -68,6 +69,7 @@ public final class PeerTracker {
   private final AtomicLong rows = new AtomicLong();
   private final PeerIdentityLog identityLog = new PeerIdentityLog();
   private volatile @Nullable About about;
+  private volatile List<AnnouncedNetwork> announced = List.of();
   private volatile @Nullable Digest transitDigest;
   private final AtomicLong retries = new AtomicLong();
   private final AtomicLong hedged = new AtomicLong();
@@ -141,6 +143,15 @@ public final class PeerTracker {
   /** The identity that the peer last announced; null before the first announcement. */
   public @Nullable About about() {
     return about;
+  }
+
+  /** The networks that the peer last announced. */
+  public List<AnnouncedNetwork> announced() {
+    return announced;
+  }
+
+  public void onAnnouncement(List<AnnouncedNetwork> networks) {
+    announced = networks;
   }
 
   public void onIdentity(About announced, String address, long nowNanos) {

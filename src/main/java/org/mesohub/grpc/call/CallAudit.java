@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.access.Audit;
@@ -25,6 +26,7 @@ import org.mesohub.proto.v1.ScrubRequest;
  */
 public final class CallAudit {
   private static final int ITEMS_MAX = 100;
+  private static final Set<String> SECRETS = Set.of("token", "proxy");
 
   private final RefusalLog refusals;
   private final String method;
@@ -118,6 +120,6 @@ public final class CallAudit {
           + ":"
           + Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
-    return name + ":" + (name.equals("token") ? "***" : summary(value));
+    return name + ":" + (SECRETS.contains(name) ? "***" : summary(value));
   }
 }

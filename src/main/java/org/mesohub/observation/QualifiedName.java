@@ -1,0 +1,27 @@
+package org.mesohub.observation;
+
+import org.mesohub.Internal;
+
+/** The name of a partner's network in this cluster: {@code valley@lab}. */
+@Internal(shared = true)
+public final class QualifiedName {
+  private static final char SEPARATOR = '@';
+
+  private QualifiedName() {}
+
+  public static String of(String network, String owner) {
+    return network + SEPARATOR + owner;
+  }
+
+  /** The cluster that a name is qualified by; empty for a bare name. */
+  public static String owner(String name) {
+    int separator = name.lastIndexOf(SEPARATOR);
+    return separator < 0 ? "" : name.substring(separator + 1);
+  }
+
+  /** The name of a network at its owner. */
+  public static String bare(String name) {
+    int separator = name.lastIndexOf(SEPARATOR);
+    return separator < 0 ? name : name.substring(0, separator);
+  }
+}

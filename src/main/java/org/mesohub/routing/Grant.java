@@ -1,0 +1,16 @@
+package org.mesohub.routing;
+
+import org.mesohub.Internal;
+
+/** What a share allows besides reading by the peer's authenticated users. */
+@Internal(shared = true)
+public enum Grant {
+  /** Passing the network on to other clusters. */
+  FORWARD,
+  /** Showing it to readers without a token. */
+  ANONYMOUS,
+  /** Keeping a copy. */
+  COPY,
+  /** Contributing to it: the peer's network of this name is merged with the own one. */
+  JOINT
+}

@@ -1,0 +1,50 @@
+package org.mesohub.service;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.mesohub.Internal;
+import org.mesohub.grpc.SettingsCall;
+import org.mesohub.proto.v1.SettingChange;
+import org.mesohub.retrieval.ApiErrors;
+
+/**
+ * Collects the handlers of {@code mesohub.v1.SettingsService} before the ports open. They run on
+ * workers and may block.
+ */
+@Internal(shared = true)
+public final class SettingsCalls {
+  private final Vertx vertx;
+  private final List<SettingsCall<?>> calls = new CopyOnWriteArrayList<>();
+
+  public SettingsCalls(Vertx vertx) {
+    this.vertx = vertx;
+  }
+
+  /** Adds a method whose handler gets the name of the administrator and the request. */
+  public <T> void add(String method, Parser<T> parser, BiFunction<String, T, Message> handler) {
+    calls.add(
+        new SettingsCall<>(
+            method,
+            parser,
+            (principal, request) ->
+                ApiErrors.translated(
+                    vertx.executeBlocking(() -> handler.apply(principal, request), false))));
+  }
+
+  /** Adds a method whose handler describes what it has changed. */
+  public <T> void addChange(String method, Parser<T> parser, Function<T, String> handler) {
+    add(
+        method,
+        parser,
+        (principal, request) -> SettingChange.newBuilder().setText(handler.apply(request)).build());
+  }
+
+  public List<SettingsCall<?>> all() {
+    return List.copyOf(calls);
+  }
+}
