@@ -1,5 +1,6 @@
 package org.mesohub.cli.admin;
 
+import io.vertx.grpc.common.ServiceMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,10 +16,14 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.grpc.MessageJson;
 import org.mesohub.proto.v1.AddPeerRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
+import org.mesohub.proto.v1.PeerNetworks;
 import org.mesohub.proto.v1.PeerSettings;
 import org.mesohub.proto.v1.PeersRequest;
 import org.mesohub.proto.v1.PeersResponse;
 import org.mesohub.proto.v1.RemovePeerRequest;
+import org.mesohub.proto.v1.SettingChange;
+import org.mesohub.proto.v1.SettingsServiceGrpcClient;
+import org.mesohub.proto.v1.ShareRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,8 +32,8 @@ import picocli.CommandLine.Parameters;
 /** Shows the other clusters as a node sees them, adds some and removes them. */
 @Command(
     name = "peer",
-    description = "Show, add and remove federation peers (other clusters) at runtime.",
-    synopsisSubcommandLabel = "(status | add | remove)")
+    description = "Connect to other clusters, and choose what they may read.",
+    synopsisSubcommandLabel = "COMMAND")
 public final class PeerCommand implements Runnable {
   private static final String SYSTEM = "system";
 
@@ -124,14 +129,82 @@ public final class PeerCommand implements Runnable {
   @Command(
       name = "remove",
       mixinStandardHelpOptions = true,
-      description =
-          "Remove a peer that was added with 'peer add'. Responses in flight are completed.")
+      description = "Remove a peer that was invited, joined or added, or cancel an invitation.")
   int remove(
       @Mixin ConnectionOptions connection,
       @Parameters(paramLabel = "NAME", description = "Name of the peer.") String name) {
     try (NodeClient client = connection.connect(console)) {
       var request = RemovePeerRequest.newBuilder().setCluster(name).build();
       console.line(client.change(FederationServiceGrpcClient.RemovePeer, request).getText());
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "separate",
+      mixinStandardHelpOptions = true,
+      description =
+          "Make a partner of a configured or added peer: its networks stay apart from this cluster's, as NETWORK@NAME, and it reads only what is shared with it.")
+  int separate(
+      @Mixin ConnectionOptions connection,
+      @Parameters(paramLabel = "NAME", description = "Name of the peer.") String name,
+      @Mixin ShareOptions options) {
+    var request = ShareRequest.newBuilder().setCluster(name).addAllShares(options.shares());
+    return change(connection, SettingsServiceGrpcClient.SeparatePeer, request.build());
+  }
+
+  @Command(
+      name = "share",
+      mixinStandardHelpOptions = true,
+      description = "Let a partner read networks, or replace their grants.")
+  int share(
+      @Mixin ConnectionOptions connection,
+      @Parameters(paramLabel = "NAME", description = "Name of the partner.") String name,
+      @Parameters(
+              paramLabel = "NETWORK",
+              arity = "1..*",
+              split = ",",
+              description = "An own network, another partner's (NETWORK@OWNER), or 'objects'.")
+          List<String> networks,
+      @Option(
+              names = "--allow",
+              paramLabel = "GRANT",
+              split = ",",
+              description = ShareOptions.ALLOW)
+          @Nullable List<String> allowed,
+      @Option(
+              names = "--joint",
+              description =
+                  "Merge them with the partner's networks of the same name, until unshared.")
+          boolean joint) {
+    var request = ShareRequest.newBuilder().setCluster(name);
+    for (String network : networks) {
+      request.addShares(ShareOptions.share(network, allowed == null ? List.of() : allowed, joint));
+    }
+    return change(connection, SettingsServiceGrpcClient.Share, request.build());
+  }
+
+  @Command(
+      name = "unshare",
+      mixinStandardHelpOptions = true,
+      description = "End a partner's access to networks, including its open streams.")
+  int unshare(
+      @Mixin ConnectionOptions connection,
+      @Parameters(paramLabel = "NAME", description = "Name of the partner.") String name,
+      @Parameters(
+              paramLabel = "NETWORK",
+              arity = "1..*",
+              split = ",",
+              description = "A shared network.")
+          List<String> networks) {
+    var request = PeerNetworks.newBuilder().setCluster(name).addAllNetworks(networks);
+    return change(connection, SettingsServiceGrpcClient.Unshare, request.build());
+  }
+
+  private <Q> int change(
+      ConnectionOptions connection, ServiceMethod<SettingChange, Q> method, Q request) {
+    try (NodeClient client = connection.connect(console)) {
+      console.line(client.change(method, request).getText());
       return ExitCode.OK;
     }
   }
