@@ -40,6 +40,7 @@ import org.mesohub.routing.Grant;
 import org.mesohub.routing.Sharing;
 import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.PeerRegistry;
+import org.mesohub.service.PeerShares;
 import org.mesohub.service.SettingsCalls;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
@@ -64,6 +65,7 @@ final class FederationModule {
   private final PeerRegistry registry;
   private final Settings settings;
   private final SettingsCalls settingsCalls;
+  private final PeerShares shares;
   private final Supplier<Map<String, Partner>> partners;
   private Map<String, Partner> appliedPartners;
   private final ClusterTrusts callers = new ClusterTrusts(List.of());
@@ -127,6 +129,8 @@ final class FederationModule {
             commits,
             commits.workers());
     verticle.setDigestTimeout(environment.timeouts().digest());
+    this.shares = new PeerShares(settings, local, verticle);
+    shares.addTo(settingsCalls);
   }
 
   /** Returns the configured peers and those added at run time, and trusts their certificates. */
