@@ -1,0 +1,88 @@
+package org.mesohub.routing;
+
+import java.util.Collection;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
+
+/**
+ * Translates network names between this cluster and one peer. The mapping is one to one, and a
+ * local name always begins with the peer's name for the network.
+ *
+ * @param joint the networks held jointly with a partner; null for any other peer
+ * @param behind the clusters that the peer forwards to; null before it has announced them
+ * @param excluded the clusters whose networks never arrive by this link, including this one
+ * @param behindPartners the clusters that any partner forwards to
+ * @param own tests whether a name that looks qualified is that of an own network
+ */
+@Internal(shared = true)
+public record LinkNames(
+    String peer,
+    @Nullable Set<String> joint,
+    @Nullable Set<String> behind,
+    Set<String> excluded,
+    Set<String> behindPartners,
+    Predicate<String> own) {
+
+  /** The names of a link, without regard to other clusters. */
+  public static LinkNames of(String peer, @Nullable Set<String> joint) {
+    return new LinkNames(peer, joint, null, Set.of(), Set.of(), network -> false);
+  }
+
+  public LinkNames withBehind(Set<String> clusters) {
+    return new LinkNames(peer, joint, clusters, excluded, behindPartners, own);
+  }
+
+  public boolean isPartner() {
+    return joint != null;
+  }
+
+  /** This cluster's name for a network of the peer; null if it is not accepted from the peer. */
+  public @Nullable String toLocal(String remote) {
+    if (joint != null && joint.contains(remote)) {
+      return remote;
+    }
+    String owner = QualifiedName.owner(remote);
+    if (!owner.isEmpty() && !owner.equals(peer) && !own.test(remote)) {
+      if (excluded.contains(owner)) {
+        return null;
+      }
+      if (behind == null || behind.contains(owner)) {
+        return remote;
+      }
+      if (behindPartners.contains(owner)) {
+        return null;
+      }
+    }
+    return isPartner() ? QualifiedName.of(remote, peer) : remote;
+  }
+
+  public @Nullable StationKey toLocal(StationKey remote) {
+    String network = toLocal(remote.network());
+    return network == null ? null : new StationKey(network, remote.station());
+  }
+
+  /** The local names of the accepted networks. An empty result means none, not all. */
+  public SortedSet<String> toLocal(Collection<String> remote) {
+    return remote.stream()
+        .map(this::toLocal)
+        .filter(Objects::nonNull)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The peer's name for a network; null if the peer cannot contribute to it. */
+  public @Nullable String toRemote(String local) {
+    if (local.equals(toLocal(local))) {
+      return local;
+    }
+    String bare = QualifiedName.bare(local);
+    return !bare.isEmpty() && local.equals(toLocal(bare)) ? bare : null;
+  }
+}
