@@ -27,6 +27,7 @@ import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.Hedging;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.PeerView;
 import org.mesohub.routing.PeerView.Behind;
 import org.mesohub.routing.Silence;
@@ -78,6 +79,7 @@ public final class PeerTracker {
   private volatile Supplier<List<DaysPart>> pushGaps = List::of;
   private volatile Supplier<@Nullable Copied> pullMirror = () -> null;
   private volatile @Nullable Copied copied;
+  private volatile Supplier<LinkNames> names;
   private volatile PeerView view;
   private volatile String endpoint = "";
   private volatile String lastError = "not connected yet";
@@ -100,6 +102,7 @@ public final class PeerTracker {
   public PeerTracker(FederationSettings.Peer peer, IntSupplier tunnelCount) {
     this.peer = peer;
     this.tunnelCount = tunnelCount;
+    this.names = () -> LinkNames.of(peer.cluster(), peer.joint());
     this.view = new PeerView(peer.cluster(), null, 0, 0);
   }
 
@@ -107,6 +110,15 @@ public final class PeerTracker {
   public @Nullable Digest transitDigest() {
     Digest restricted = transitDigest;
     return restricted == null ? view.digest() : restricted;
+  }
+
+  /** The current translation of network names on the link to the peer. */
+  public LinkNames names() {
+    return names.get();
+  }
+
+  public void registerNames(Supplier<LinkNames> current) {
+    names = current;
   }
 
   public PeerIdentityLog identityLog() {
