@@ -20,6 +20,10 @@ public record Caller(
     NetworkScope scope,
     BooleanSupplier revoked,
     @Internal(shared = true) @Nullable ReadProfile profile) {
+  /** The interval at which open requests check that their access has not been revoked. */
+  @Internal(shared = true)
+  public static final long RECHECK_MS = 1_000;
+
   private static final BooleanSupplier NEVER = () -> false;
 
   /** An unnamed caller with access to all networks and no deadline. */
@@ -38,11 +42,19 @@ public record Caller(
     this(name, deadlineNanos, NetworkScope.ALL, NEVER);
   }
 
-  /** The error that ends a subscription whose credentials are {@link #revoked}. */
+  /** The error that ends a request whose credentials are {@link #revoked}. */
   public static ApiException revocation() {
     return new ApiException(
         ApiException.Reason.UNAUTHENTICATED,
-        "the credentials of this subscription were revoked or changed: subscribe again");
+        "the credentials of this request were revoked or changed: repeat it with valid ones");
+  }
+
+  /** Fails as UNAUTHENTICATED if the credentials are {@link #revoked}. */
+  @Internal(shared = true)
+  public void requireValid() {
+    if (revoked.getAsBoolean()) {
+      throw revocation();
+    }
   }
 
   public Caller within(NetworkScope other) {

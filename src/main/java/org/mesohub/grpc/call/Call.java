@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
@@ -242,6 +243,23 @@ public final class Call {
    */
   public void cleanup(Runnable action) {
     cleanups.add(action);
+  }
+
+  /**
+   * Repeats a check of the caller's access while the call is open, and fails the call with what it
+   * throws. A change whose request is complete is exempt, because it may be committed already.
+   */
+  @Internal
+  public void recheck(Runnable check) {
+    long timer =
+        vertx.setPeriodic(
+            Caller.RECHECK_MS,
+            id -> {
+              if (!(transport.isEnded() && LeaderMethod.changes(transport.path()))) {
+                Inbound.guarded(this, check);
+              }
+            });
+    cleanup(() -> vertx.cancelTimer(timer));
   }
 
   public MultiMap trailers() {

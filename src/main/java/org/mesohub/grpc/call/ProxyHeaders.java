@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.wire.GrpcTimeout;
 import org.mesohub.http.Web;
@@ -33,6 +34,9 @@ public final class ProxyHeaders {
   /** Name of the cluster whose certificate a connection to the public port has presented. */
   public static final String CERTIFIED = "mesohub-certified";
 
+  /** Fingerprint of the certificate that a connection to the partners' listener has presented. */
+  @Internal public static final String PARTNER = "mesohub-partner";
+
   /** With the value {@code true}, requests the leader's address instead of proxying. */
   public static final String REDIRECT = "mesohub-redirect";
 
@@ -50,7 +54,7 @@ public final class ProxyHeaders {
       Set.of("authorization", "host", "connection", "content-length", GrpcTimeout.HEADER);
 
   private static final List<String> INTERNAL =
-      List.of(PRINCIPAL, RIGHTS, PROXIED_BY, HOST, CERTIFIED);
+      List.of(PRINCIPAL, RIGHTS, PROXIED_BY, HOST, CERTIFIED, PARTNER);
 
   private ProxyHeaders() {}
 
