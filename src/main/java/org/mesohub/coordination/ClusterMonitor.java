@@ -1,5 +1,6 @@
 package org.mesohub.coordination;
 
+import org.mesohub.catalog.NameRegisters;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -284,8 +285,7 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     Info own = own();
     Members members = membership.now();
     String leader = leadership.leaderId();
-    return new ClusterStatus(
-        identity.clusterId(),
+    return new ClusterStatus(NameRegisters.cluster(machine.state().registers(), identity.clusterId()),
         identity.nodeId(),
         status.term(),
         leader,

@@ -1,5 +1,6 @@
 package org.mesohub.ingest;
 
+import org.mesohub.observation.NetworkAliases;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -225,7 +226,7 @@ public final class Ingest implements AutoCloseable {
             pins,
             catalogue::state,
             encoders,
-            settings.networks.licences(),
+            settings.networks::currentLicences,
             clockMicros);
     this.memory = new PutMemory(settings.limits.readerBytesMax());
     this.largePuts = new LargePutLimiter(settings.limits.largePutsMax());
@@ -334,7 +335,7 @@ public final class Ingest implements AutoCloseable {
     LargePutLimiter.Slot slot = largePuts.newSlot(principal, null);
     slot.acquire();
     try {
-      ObservationBatch canonical = settings.networks.canonical(rows.rows());
+      ObservationBatch canonical = NetworkAliases.resolve(rows.rows(), settings.networks.aliases());
       Sorter.Sorted sorted = Sorter.sort(canonical, Origin.local("", ""));
       var origin = new int[canonical.rows()];
       for (int row = 0; row < origin.length; row++) {

@@ -1,5 +1,6 @@
 package org.mesohub.ingest;
 
+import java.util.function.Supplier;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -15,29 +16,37 @@ import org.mesohub.query.Selection;
  * @param defaultNetwork network of rows that name none
  * @param aliases alias → network
  * @param licences network → licence of rows whose put names none
+ * @param allAliases supplies {@code aliases} together with the former names of renamed networks
  */
-public record NetworkRules(
-    String defaultNetwork, Map<String, String> aliases, Map<String, String> licences) {
-  public NetworkRules {
-    aliases = Map.copyOf(aliases);
-    licences = Map.copyOf(licences);
-  }
+public record NetworkRules(String defaultNetwork, Map<String, String> aliases, Map<String, String> licences, @Internal(shared = true) Supplier<Map<String, String>> allAliases) {
+@Internal(shared = true)
+public NetworkRules { aliases = Map.copyOf(aliases); licences = Map.copyOf(licences); }
 
-  /** Returns these rules with another default network, to which the empty name also resolves. */
-  NetworkRules withDefaultNetwork(String network) {
-    var extended = new HashMap<>(aliases);
-    extended.put("", network(network));
+/** Creates rules without former names, which apply to what other clusters send. */
+public NetworkRules(String defaultNetwork, Map<String, String> aliases, Map<String, String> licences) {
+ this(defaultNetwork, aliases, licences, () -> aliases);
+}
+
+/** The licences by current network name. One that is configured under that name comes first. */
+Map<String, String> currentLicences() {
+  var current = new HashMap<>(licences);
+  licences.keySet().stream().filter(name -> !aliases.containsKey(name)).sorted().forEach(name -> current.putIfAbsent(network(name), licences.get(name)));
+  return current;
+}
+
+  /** Returns a snapshot with another default network, to which the empty name also resolves. */
+NetworkRules withDefaultNetwork(String network) { var extended = new HashMap<>(allAliases.get()); extended.put("", extended.getOrDefault(network, network));
     return new NetworkRules(network, extended, licences);
   }
 
   /** Resolves an alias to its canonical network; other names are returned unchanged. */
   public String network(String name) {
-    return aliases.getOrDefault(name, name);
+    return allAliases.get().getOrDefault(name, name);
   }
 
   /** Returns the selection with its network aliases resolved. */
   public Selection canonical(Selection selection) {
-    if (aliases.isEmpty()) {
+    if (allAliases.get().isEmpty()) {
       return selection;
     }
     return new Selection(
@@ -53,6 +62,6 @@ public record NetworkRules(
   /** Returns the rows with their network aliases resolved. */
   @Internal
   public ObservationBatch canonical(ObservationBatch batch) {
-    return NetworkAliases.resolve(batch, aliases);
+    return NetworkAliases.resolve(batch, allAliases.get());
   }
 }

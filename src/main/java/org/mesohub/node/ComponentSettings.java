@@ -1,5 +1,11 @@
 package org.mesohub.node;
 
+import org.mesohub.routing.Sharing;
+import org.mesohub.settings.Names;
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.function.Supplier;
 import java.util.Objects;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.format.ReaderOptions;
@@ -13,12 +19,18 @@ import org.mesohub.upkeep.Upkeep;
 final class ComponentSettings {
   private ComponentSettings() {}
 
-  static NetworkRules networks(NodeConfig.Networks networks) {
+  static NetworkRules networks(NodeConfig.Networks networks, Supplier<Names> names) {
     return new NetworkRules(
         Objects.requireNonNullElse(networks.defaultNetwork(), ReaderOptions.NETWORK_DEFAULT),
         networks.aliases(),
-        networks.licences());
-  }
+        networks.licences(), () -> names.get().aliases()); }
+
+/** The names as the configuration has them. */
+static Names names(NodeConfig config, String clusterId) {
+  var closed = new HashMap<>(config.federation().closed());
+  closed.replaceAll((network, clusters) -> clusters.stream().map(name -> name.equals(NodeConfig.Federation.MEMBERS) ? Sharing.PEERS : name).collect(Collectors.toSet()));
+  return new Names(clusterId, config.networks().aliases(), Map.of(), closed, config.owned());
+}
 
   static IngestLimits ingest(NodeConfig.Limits limits) {
     return IngestLimits.of(

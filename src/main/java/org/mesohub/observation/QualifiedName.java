@@ -5,7 +5,10 @@ import org.mesohub.Internal;
 /** The name of a partner's network in this cluster: {@code valley@lab}. */
 @Internal(shared = true)
 public final class QualifiedName {
-  private static final char SEPARATOR = '@';
+  /** What {@link #isPart} accepts, for messages. */
+public static final String PART_SYNTAX = "1 to 64 letters, digits, or . _ - / +";
+
+private static final char SEPARATOR = '@';
 
   private QualifiedName() {}
 
@@ -24,4 +27,7 @@ public final class QualifiedName {
     int separator = name.lastIndexOf(SEPARATOR);
     return separator < 0 ? name : name.substring(0, separator);
   }
+
+/** Whether a text may be chosen as the name of a cluster or of an own network. */
+public static boolean isPart(String name) { return name.matches("[\\p{L}\\p{N}._/+-]{1,64}"); }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.query;
 
+import java.util.function.Supplier;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -62,7 +63,12 @@ public final class QueryEngine {
       ListedStations listed,
       @Nullable Executor workers,
       int lookAhead) {
-    this(new Scans(chunks, rank, listed, workers, lookAhead));
+    this(chunks, () -> rank, listed, workers, lookAhead); }
+
+/** An engine for a cluster whose name, and those of its networks, may change. */
+@Internal(shared = true)
+public QueryEngine(ChunkSource chunks, Supplier<VersionRank> rank, ListedStations listed, @Nullable Executor workers, int lookAhead) {
+this(new Scans(chunks, rank, listed, workers, lookAhead));
   }
 
   private QueryEngine(Scans scans) {

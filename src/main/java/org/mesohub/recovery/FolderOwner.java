@@ -1,5 +1,6 @@
 package org.mesohub.recovery;
 
+import org.mesohub.Internal;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -26,7 +27,19 @@ public record FolderOwner(String cluster, String node) {
   /** Layout of the data folder that this release knows. */
   private static final int FORMAT = 1;
 
-  /** Whether a data folder has the file, intact or not. */
+  /** Whether a cluster id has the form of those that a node generates. */
+@Internal(shared = true)
+public static boolean isGenerated(String id) {
+ return id.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+}
+
+/** Whether a configured id can only be a name for this cluster, which the log has to confirm. */
+@Internal(shared = true)
+public boolean mayBeNamed(String configured) {
+ return isGenerated(cluster) && !isGenerated(configured);
+}
+
+/** Whether a data folder has the file, intact or not. */
   public static boolean isRecorded(Path data) {
     return Files.exists(data.resolve(FILE));
   }

@@ -1,5 +1,6 @@
 package org.mesohub.retrieval;
 
+import java.util.function.Supplier;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ public final class StationRegister implements ListedStations {
   private record Positions(List<ChunkId> pages, List<EditBatch> records, PositionIndex index) {}
 
   private final ChunkStore store;
-  private final Set<String> restricted;
+  private final Supplier<Set<String>> restricted;
   private final Cache<Key, DescribedStations> read = lastRead();
   private final Cache<List<ChunkId>, Pages> decoded = lastRead();
   private final Cache<Key, Positions> positions = lastRead();
@@ -96,8 +97,10 @@ public final class StationRegister implements ListedStations {
    * @param restricted networks that a sharing policy names, see {@link DescribedStations}
    */
   public StationRegister(ChunkStore store, Set<String> restricted) {
-    this.store = store;
-    this.restricted = Set.copyOf(restricted);
+    this(store, () -> restricted); }
+
+@Internal(shared = true)
+public StationRegister(ChunkStore store, Supplier<Set<String>> restricted) { this.store = store; this.restricted = restricted;
   }
 
   /** The current descriptions of a pinned state, ascending; blocks. */
@@ -259,7 +262,7 @@ public final class StationRegister implements ListedStations {
     inlineBytes = inlineBytes(key.edits);
     Pages pages = decoded.get(key.pages, ids -> decode(ids, key.edits.pages()));
     if (pages.edits.isEmpty()) {
-      return new DescribedStations(pages.undated, key.edits.ledger(), restricted);
+      return new DescribedStations(pages.undated, key.edits.ledger(), restricted.get());
     }
     var edits = new ArrayList<>(key.edits.ledger().all());
     for (EditBatch batch : key.edits.batches()) {
@@ -270,7 +273,7 @@ public final class StationRegister implements ListedStations {
         }
       }
     }
-    return new DescribedStations(pages.undated, new Ledger(edits), restricted);
+    return new DescribedStations(pages.undated, new Ledger(edits), restricted.get());
   }
 
   private Pages decode(List<ChunkId> pages, Set<ChunkId> ofEdits) {

@@ -1,5 +1,6 @@
 package org.mesohub.service;
 
+import org.mesohub.catalog.NameRegisters;
 import static org.mesohub.retrieval.ApiErrors.translated;
 
 import io.vertx.core.Future;
@@ -530,7 +531,7 @@ public final class LocalNode implements NodeApi {
                       : Inventory.readableRows(state, parts.chunks);
               Set<String> networks = networksOf(state);
               return new NodeStatus(
-                  self.identity.clusterId(),
+                  NameRegisters.cluster(state.registers(), self.identity.clusterId()),
                   self.identity.nodeId(),
                   self.number,
                   log.role(),

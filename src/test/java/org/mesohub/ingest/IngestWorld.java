@@ -98,7 +98,7 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
     engine = new QueryEngine(chunks);
     drafter =
         new CommitPreparer(
-            engine, this, leases, pins, machine::state, Runnable::run, Map.of(), () -> NOON);
+            engine, this, leases, pins, machine::state, Runnable::run, Map::of, () -> NOON);
     committer =
         new Committer(new PutGroupCommit(catalogue, drafter, pins, this, () -> shortage), 4_096);
   }

@@ -192,7 +192,7 @@ public final class PutCollector implements RowSink {
 
   /** Fails the put at the first row or station of a network outside the scope. */
   public void limitTo(NetworkScope permitted) {
-    scope = permitted;
+    scope = new NetworkScope(permitted.networks().stream().map(networks::network).collect(Collectors.toSet()), permitted.publicOnly());
   }
 
   /** Sets the caller whose share of the memory the put uses; call it before any input. */

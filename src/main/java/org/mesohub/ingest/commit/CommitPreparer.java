@@ -87,7 +87,7 @@ public final class CommitPreparer {
   private final Leases leases;
   private final Pins pins;
   private final Supplier<CatalogueState> catalogue;
-  private final Map<String, String> licences;
+  private final Supplier<Map<String, String>> licences;
   private final Executor encoders;
   private final LongSupplier clockMicros;
 
@@ -110,7 +110,7 @@ public final class CommitPreparer {
       Pins pins,
       Supplier<CatalogueState> catalogue,
       Executor encoders,
-      Map<String, String> licences,
+      Supplier<Map<String, String>> licences,
       LongSupplier clockMicros) {
     this.engine = engine;
     this.store = store;
@@ -310,7 +310,8 @@ public final class CommitPreparer {
 
   /** Gives the rows of puts that name no licence the licence of their network. */
   private VersionBatch licensed(VersionBatch rows) {
-    if (licences.isEmpty() || rows.origins().stream().noneMatch(o -> o.licence().isEmpty())) {
+    Map<String, String> byNetwork = licences.get();
+if (byNetwork.isEmpty() || rows.origins().stream().noneMatch(o -> o.licence().isEmpty())) {
       return rows;
     }
     int[] station = rows.rows().station();
@@ -325,7 +326,7 @@ public final class CommitPreparer {
           Origin cached = ofStation[station[row]];
           if (cached == null || !cached.source().equals(put.source())) {
             String network = rows.rows().stationAt(row).network();
-            cached = Origin.local(put.source(), licences.getOrDefault(network, ""));
+            cached = Origin.local(put.source(), byNetwork.getOrDefault(network, ""));
             ofStation[station[row]] = cached;
           }
           return cached;
@@ -358,7 +359,7 @@ public final class CommitPreparer {
       Arrays.fill(tallies, PutTally.NONE);
       this.conflicts = new Conflicts[puts];
       Arrays.fill(conflicts, Conflicts.NONE);
-      this.repeats = new RepeatRecorder(puts, licences);
+      this.repeats = new RepeatRecorder(puts, licences.get());
       this.upload = dryRun ? null : new RunUpload(store, leases, catalogue, encoders);
     }
 
@@ -404,7 +405,7 @@ public final class CommitPreparer {
                   Set.copyOf(chunk.networks()))
               .isEmpty()
           && (!origin.licence().isEmpty()
-              || chunk.networks().stream().noneMatch(licences::containsKey));
+              || chunk.networks().stream().noneMatch(licences.get()::containsKey));
     }
 
     /** Stores a chunk of new rows as it is; only its keys are decoded. */

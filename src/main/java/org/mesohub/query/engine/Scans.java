@@ -1,5 +1,6 @@
 package org.mesohub.query.engine;
 
+import java.util.function.Supplier;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,7 +72,7 @@ import org.mesohub.station.Renames;
  */
 public record Scans(
     ChunkSource chunks,
-    VersionRank rank,
+    Supplier<VersionRank> ranks,
     ListedStations listed,
     @Nullable Executor workers,
     int lookAhead,
@@ -97,15 +98,17 @@ public record Scans(
 
   public Scans(
       ChunkSource chunks,
-      VersionRank rank,
+      Supplier<VersionRank> ranks,
       ListedStations listed,
       @Nullable Executor workers,
       int lookAhead) {
-    this(chunks, rank, listed, workers, lookAhead, null, null, Caches.of(chunks), ScanCounter.NONE);
+    this(chunks, ranks, listed, workers, lookAhead, null, null, Caches.of(chunks), ScanCounter.NONE);
   }
 
-  public Scans counting(ScanCounter other) {
-    return new Scans(chunks, rank, listed, workers, lookAhead, series, stations, caches, other);
+  public VersionRank rank() { return ranks.get(); }
+
+public Scans counting(ScanCounter other) {
+    return new Scans(chunks, ranks, listed, workers, lookAhead, series, stations, caches, other);
   }
 
   public Scans withTiles(TileStore store, TileSettings settings) {
@@ -119,8 +122,7 @@ public record Scans(
 
   private Scans with(@Nullable SeriesPlanner tiles, @Nullable StoredStations stored) {
     return new Scans(
-        chunks,
-        rank,
+        chunks, ranks,
         listed,
         workers,
         lookAhead,
@@ -140,7 +142,7 @@ public record Scans(
           at,
           raw,
           /* latest= */ false,
-          scans.rank.owned(),
+          scans.rank().owned(),
           scans.caches.dayHashes,
           none,
           List.of());
@@ -158,7 +160,7 @@ public record Scans(
   public String fingerprint(CatalogueState at, Query query, boolean latest) {
     RenamedIds renamed = RenamedIds.of(at, query);
     return ResultFingerprint.of(
-        at, query, latest, rank.owned(), caches.dayHashes, renamed, moves(at, query));
+        at, query, latest, rank().owned(), caches.dayHashes, renamed, moves(at, query));
   }
 
   public List<Edit> moves(CatalogueState at, Query query) {
@@ -239,8 +241,8 @@ public record Scans(
     // The newest state needs no look at commits: the catalogue lists no run of a later one.
     long asOf = commit == at.commit() ? Long.MAX_VALUE : commit;
     VisibilityFilter existence = VisibilityFilter.of(asOf, at.tombstones(), scope);
-    Fold fold = new Fold(asOf, existence.tombstones(), rank);
-    var trim = new HistoryTrim(at.floor(), rank);
+    Fold fold = new Fold(asOf, existence.tombstones(), rank());
+    var trim = new HistoryTrim(at.floor(), rank());
     return new ScanContext(
         chunks,
         scope,

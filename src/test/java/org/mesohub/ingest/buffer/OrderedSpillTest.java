@@ -115,7 +115,7 @@ class OrderedSpillTest {
               world.pins,
               world::state,
               Runnable::run,
-              input == Input.LICENSED_NETWORK ? Map.of("1", "CC0") : Map.of(),
+              () -> input == Input.LICENSED_NETWORK ? Map.of("1", "CC0") : Map.of(),
               () -> IngestWorld.NOON);
 
       PreparedCommit actual = preparer.prepare(world.state(), spilled, ORIGIN, false);

@@ -37,7 +37,7 @@ class CommitPreparerTest {
               world.pins,
               world::state,
               Runnable::run,
-              Map.of("1", "CC-BY-4.0"),
+              () -> Map.of("1", "CC-BY-4.0"),
               () -> 0);
       PreparedCommit draft =
           preparer.prepareGroup(

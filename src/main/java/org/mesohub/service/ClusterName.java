@@ -1,0 +1,104 @@
+package org.mesohub.service;
+
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.routing.Sharing;
+import org.mesohub.catalog.NameRegisters;
+import org.mesohub.observation.QualifiedName;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.config.NodeConfig;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.Internal;
+import org.mesohub.routing.NotedDays;
+import java.util.Set;
+import org.mesohub.recovery.FolderOwner;
+import org.mesohub.api.ApiException;
+import java.util.List;
+import org.mesohub.catalog.SharedRows;
+import org.mesohub.settings.Partner;
+import org.mesohub.proto.internal.v1.NameSetting;
+import org.mesohub.settings.Settings;
+
+/**
+ * Names a cluster whose id was generated. The id stays that of its Raft group and its store.
+ * Thread-safe.
+ */
+@Internal(shared = true)
+public record ClusterName(String id, NodeConfig config, CatalogueLog catalogue, Settings settings, PeerRegistry peers) {
+  private static final Settings.Kind<NameSetting> KIND = new Settings.Kind<>("cluster", NameSetting.parser());
+
+  public String get() {
+    return NameRegisters.cluster(catalogue.state().registers(), id);
+  }
+
+  /** Whether the cluster is still known by its generated id. */
+  public boolean isGenerated() {
+    return FolderOwner.isGenerated(get());
+  }
+
+  /** Whether {@code cluster.id} is a name that the cluster does not have yet. */
+  public boolean differsFromConfiguration() {
+    return !configured().equals(id) && !configured().equals(get());
+  }
+
+  private String configured() {
+    return Objects.requireNonNullElse(config.cluster().id(), id);
+  }
+
+  /** Takes the name in {@code cluster.id}, unless the cluster has another. Blocks; on the leader. */
+  public String adoptConfiguration() {
+    if (differsFromConfiguration() && !isGenerated()) {
+      throw ApiException.invalid("%s belongs to cluster %s, not to %s: correct cluster.id, or set another folder under 'data'. To change the name, start with the cluster.id %s and run 'mesohub cluster name'".formatted(config.data(), get(), configured(), id));
+    }
+    return set(configured());
+  }
+
+  /** Changes the name and describes the result. Blocks; call it on the leader. */
+  public String set(String name) {
+    check(name);
+    String former = get();
+    if (former.equals(name)) {
+      return "this cluster is already named " + name;
+    }
+    settings.update(KIND, "name", stored -> NameSetting.newBuilder().setName(name).build());
+    String result = "this cluster is now named %s; a new member still needs the cluster.id %s".formatted(name, id);
+    return peerNames().isEmpty() ? result : result + "\nits peers (%s) must replace %s by %s in peers or peer add, token principals, owner and policies; until then, queries between them and this cluster may be incomplete".formatted(String.join(", ", peerNames()), former, name);
+  }
+
+  /** Fails as INVALID if the cluster cannot take a name. Blocks; call it on the leader. */
+  public void check(String name) {
+    CatalogueState state = catalogue.confirmed();
+    String refusal = name.equals(get()) ? null : refusal(name, state);
+    if (refusal != null) {
+      throw ApiException.invalid("cluster %s cannot be named '%s': %s".formatted(get(), name, refusal));
+    }
+  }
+
+  private @Nullable String refusal(String name, CatalogueState state) {
+    if (!QualifiedName.isPart(name) || (FolderOwner.isGenerated(name) && !name.equals(id))) {
+      return "use " + QualifiedName.PART_SYNTAX + ", and no UUID";
+    }
+    if (!FolderOwner.isGenerated(id)) {
+      return "it was created with its name; keep it, or restore a backup into a new cluster";
+    }
+    if (!isGenerated() && (configured().equals(get()) || config.owner().containsValue(get()))) {
+      return "its configuration has the current name in cluster.id or owner; write %s there, restart, and try again".formatted(id);
+    }
+    Set<String> partners = settings.all(Partner.KIND).keySet();
+    if (!partners.isEmpty()) {
+      return "its partners and invitations (%s) depend on the current name; run 'mesohub peer remove' for each first".formatted(String.join(", ", partners));
+    }
+    if (peerNames().contains(name) || state.registers().get(Sharing.GIVEN + name) != null) {
+      return "that is the name of a peer; choose another";
+    }
+    if (SharedRows.areExported(state) || !state.registers().startingWith(NotedDays.OVERFLOW).isEmpty()) {
+      return "peers store its rows under the current name, and its deletions would no longer reach them; keep the name, or have them delete their copies and restore a backup into a new cluster";
+    }
+    return null;
+  }
+
+  private List<String> peerNames() {
+    return Stream.concat(config.federation().peers().stream(), peers.peers().stream()).map(NodeConfig.Peer::cluster).distinct().toList();
+  }
+}
