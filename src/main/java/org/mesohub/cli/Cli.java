@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.mesohub.cli.admin.AlertsCommand;
 import org.mesohub.cli.admin.CertCommand;
+import org.mesohub.cli.admin.ClusterCommand;
 import org.mesohub.cli.admin.CompactCommand;
 import org.mesohub.cli.admin.LeaderCommand;
 import org.mesohub.cli.admin.NodeCommand;
@@ -98,6 +99,7 @@ public final class Cli {
     commands.put("status", StatusCommand::new);
     commands.put("leader", LeaderCommand::new);
     commands.put("node", NodeCommand::new);
+    commands.put("cluster", ClusterCommand::new);
     commands.put("peer", PeerCommand::new);
     commands.put("generate", GenerateCommand::new);
     commands.put("bench", BenchCommand::new);

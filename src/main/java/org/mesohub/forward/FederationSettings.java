@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.Sharing;
+import org.mesohub.settings.Names;
 import org.mesohub.settings.Partner;
 import org.mesohub.tls.ClusterTrust;
 import org.mesohub.tls.PublicTls;
@@ -20,7 +21,7 @@ import org.mesohub.tls.PublicTls;
 /**
  * The federation settings of this cluster.
  *
- * @param cluster the name of this cluster
+ * @param names supplies the current name of this cluster, and its policies and owners
  * @param node the id of this node
  * @param own the address at which this node reaches its own public port
  * @param identity the client certificate presented to peers; null for none
@@ -29,16 +30,13 @@ import org.mesohub.tls.PublicTls;
  * @param hops the hop limit of forwarded queries
  * @param transit whether this cluster is a hub, which forwards the queries of other clusters
  * @param queriesPerSecond the rate limit for each calling cluster
- * @param closed the restricted networks, each with the clusters that may read it, possibly none;
- *     {@link Sharing#PEERS} stands for all peers
- * @param aliases maps network aliases to stored names
+ * @param aliases the configured aliases of networks; former names do not apply to other clusters
  * @param notices supplies warnings about these settings, one sentence each
- * @param owned (network, cluster) pairs written {@code network + "\t" + cluster}
  * @param acceptDeletionsFrom clusters whose deletions remove copies stored here
  * @param partners supplies the current partners, by cluster name
  */
 public record FederationSettings(
-    String cluster,
+    @Internal(shared = true) Supplier<Names> names,
     String node,
     Endpoint own,
     @Nullable PublicTls identity,
@@ -47,10 +45,8 @@ public record FederationSettings(
     int hops,
     boolean transit,
     int queriesPerSecond,
-    Map<String, Set<String>> closed,
     Map<String, String> aliases,
     Supplier<List<String>> notices,
-    Set<String> owned,
     Set<String> acceptDeletionsFrom,
     @Internal(shared = true) Supplier<Map<String, Partner>> partners) {
   @Internal(shared = true)
@@ -73,7 +69,7 @@ public record FederationSettings(
       Set<String> owned,
       Set<String> acceptDeletionsFrom) {
     this(
-        cluster,
+        () -> new Names(cluster, aliases, Map.of(), closed, owned),
         node,
         own,
         identity,
@@ -82,10 +78,8 @@ public record FederationSettings(
         hops,
         transit,
         queriesPerSecond,
-        closed,
         aliases,
         notices,
-        owned,
         acceptDeletionsFrom,
         Map::of);
   }
@@ -122,12 +116,27 @@ public record FederationSettings(
         Set.of());
   }
 
+  /** The current name of this cluster. */
+  public String cluster() {
+    return names.get().cluster();
+  }
+
+  /** The restricted networks with their readers; {@link Sharing#PEERS} stands for all peers. */
+  public Map<String, Set<String>> closed() {
+    return names.get().closed();
+  }
+
+  /** (network, cluster) pairs written {@code network + "\t" + cluster}. */
+  public Set<String> owned() {
+    return names.get().owned();
+  }
+
   /** The stored names of the networks that this cluster is configured to own. */
   @Internal
   public SortedSet<String> claimed() {
-    String suffix = "\t" + cluster;
+    String suffix = "\t" + cluster();
     var claimed = new TreeSet<String>();
-    for (String pair : owned) {
+    for (String pair : owned()) {
       if (pair.endsWith(suffix)) {
         String network = pair.substring(0, pair.length() - suffix.length());
         claimed.add(aliases.getOrDefault(network, network));
@@ -139,7 +148,7 @@ public record FederationSettings(
   /** The configured access policy, with its wildcard expanded to the given peers. */
   @Internal
   public Sharing sharing(Collection<String> peers) {
-    return new Sharing(closed).among(peers);
+    return new Sharing(closed()).among(peers);
   }
 
   /**

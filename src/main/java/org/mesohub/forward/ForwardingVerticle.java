@@ -194,7 +194,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     var digestPublisher =
         new DigestPublisher(
             vertx,
-            settings.cluster(),
+            settings::cluster,
             catalogue.now(),
             catalogue.confirmed(),
             clockMicros,
@@ -205,7 +205,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     publisher.set(digestPublisher);
     var replicationSink =
         new ReplicationSink(
-            vertx, settings.cluster(), commits, replicatedDays, policies, clockMicros);
+            vertx, settings::cluster, commits, replicatedDays, policies, clockMicros);
     sink.set(replicationSink);
     var connections =
         new PeerConnections(

@@ -45,6 +45,7 @@ import org.mesohub.forward.tunnel.TunnelServer;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.About;
 import org.mesohub.routing.Choice;
+import org.mesohub.settings.Names;
 import org.mesohub.tls.ClusterTrust;
 
 /**
@@ -72,6 +73,10 @@ final class PeerConnections implements PeerDirectory {
   private Map<String, Connection> connections = Map.of();
 
   private final Map<String, TunnelServer> tunnelServers = new ConcurrentHashMap<>();
+
+  /** The names with which the connections were made. */
+  private @Nullable Names names;
+
   private Future<?> lastUpdate = Future.succeededFuture();
   private volatile List<PeerTracker> trackers = List.of();
   private volatile Map<String, PeerClient> clients = Map.of();
@@ -120,12 +125,13 @@ final class PeerConnections implements PeerDirectory {
   }
 
   private Future<?> change(List<Peer> peers) {
+    Names current = settings.names().get();
     Map<String, Connection> next = new LinkedHashMap<>();
     Map<String, Connection> removed = new HashMap<>(connections);
     Future<?> connected = Future.succeededFuture();
     for (Peer peer : peers) {
       Connection existing = removed.get(peer.cluster());
-      if (existing != null && existing.tracker().peer().equals(peer)) {
+      if (existing != null && current.equals(names) && existing.tracker().peer().equals(peer)) {
         removed.remove(peer.cluster());
         connected =
             connected.map(
@@ -152,6 +158,7 @@ final class PeerConnections implements PeerDirectory {
         .map(
             all -> {
               connections = next;
+              names = current;
               trackers = next.values().stream().map(Connection::tracker).toList();
               Map<String, PeerClient> nextClients = new HashMap<>();
               next.forEach((cluster, connection) -> nextClients.put(cluster, connection.client()));

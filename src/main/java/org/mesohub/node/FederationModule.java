@@ -4,10 +4,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -34,14 +32,16 @@ import org.mesohub.forward.FederationSettings.Peer;
 import org.mesohub.forward.FederationSettings.Pull;
 import org.mesohub.forward.ForwardingVerticle;
 import org.mesohub.observation.Day;
+import org.mesohub.proto.v1.NameClusterRequest;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.Grant;
-import org.mesohub.routing.Sharing;
+import org.mesohub.service.ClusterName;
 import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.PeerRegistry;
 import org.mesohub.service.PeerShares;
 import org.mesohub.service.SettingsCalls;
+import org.mesohub.settings.Names;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
 import org.mesohub.tls.ClusterTrusts;
@@ -63,6 +63,9 @@ final class FederationModule {
 
   private final NodeConfig config;
   private final PeerRegistry registry;
+  private final ClusterName clusterName;
+  private final Supplier<Names> names;
+  private Names appliedNames;
   private final Settings settings;
   private final SettingsCalls settingsCalls;
   private final PeerShares shares;
@@ -82,6 +85,7 @@ final class FederationModule {
       Vertx vertx,
       NodeConfig config,
       String clusterId,
+      Supplier<Names> names,
       @Nullable ClusterModule cluster,
       NodeEnvironment environment,
       NodeApi local,
@@ -98,13 +102,20 @@ final class FederationModule {
     this.settingsCalls = new SettingsCalls(vertx);
     this.partners = settings.view(Partner.KIND, Partner::all);
     this.appliedPartners = partners.get();
-    this.registry = new PeerRegistry(vertx, catalogue, clusterId, federation.peers(), featureLevel);
+    this.registry =
+        new PeerRegistry(
+            vertx, catalogue, () -> names.get().cluster(), federation.peers(), featureLevel);
+    this.names = names;
+    this.appliedNames = names.get();
+    this.clusterName = new ClusterName(clusterId, config, catalogue, settings, registry);
+    settingsCalls.addChange(
+        "NameCluster", NameClusterRequest.parser(), request -> clusterName.set(request.getName()));
     this.isLeader = cluster == null ? () -> true : cluster.leadership()::isSelf;
     this.applied = registry.entries();
     this.verticle =
         new ForwardingVerticle(
             new FederationSettings(
-                clusterId,
+                names,
                 config.nodeId(),
                 selfEndpoint(config.listen()),
                 config.secure(),
@@ -113,10 +124,8 @@ final class FederationModule {
                 federation.hops(),
                 federation.transit(),
                 federation.queriesPerSecond(),
-                restrictions(federation.closed(), config.networks().aliases()),
                 config.networks().aliases(),
                 () -> clashes,
-                config.owned(),
                 federation.acceptDeletionsFrom(),
                 partners),
             registry::identity,
@@ -156,7 +165,7 @@ final class FederationModule {
     }
     callers.become(all.stream().map(NodeConfig.Peer::tls).flatMap(Stream::ofNullable).toList());
     return all.stream()
-        .map(peer -> peer(peer, !configured.contains(peer), config.networks().aliases()))
+        .map(peer -> peer(peer, !configured.contains(peer), appliedNames.aliases()))
         .toList();
   }
 
@@ -182,8 +191,13 @@ final class FederationModule {
     identify();
     SortedMap<String, Registers.Value> entries = registry.entries();
     Map<String, Partner> current = partners.get();
-    if (dirty || !entries.equals(applied) || !current.equals(appliedPartners)) {
+    Names named = names.get();
+    if (dirty
+        || !named.equals(appliedNames)
+        || !entries.equals(applied)
+        || !current.equals(appliedPartners)) {
       appliedPartners = current;
+      appliedNames = named;
       dirty = false;
       applied = entries;
       verticle
@@ -241,29 +255,6 @@ final class FederationModule {
         chosen.lastDay());
   }
 
-  /** The networks that a sharing policy restricts. */
-  static Set<String> closedNetworks(NodeConfig config) {
-    return restrictions(config.federation().closed(), config.networks().aliases()).keySet();
-  }
-
-  /**
-   * Keys the sharing policies by stored network name. A network that is restricted under several
-   * aliases is open only to the clusters that all of them allow.
-   */
-  private static Map<String, Set<String>> restrictions(
-      Map<String, Set<String>> policies, Map<String, String> aliases) {
-    Map<String, Set<String>> restricted = new HashMap<>();
-    policies.forEach(
-        (network, clusters) ->
-            restricted.merge(
-                aliases.getOrDefault(network, network),
-                clusters.stream()
-                    .map(name -> name.equals(NodeConfig.Federation.MEMBERS) ? Sharing.PEERS : name)
-                    .collect(Collectors.toSet()),
-                (one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet())));
-    return restricted;
-  }
-
   /** The address at which this node reaches its own public port. */
   private static Endpoint selfEndpoint(HostPort listen) {
     return switch (listen.host()) {
@@ -275,8 +266,9 @@ final class FederationModule {
 
   /** Runs {@code onPeersChanged} after the start, and each time a new peer list is applied. */
   Future<?> start(Vertx vertx, Runnable onPeersChanged) {
-    return vertx
-        .deployVerticle(verticle)
+    return clusterName
+        .start(vertx, isLeader)
+        .compose(named -> vertx.deployVerticle(verticle))
         .onSuccess(
             deployed -> {
               onPeersChanged.run();
@@ -297,6 +289,14 @@ final class FederationModule {
   /** The trust anchors by which calling clusters are authenticated. */
   ClusterTrusts trusts() {
     return callers;
+  }
+
+  ClusterName clusterName() {
+    return clusterName;
+  }
+
+  Supplier<Names> names() {
+    return names;
   }
 
   Settings settings() {

@@ -73,6 +73,7 @@ import org.mesohub.segment.VersionRank;
 import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.LocalNode;
 import org.mesohub.service.ObjectModule;
+import org.mesohub.settings.Names;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.Identity;
 import org.mesohub.store.MongoVerticle;
@@ -114,6 +115,7 @@ public final class Node {
   private final Profiles profiles;
   private final Vertx vertx;
   private final NodeIdentity identity;
+  private final Supplier<Names> names;
   private final NodeRegistry registry = new NodeRegistry(Version.TEXT);
   private final CatalogueMachine machine = new CatalogueMachine();
   private final @Nullable Membership membership;
@@ -147,6 +149,9 @@ public final class Node {
     this.environment = environment;
     this.clockMicros = environment.clockMicros();
     this.identity = NodeIdentity.of(config.data(), config.cluster().id(), config.nodeId());
+    this.names =
+        ComponentSettings.names(config, identity.clusterId())
+            .following(() -> machine.state().registers());
     this.vertx =
         Vertx.vertx(
             new VertxOptions()
@@ -406,8 +411,8 @@ public final class Node {
     ChunkStore chunkStore = new ReportingStore(scope.store(), damage);
     RejectStore rejects = started(store).mongo().rejects();
     var chunks = new CachedChunks(chunkStore, ComponentSettings.cacheBytes(config.limits()));
-    var rank = new VersionRank(config.owned(), identity.clusterId());
-    var stations = new StationRegister(chunkStore, FederationModule.closedNetworks(config));
+    Supplier<VersionRank> rank = () -> new VersionRank(names.get().owned(), names.get().cluster());
+    var stations = new StationRegister(chunkStore, () -> names.get().closed().keySet());
     var summaries = new SummaryFolder(config.data().resolve("stations"), disk::spareBytes);
     var directory = new StationDirectory(chunks, stations, summaries);
     tiles =
@@ -459,7 +464,7 @@ public final class Node {
         engine.pins,
         new Ingest.Settings(
             config.data().resolve("spill"),
-            ComponentSettings.networks(config.networks()),
+            ComponentSettings.networks(config.networks(), names),
             ComponentSettings.ingest(config.limits()),
             profiles),
         engine.space,
@@ -542,7 +547,7 @@ public final class Node {
     metrics.damage(started(damage));
     metrics.recovery(started(guard));
     StationDirectory directory = engine.directory;
-    NetworkRules networks = ComponentSettings.networks(config.networks());
+    NetworkRules networks = ComponentSettings.networks(config.networks(), names);
     monitor =
         new StationMonitor(
             vertx,
@@ -636,7 +641,7 @@ public final class Node {
             engine.featureLevel);
     var federation =
         new FederationModule(
-            vertx, config, identity.clusterId(), cluster, environment, local, commits);
+            vertx, config, identity.clusterId(), names, cluster, environment, local, commits);
     started(ingest).overflowTo(federation.overflow());
     started(upkeep).keep(federation::owes);
     return federation;

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.PeerSettings;
@@ -54,7 +56,7 @@ public final class PeerRegistry implements SharedPeers {
 
   private final Vertx vertx;
   private final CatalogueLog catalogue;
-  private final String cluster;
+  private final Supplier<String> cluster;
   private final List<NodeConfig.Peer> configured;
   private final IntSupplier featureLevel;
 
@@ -66,6 +68,16 @@ public final class PeerRegistry implements SharedPeers {
       Vertx vertx,
       CatalogueLog catalogue,
       String cluster,
+      List<NodeConfig.Peer> configured,
+      IntSupplier featureLevel) {
+    this(vertx, catalogue, () -> cluster, configured, featureLevel);
+  }
+
+  @Internal(shared = true)
+  public PeerRegistry(
+      Vertx vertx,
+      CatalogueLog catalogue,
+      Supplier<String> cluster,
       List<NodeConfig.Peer> configured,
       IntSupplier featureLevel) {
     this.vertx = vertx;
@@ -136,7 +148,7 @@ public final class PeerRegistry implements SharedPeers {
       throw invalid("authority: expected certificates in PEM, or system");
     }
     try {
-      NodeConfig.Peer read = ConfigFile.peer(item, cluster, others);
+      NodeConfig.Peer read = ConfigFile.peer(item, cluster.get(), others);
       ClusterTrust trust = read.tls();
       if (trust != null) {
         trust.check();
@@ -180,7 +192,7 @@ public final class PeerRegistry implements SharedPeers {
     boolean known = set(PREFIX + name, FederationCodec.write(peer).toByteString());
     LOG.info("peer {} was {}", name, known ? "updated" : "added");
     return "%s %s; it knows this cluster as %s"
-        .formatted(name, known ? "was updated" : "is a peer", cluster);
+        .formatted(name, known ? "was updated" : "is a peer", cluster.get());
   }
 
   @Override

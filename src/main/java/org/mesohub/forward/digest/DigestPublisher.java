@@ -38,11 +38,12 @@ public final class DigestPublisher {
   static final long HEARTBEAT_NANOS = 500_000_000L;
 
   private final Vertx vertx;
-  private final String cluster;
+  private final Supplier<String> name;
+  private String cluster;
   private final Supplier<CatalogueState> applied;
   private final Supplier<Future<CatalogueState>> confirmed;
   private final LongSupplier clockMicros;
-  private final long firstGeneration;
+  private long firstGeneration;
   private final Supplier<Sharing> sharing;
 
   /** The digests by their hidden networks. The empty key has the full one, also used locally. */
@@ -113,7 +114,7 @@ public final class DigestPublisher {
    */
   public DigestPublisher(
       Vertx vertx,
-      String cluster,
+      Supplier<String> name,
       Supplier<CatalogueState> applied,
       Supplier<Future<CatalogueState>> confirmed,
       LongSupplier clockMicros,
@@ -122,7 +123,8 @@ public final class DigestPublisher {
       Downstream downstream) {
     this.downstream = downstream;
     this.vertx = vertx;
-    this.cluster = cluster;
+    this.name = name;
+    this.cluster = name.get();
     this.applied = applied;
     this.confirmed = confirmed;
     this.clockMicros = clockMicros;
@@ -203,6 +205,12 @@ public final class DigestPublisher {
   }
 
   private void poll() {
+    if (!cluster.equals(name.get())) {
+      cluster = name.get();
+      holdings.clear();
+      firstGeneration = clockMicros.getAsLong();
+      end(ApiException.unavailable("this cluster is now named " + cluster));
+    }
     Sharing allowed = sharing.get();
     if (!allowed.equals(appliedPolicy)) {
       appliedPolicy = allowed;

@@ -34,11 +34,11 @@ public final class EditExchange {
 
   private record GapsKey(long editsCommit, Choice choice) {}
 
-  private final String cluster;
+  private final FederationSettings settings;
   private final LocalCommits commits;
   private final SharingPolicies policies;
   private final DeletionExchange deletions;
-  private final EditAuthority authority;
+
   private final Cache<GapsKey, List<DaysPart>> gaps =
       Caffeine.newBuilder().maximumSize(1_000).executor(Runnable::run).build();
 
@@ -47,21 +47,20 @@ public final class EditExchange {
       LocalCommits commits,
       SharingPolicies policies,
       DeletionExchange deletions) {
-    this.cluster = settings.cluster();
+    this.settings = settings;
     this.commits = commits;
     this.policies = policies;
     this.deletions = deletions;
-    this.authority = new EditAuthority(settings);
   }
 
   /** Whether every member of this cluster can store edits. */
   boolean isSupported() {
-    return commits.takeEdits(List.of(), cluster);
+    return commits.takeEdits(List.of(), settings.cluster());
   }
 
   /** Stores the edits of a peer that count here; false if none can be stored. Blocks. */
   public boolean take(String from, List<Edit> edits, Sharing sharing) {
-    List<Edit> accepted = edits.stream().filter(authority::accepts).toList();
+    List<Edit> accepted = edits.stream().filter(new EditAuthority(settings)::accepts).toList();
     if (accepted.isEmpty() || !isSupported()) {
       return isSupported();
     }

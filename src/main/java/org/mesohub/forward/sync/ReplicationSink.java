@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -25,7 +26,7 @@ public final class ReplicationSink {
   private static final long AHEAD_MICROS_MAX = 2_000_000;
 
   private final Vertx vertx;
-  private final String cluster;
+  private final Supplier<String> cluster;
   private final LocalCommits commits;
   private final ReplicatedDays replicatedDays;
   private final SharingPolicies policies;
@@ -33,7 +34,7 @@ public final class ReplicationSink {
 
   public ReplicationSink(
       Vertx vertx,
-      String cluster,
+      Supplier<String> cluster,
       LocalCommits commits,
       ReplicatedDays replicatedDays,
       SharingPolicies policies,
@@ -61,11 +62,10 @@ public final class ReplicationSink {
           "%s cannot push rows on behalf of %s: give that cluster a token whose principal is its name"
               .formatted(caller, from));
     }
-    if (from.equals(cluster)) {
+    if (from.equals(cluster.get())) {
       return refused(
           Reason.INVALID,
-          "the sending cluster and this one are both named %s; rename one of them"
-              .formatted(cluster));
+          "the sending cluster and this one are both named %s; rename one of them".formatted(from));
     }
     long ahead = newest(rows.origins()) - clockMicros.getAsLong();
     if (ahead > AHEAD_MICROS_MAX) {
@@ -113,7 +113,7 @@ public final class ReplicationSink {
     var indexes = new int[rows.rows().rows()];
     int count = 0;
     for (int row = 0; row < indexes.length; row++) {
-      if (!rows.origins().get(rows.origin()[row]).cluster().equals(cluster)) {
+      if (!rows.origins().get(rows.origin()[row]).cluster().equals(cluster.get())) {
         indexes[count++] = row;
       }
     }

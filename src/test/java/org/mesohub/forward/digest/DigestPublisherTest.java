@@ -41,7 +41,7 @@ class DigestPublisherTest {
           var feed =
               new DigestPublisher(
                   vertx,
-                  "here",
+                  () -> "here",
                   () -> NOTHING,
                   () -> Future.succeededFuture(NOTHING),
                   () -> 0,
