@@ -1,32 +1,41 @@
 package org.mesohub.service;
 
-import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.routing.Sharing;
-import org.mesohub.catalog.NameRegisters;
-import org.mesohub.observation.QualifiedName;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.config.NodeConfig;
-import java.util.Objects;
-import java.util.stream.Stream;
-import org.mesohub.catalog.CatalogueState;
-import org.mesohub.Internal;
-import org.mesohub.routing.NotedDays;
-import java.util.Set;
-import org.mesohub.recovery.FolderOwner;
-import org.mesohub.api.ApiException;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.SharedRows;
-import org.mesohub.settings.Partner;
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.NameSetting;
+import org.mesohub.recovery.FolderOwner;
+import org.mesohub.routing.NotedDays;
+import org.mesohub.routing.Sharing;
+import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Names a cluster whose id was generated. The id stays that of its Raft group and its store.
  * Thread-safe.
  */
 @Internal(shared = true)
-public record ClusterName(String id, NodeConfig config, CatalogueLog catalogue, Settings settings, PeerRegistry peers) {
-  private static final Settings.Kind<NameSetting> KIND = new Settings.Kind<>("cluster", NameSetting.parser());
+public record ClusterName(
+    String id, NodeConfig config, CatalogueLog catalogue, Settings settings, PeerRegistry peers) {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterName.class);
+  private static final long ADOPT_INTERVAL_MS = 5_000;
+  private static final Settings.Kind<NameSetting> KIND =
+      new Settings.Kind<>("cluster", NameSetting.parser());
 
   public String get() {
     return NameRegisters.cluster(catalogue.state().registers(), id);
@@ -37,21 +46,41 @@ public record ClusterName(String id, NodeConfig config, CatalogueLog catalogue, 
     return FolderOwner.isGenerated(get());
   }
 
-  /** Whether {@code cluster.id} is a name that the cluster does not have yet. */
-  public boolean differsFromConfiguration() {
-    return !configured().equals(id) && !configured().equals(get());
-  }
-
   private String configured() {
     return Objects.requireNonNullElse(config.cluster().id(), id);
   }
 
-  /** Takes the name in {@code cluster.id}, unless the cluster has another. Blocks; on the leader. */
-  public String adoptConfiguration() {
-    if (differsFromConfiguration() && !isGenerated()) {
-      throw ApiException.invalid("%s belongs to cluster %s, not to %s: correct cluster.id, or set another folder under 'data'. To change the name, start with the cluster.id %s and run 'mesohub cluster name'".formatted(config.data(), get(), configured(), id));
+  /**
+   * Applies a name in {@code cluster.id}: a single node before it serves, a member once it leads.
+   */
+  public Future<?> start(Vertx vertx, BooleanSupplier isLeader) {
+    if (configured().equals(id) || configured().equals(get())) {
+      return Future.succeededFuture();
     }
-    return set(configured());
+    if (config.cluster().members() == null) {
+      return vertx.executeBlocking(this::adoptConfiguration);
+    }
+    vertx.setPeriodic(
+        ADOPT_INTERVAL_MS,
+        timer -> {
+          if (isLeader.getAsBoolean() && !configured().equals(get())) {
+            vertx
+                .executeBlocking(this::adoptConfiguration)
+                .onFailure(e -> LOG.warn("cluster.id is not applied: {}", e.getMessage()));
+          }
+        });
+    return Future.succeededFuture();
+  }
+
+  private @Nullable Void adoptConfiguration() {
+    String stored = NameRegisters.cluster(catalogue.confirmed().registers(), id);
+    if (!stored.equals(id) && !stored.equals(configured())) {
+      throw new IllegalStateException(
+          "%s belongs to cluster %s, not to %s: correct cluster.id, or set another folder under 'data'. To change the name, start with the cluster.id %s and run 'mesohub cluster name'"
+              .formatted(config.data(), stored, configured(), id));
+    }
+    set(configured()).lines().forEach(LOG::info);
+    return null;
   }
 
   /** Changes the name and describes the result. Blocks; call it on the leader. */
@@ -62,8 +91,14 @@ public record ClusterName(String id, NodeConfig config, CatalogueLog catalogue, 
       return "this cluster is already named " + name;
     }
     settings.update(KIND, "name", stored -> NameSetting.newBuilder().setName(name).build());
-    String result = "this cluster is now named %s; a new member still needs the cluster.id %s".formatted(name, id);
-    return peerNames().isEmpty() ? result : result + "\nits peers (%s) must replace %s by %s in peers or peer add, token principals, owner and policies; until then, queries between them and this cluster may be incomplete".formatted(String.join(", ", peerNames()), former, name);
+    String result =
+        "this cluster is now named %s; a new member still needs the cluster.id %s"
+            .formatted(name, id);
+    return peerNames().isEmpty()
+        ? result
+        : result
+            + "\nits peers (%s) must replace %s by %s in peers or peer add, token principals, owner and policies; until then, queries between them and this cluster may be incomplete"
+                .formatted(String.join(", ", peerNames()), former, name);
   }
 
   /** Fails as INVALID if the cluster cannot take a name. Blocks; call it on the leader. */
@@ -71,7 +106,8 @@ public record ClusterName(String id, NodeConfig config, CatalogueLog catalogue, 
     CatalogueState state = catalogue.confirmed();
     String refusal = name.equals(get()) ? null : refusal(name, state);
     if (refusal != null) {
-      throw ApiException.invalid("cluster %s cannot be named '%s': %s".formatted(get(), name, refusal));
+      throw ApiException.invalid(
+          "cluster %s cannot be named '%s': %s".formatted(get(), name, refusal));
     }
   }
 
@@ -83,22 +119,28 @@ public record ClusterName(String id, NodeConfig config, CatalogueLog catalogue, 
       return "it was created with its name; keep it, or restore a backup into a new cluster";
     }
     if (!isGenerated() && (configured().equals(get()) || config.owner().containsValue(get()))) {
-      return "its configuration has the current name in cluster.id or owner; write %s there, restart, and try again".formatted(id);
+      return "its configuration has the current name in cluster.id or owner; write %s there, restart, and try again"
+          .formatted(id);
     }
     Set<String> partners = settings.all(Partner.KIND).keySet();
     if (!partners.isEmpty()) {
-      return "its partners and invitations (%s) depend on the current name; run 'mesohub peer remove' for each first".formatted(String.join(", ", partners));
+      return "its partners and invitations (%s) depend on the current name; run 'mesohub peer remove' for each first"
+          .formatted(String.join(", ", partners));
     }
     if (peerNames().contains(name) || state.registers().get(Sharing.GIVEN + name) != null) {
       return "that is the name of a peer; choose another";
     }
-    if (SharedRows.areExported(state) || !state.registers().startingWith(NotedDays.OVERFLOW).isEmpty()) {
+    if (SharedRows.areExported(state)
+        || !state.registers().startingWith(NotedDays.OVERFLOW).isEmpty()) {
       return "peers store its rows under the current name, and its deletions would no longer reach them; keep the name, or have them delete their copies and restore a backup into a new cluster";
     }
     return null;
   }
 
   private List<String> peerNames() {
-    return Stream.concat(config.federation().peers().stream(), peers.peers().stream()).map(NodeConfig.Peer::cluster).distinct().toList();
+    return Stream.concat(config.federation().peers().stream(), peers.peers().stream())
+        .map(NodeConfig.Peer::cluster)
+        .distinct()
+        .toList();
   }
 }
