@@ -12,11 +12,13 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.SplitRead;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.query.derived.Elevations;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsRequest;
 
@@ -73,17 +75,31 @@ final class StatisticsHashes {
       if (listsEmpty || range.overlapsClosed(one.firstMicros(), one.lastMicros())) {
         var variables = new TreeSet<>(listsEmpty ? one.variables() : List.<String>of());
         of.apply(one.key())
-            .add(List.of(one.key(), one.zone(), one.longitude(), one.zoneChanged(), variables));
+            .add(
+                List.of(
+                    unqualified(one.key()),
+                    one.zone(),
+                    one.longitude(),
+                    one.zoneChanged(),
+                    variables));
       }
     }
     for (SelectedStations.Entry one : elevated) {
       NodeApi.StationInfo info = one.info();
       if (info.rows() > 0 && range.overlapsClosed(info.firstMicros(), info.lastMicros())) {
-        of.apply(info.key()).add(DerivedReads.elevations(List.of(one)));
+        of.apply(info.key())
+            .add(new Elevations(Map.of()).add(unqualified(info.key()), one.timeline()));
       }
     }
     var hashes = new HashMap<String, String>();
     parts.forEach((network, all) -> hashes.put(network, DependentRead.hash(all.stream())));
     return hashes;
+  }
+
+  /** The part of a key that is the same in every cluster. */
+  private static StationKey unqualified(StationKey key) {
+    return QualifiedName.owner(key.network()).isEmpty()
+        ? key
+        : unqualified(new StationKey(QualifiedName.bare(key.network()), key.station()));
   }
 }

@@ -14,6 +14,7 @@ import io.vertx.grpc.common.GrpcErrorException;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.MessageSizeOverflowException;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.wire.GrpcDeframer;
@@ -87,10 +88,16 @@ public final class AnswerCall {
    * @param timeoutMillis the server's timeout; Long.MAX_VALUE for none
    */
   public Future<Void> ask(RelayedQuery query, long timeoutMillis, Listener listener) {
+    return ask(FederationCodec.write(query).toByteArray(), timeoutMillis, listener);
+  }
+
+  /** Sends a serialized query. */
+  @Internal(shared = true)
+  public Future<Void> ask(byte[] message, long timeoutMillis, Listener listener) {
     if (timeoutMillis != Long.MAX_VALUE) {
       request.putHeader(GrpcTimeout.HEADER, GrpcTimeout.header(1_000_000 * timeoutMillis));
     }
-    byte[] message = FederationCodec.write(query).toByteArray();
+
     return request
         .putHeader("content-type", TYPE)
         .putHeader("te", "trailers")

@@ -5,6 +5,7 @@ import static org.mesohub.api.ApiException.invalid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.mesohub.Internal;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.api.StatisticsTask;
@@ -115,6 +116,12 @@ public final class PeerStatisticsCodec {
    * @param values the number of statistics in a row
    */
   public static List<StatisticsRow> rows(byte[] bytes, int values) {
+    return rows(bytes, values, station -> station);
+  }
+
+  /** Also replaces the station of each series. */
+  public static List<StatisticsRow> rows(
+      byte[] bytes, int values, UnaryOperator<StationKey> stations) {
     var rows = new ArrayList<StatisticsRow>();
     for (StatsSeries series : Messages.parse(StatsSeriesList.parser(), bytes).getSeriesList()) {
       int periods = series.getPeriodsCount();
@@ -125,7 +132,9 @@ public final class PeerStatisticsCodec {
           || series.getValuesCount() != (long) periods * values) {
         throw invalid("statistics: the fields of a series differ in length");
       }
-      var station = new StationKey(series.getStation().getNetwork(), series.getStation().getId());
+      var station =
+          stations.apply(
+              new StationKey(series.getStation().getNetwork(), series.getStation().getId()));
       for (int i = 0; i < periods; i++) {
         var own = new double[values];
         for (int j = 0; j < values; j++) {

@@ -17,6 +17,7 @@ import org.mesohub.observation.StationKey;
  * local name always begins with the peer's name for the network.
  *
  * @param joint the networks held jointly with a partner; null for any other peer
+ * @param apart the names that are qualified even if the peer is not a partner
  * @param behind the clusters that the peer forwards to; null before it has announced them
  * @param excluded the clusters whose networks never arrive by this link, including this one
  * @param behindPartners the clusters that any partner forwards to
@@ -26,6 +27,7 @@ import org.mesohub.observation.StationKey;
 public record LinkNames(
     String peer,
     @Nullable Set<String> joint,
+    Set<String> apart,
     @Nullable Set<String> behind,
     Set<String> excluded,
     Set<String> behindPartners,
@@ -33,15 +35,20 @@ public record LinkNames(
 
   /** The names of a link, without regard to other clusters. */
   public static LinkNames of(String peer, @Nullable Set<String> joint) {
-    return new LinkNames(peer, joint, null, Set.of(), Set.of(), network -> false);
+    return new LinkNames(peer, joint, Set.of(), null, Set.of(), Set.of(), network -> false);
   }
 
   public LinkNames withBehind(Set<String> clusters) {
-    return new LinkNames(peer, joint, clusters, excluded, behindPartners, own);
+    return new LinkNames(peer, joint, apart, clusters, excluded, behindPartners, own);
   }
 
   public boolean isPartner() {
     return joint != null;
+  }
+
+  /** Whether any accepted network can have another name here. */
+  public boolean renames() {
+    return isPartner() || !apart.isEmpty();
   }
 
   /** This cluster's name for a network of the peer; null if it is not accepted from the peer. */
@@ -61,7 +68,7 @@ public record LinkNames(
         return null;
       }
     }
-    return isPartner() ? QualifiedName.of(remote, peer) : remote;
+    return isPartner() || apart.contains(remote) ? QualifiedName.of(remote, peer) : remote;
   }
 
   public @Nullable StationKey toLocal(StationKey remote) {

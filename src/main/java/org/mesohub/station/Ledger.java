@@ -3,11 +3,13 @@ package org.mesohub.station;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 
 /**
@@ -16,6 +18,10 @@ import org.mesohub.observation.StationKey;
  */
 @Internal(shared = true)
 public final class Ledger {
+  /** An edit of a partner's network is never a copy of another owner's, whatever its id. */
+  private static final Comparator<Edit> ORDER =
+      Edit.ORDER.thenComparing(edit -> QualifiedName.owner(edit.station().network()));
+
   public static final Ledger EMPTY = new Ledger(List.of());
 
   private final List<Edit> all;
@@ -30,13 +36,13 @@ public final class Ledger {
    */
   public Ledger(Collection<Edit> edits) {
     var sorted = new ArrayList<>(edits);
-    sorted.sort(Edit.ORDER);
+    sorted.sort(ORDER);
     var distinct = new ArrayList<Edit>(sorted.size());
     for (Edit edit : sorted) {
       if (distinct.isEmpty()
           || edit.stamp().batch().isEmpty()
           || !distinct.get(distinct.size() - 1).station().station().equals(edit.station().station())
-          || Edit.ORDER.compare(distinct.get(distinct.size() - 1), edit) != 0) {
+          || ORDER.compare(distinct.get(distinct.size() - 1), edit) != 0) {
         distinct.add(edit);
       } else if (edit.change() instanceof Change.Rename rename && rename.join() != null) {
         // A cluster below feature level 14 stores its copy without the join.

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
+import java.util.HashSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,16 +15,19 @@ import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.concurrent.Backoff;
 import org.mesohub.forward.FederationSettings.Dial;
 import org.mesohub.forward.FederationSettings.Endpoint;
+import org.mesohub.forward.peer.LinkMessages;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.PeerProbe;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.HeardDigests;
+import org.mesohub.proto.v1.Announcement;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.DigestsRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.routing.About;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.WayDelay;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +58,11 @@ public final class DigestSubscription {
   private long reconnectedNanos = System.nanoTime() - 1_000_000 * GRACE_MS;
   private @Nullable GrpcClientRequest<DigestsRequest, DigestUpdate> call;
   private final HeardDigests received;
+  private final DigestTranslation translation;
+
+  /** The last announcement in the peer's names, whose translation changes with the routes. */
+  private @Nullable Announcement announced;
+
   private WayDelay delay = new WayDelay(0);
   private @Nullable Endpoint endpoint;
   private boolean closed;
@@ -75,6 +84,7 @@ public final class DigestSubscription {
     this.tracker = tracker;
     this.client = client;
     this.queryClient = queryClient;
+    this.translation = new DigestTranslation(vertx);
     this.received = new HeardDigests(tracker.cluster());
   }
 
@@ -122,6 +132,7 @@ public final class DigestSubscription {
       return;
     }
     call = request;
+    announced = null;
     delay = new WayDelay(System.nanoTime());
     resetIdleTimer(request);
     request
@@ -184,7 +195,11 @@ public final class DigestSubscription {
         resetIdleTimer(request);
         return;
       }
-      announcement = received.take(withVerifiedReceiver(update));
+      var behind = new HashSet<String>();
+      update.getReachableList().forEach(one -> behind.add(one.getCluster()));
+      LinkNames names = tracker.names().withBehind(behind);
+      update = LinkMessages.toLocal(tracker, names, withAnnouncement(update));
+      announcement = translation.toLocal(received.take(withVerifiedReceiver(update)), names);
     } catch (ApiException e) {
       abort(request, new PeerFailure(State.REFUSED, "its digest is invalid: " + e.getMessage()));
       return;
@@ -205,6 +220,11 @@ public final class DigestSubscription {
     tracker.onDigest(announcement, now - transitNanos - 1_000_000 * announcement.ageMillis(), now);
     PeerProbe.probeIfDue(vertx, about.get().cluster(), tracker, queryClient);
     resetIdleTimer(request);
+  }
+
+  private DigestUpdate withAnnouncement(DigestUpdate update) {
+    announced = update.hasAnnouncement() ? update.getAnnouncement() : announced;
+    return announced == null ? update : update.toBuilder().setAnnouncement(announced).build();
   }
 
   /** Drops push progress that refers to another incarnation of this cluster, as after a restore. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Listed;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerOutcome.State;
+import org.mesohub.routing.LinkNames;
 
 /**
  * Sends peers requests whose responses are a few messages long. Any error becomes the peer's
@@ -33,7 +34,7 @@ public record PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient
    * @param onStart receives the call, so that the caller can cancel it
    * @param decode decodes all messages into items and outcomes; throws if they are invalid
    */
-  public <T, Q, R extends Message> Future<Listed<T>> request(
+  public <T, Q extends Message, R extends Message> Future<Listed<T>> request(
       PeerTracker tracker,
       ServiceMethod<R, Q> method,
       Q message,
@@ -44,6 +45,11 @@ public record PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient
     if (client == null) {
       return failedOutcome(tracker, State.REFUSED, "it is no longer a peer");
     }
+    Q request = LinkMessages.toRemote(tracker, message);
+    if (request == null) {
+      return Future.succeededFuture(decode.apply(List.of()));
+    }
+    LinkNames names = tracker.names();
     if (tracker.breaker().isOpen()) {
       PeerProbe.probeIfDue(vertx, cluster, tracker, client);
       return failedOutcome(
@@ -60,8 +66,9 @@ public record PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient
     onStart.accept(call);
     return budget
         .await(
-            call.send(client, method, message, budget.millisUntilDeadline()),
+            call.send(client, method, request, budget.millisUntilDeadline()),
             "its response has not arrived")
+        .map(all -> all.stream().map(one -> LinkMessages.toLocal(tracker, names, one)).toList())
         .map(decode)
         .map(
             list -> {

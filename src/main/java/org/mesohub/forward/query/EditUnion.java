@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEdits;
@@ -92,8 +93,12 @@ record EditUnion(
   }
 
   private static Stream<Edit> onlyIn(Ledger one, Ledger other) {
-    Set<String> ids = other.inForce().stream().map(Edit::revision).collect(Collectors.toSet());
-    return one.inForce().stream().filter(edit -> !ids.contains(edit.revision()));
+    Set<String> ids = other.inForce().stream().map(EditUnion::identity).collect(Collectors.toSet());
+    return one.inForce().stream().filter(edit -> !ids.contains(identity(edit)));
+  }
+
+  private static String identity(Edit edit) {
+    return edit.revision() + " " + QualifiedName.owner(edit.station().network());
   }
 
   private static Days days(Edit edit) {

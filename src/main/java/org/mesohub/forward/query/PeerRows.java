@@ -1,5 +1,6 @@
 package org.mesohub.forward.query;
 
+import com.google.protobuf.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.WorkerExecutor;
@@ -16,8 +17,10 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.api.RelayedQuery;
+import org.mesohub.forward.peer.LinkMessages;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerFailure;
+import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.RemoteRowSource;
 import org.mesohub.forward.peer.WaitBudget;
 import org.mesohub.grpc.AnswerCall;
@@ -25,6 +28,8 @@ import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.VersionCodec;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.Column;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryHeader;
@@ -36,6 +41,7 @@ import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.RowSources;
 import org.mesohub.query.SumGrid;
 import org.mesohub.query.VersionRead;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.segment.Origin;
 
 /**
@@ -53,6 +59,10 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   private static final int COLUMNS_MAX = 1 << 14;
 
   private final String peer;
+  private final PeerTracker tracker;
+  private final LinkNames names;
+  private final NetworkReorder reorder;
+  private final HeapPool.Reservation heap = HeapPool.PROCESS.reservation();
   private final AnswerCheck check;
   private final WorkerExecutor workers;
   private final AnswerSources sources;
@@ -84,14 +94,21 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
 
   private record Buffered(AnswerMessage message, int bytes) {}
 
-  /** The sources of rows that do not carry their own are added to {@code sources}. */
+  /**
+   * @param check validates the rows in the peer's names
+   * @param sources receives the sources of rows that do not carry their own
+   */
   public PeerRows(
-      String peer,
+      PeerTracker tracker,
+      NetworkReorder reorder,
       AnswerCheck check,
       WorkerExecutor workers,
       AnswerSources sources,
       WaitBudget budget) {
-    this.peer = peer;
+    this.peer = tracker.cluster();
+    this.tracker = tracker;
+    this.names = reorder.names();
+    this.reorder = reorder;
     this.check = check;
     this.workers = workers;
     this.sources = sources;
@@ -104,9 +121,15 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
    * @param hedge whether to call the peer's next endpoint instead of its current one
    */
   public Future<Void> begin(PeerClient client, boolean hedge, RelayedQuery query) {
+    Message request = LinkMessages.toRemote(tracker, FederationCodec.write(query));
+    if (request == null) { // the peer can hold none of its networks
+      complete = true;
+      finished = true;
+      return Future.succeededFuture();
+    }
     return budget
         .await(
-            client.openQuery(hedge).compose(opened -> send(opened, query)),
+            client.openQuery(hedge).compose(opened -> send(opened, request)),
             "it has not started to respond")
         .compose(started -> nextMessage())
         .map(this::header)
@@ -129,18 +152,21 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     }
     columns = BatchCodec.columns(header.getColumnsList());
     downstream = FederationCodec.outcomes(header.getPeersList());
-    context = header.hasVersions() ? VersionCodec.read(header.getVersions(), peer) : null;
+    context =
+        header.hasVersions()
+            ? VersionCodec.read(LinkMessages.toLocal(tracker, names, header.getVersions()), peer)
+            : null;
     return header;
   }
 
-  private Future<Void> send(AnswerCall opened, RelayedQuery query) {
+  private Future<Void> send(AnswerCall opened, Message query) {
     call = opened;
     if (closed) {
       opened.cancel();
       return Future.failedFuture(cancelled());
     }
     return opened
-        .ask(query, budget.millisUntilDeadline(), this)
+        .ask(query.toByteArray(), budget.millisUntilDeadline(), this)
         .map(
             started -> {
               begun = true;
@@ -198,6 +224,12 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
 
   /** Reads messages until one has requested rows, or the response ends. */
   private void step(Promise<@Nullable AnswerBatch> promise) {
+    if (reorder.hasNext()) {
+      workers
+          .<@Nullable AnswerBatch>executeBlocking(reorder::next, false)
+          .onComplete(promise::tryComplete, e -> promise.tryFail(decodeFailure(e)));
+      return;
+    }
     nextMessage()
         .onComplete(
             message -> {
@@ -221,6 +253,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
 
   private void end(Promise<@Nullable AnswerBatch> promise) {
     if (complete) {
+      heap.close();
       promise.tryComplete(null);
     } else {
       promise.tryFail(new PeerFailure(State.PARTIAL, "its response ended without an end marker"));
@@ -232,9 +265,10 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
       return;
     }
     complete = true;
+    reorder.flush();
     downstream = FederationCodec.outcomes(end.getPeersList());
     if (unattributed) {
-      credit(end, peer, sources);
+      credit(LinkMessages.toLocal(tracker, names, end), peer, sources);
     }
   }
 
@@ -261,22 +295,26 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     workers
         .executeBlocking(
             () -> {
-              AnswerBatch batch = qualify(message.batch(columns));
-              if (batch.sources() == null) {
-                unattributed = true;
-                sources.add(batch);
+              AnswerBatch wanted = check.wanted(qualify(message.batch(columns)));
+              AnswerBatch batch = wanted == null ? null : LinkMessages.toLocal(names, wanted);
+              if (batch != null) {
+                if (batch.sources() == null) {
+                  unattributed = true;
+                  sources.add(batch);
+                }
+                singleRows.set(summed ? SumGrid.singleRows(batch.rows()) : batch.rows().rows());
+                reorder.add(batch);
               }
-              AnswerBatch wanted = check.wanted(batch);
-              if (wanted != null) {
-                singleRows.set(summed ? SumGrid.singleRows(wanted.rows()) : wanted.rows().rows());
-              }
-              return wanted;
+              return reorder.next();
             },
             false)
         .onComplete(
             batch -> {
-              if (batch != null) {
-                budget.creditRows(singleRows.get());
+              budget.creditRows(singleRows.get());
+              if (!heap.growTo(reorder.heldBytes())) {
+                String text = HeapPlan.POOL.exceededBy("sorting its rows", "name one network");
+                promise.tryFail(new PeerFailure(State.PARTIAL, text, false));
+              } else if (batch != null) {
                 promise.tryComplete(batch);
               } else if (budget.spend(System.nanoTime() - began)) {
                 step(promise);
@@ -392,6 +430,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   @Override
   public void close() {
     closed = true;
+    heap.close();
     buffer.clear();
     AnswerCall opened = call;
     finish(cancelled()); // first, because cancelling reports a failure of its own

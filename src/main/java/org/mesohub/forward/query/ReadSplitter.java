@@ -23,6 +23,7 @@ import org.mesohub.api.SplitRead;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.api.StatisticsTask;
 import org.mesohub.forward.peer.EditAuthority;
+import org.mesohub.forward.peer.LinkMessages;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerStream;
 import org.mesohub.forward.peer.PeerTracker;
@@ -216,10 +217,10 @@ record ReadSplitter(
       String cluster = plan.shares().get(share).peer();
       PeerTracker peer = peers.apply(cluster);
       Selection rows = remote.get(share);
-      var message = message(rows, task);
+      var message = LinkMessages.toRemote(peer, message(rows, task));
       Duration idleTimeout = Collections.min(List.of(request.timeout(), IDLE_TIMEOUT_MAX));
       var budget = new WaitBudget(vertx, idleTimeout, request.reach().deadlineNanos());
-      if (budget.isExhausted() || !peer.tryAcquireQuery()) {
+      if (message == null || budget.isExhausted() || !peer.tryAcquireQuery()) {
         return Future.failedFuture(
             SplitRead.declined("cluster " + cluster + " cannot be queried now"));
       }
@@ -228,7 +229,7 @@ record ReadSplitter(
               clients.apply(cluster), FederationServiceGrpcClient.Query, message, budget);
       Context context = vertx.getOrCreateContext();
       onCancel.accept(() -> context.runOnContext(v -> stream.close()));
-      return new StatisticsCall(cluster, stream, budget, planner.workers(), spool, rows, values)
+      return new StatisticsCall(peer, stream, budget, planner.workers(), spool, rows, values)
           .receive()
           .recover(
               e -> {

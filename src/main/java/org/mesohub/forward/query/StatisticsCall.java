@@ -3,19 +3,24 @@ package org.mesohub.forward.query;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.WorkerExecutor;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.api.StatisticsPart;
+import org.mesohub.forward.peer.LinkMessages;
 import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.PeerStream;
+import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.WaitBudget;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.FederationCodec;
@@ -29,6 +34,7 @@ import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.RelayedQuery;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Selection;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Renames;
 import org.mesohub.statistics.StatisticsRow;
@@ -43,9 +49,13 @@ final class StatisticsCall {
   private static final int INLINE_BYTES_MAX = 128 << 10;
 
   /** The heap that an entry of {@link #pages} takes. */
-  private static final long ENTRY_BYTES = 48;
+  private static final long ENTRY_BYTES = 72;
+
+  private static final Pattern NETWORK_OF_STATION = Pattern.compile("(?<!\\S)[^\\s/]++(?=/)");
 
   private final String peer;
+  private final PeerTracker tracker;
+  private final LinkNames names;
   private final PeerStream<RelayedQuery, QueryResponse> stream;
   private final WaitBudget idleBudget;
   private final WorkerExecutor workers;
@@ -54,8 +64,10 @@ final class StatisticsCall {
   private final Set<StationSelector> stations;
   private final int values;
 
-  /** One supplier for the rows of each received message. */
-  private final Deque<Supplier<List<StatisticsRow>>> pages = new ArrayDeque<>();
+  /** Consecutive rows, of one network if the link can change the order of networks. */
+  private record Page(String network, Supplier<List<StatisticsRow>> rows) {}
+
+  private final List<Page> pages = new ArrayList<>();
 
   private @Nullable PeerStatistics header;
   private List<Edit> edits = List.of();
@@ -71,14 +83,16 @@ final class StatisticsCall {
    * @param values the number of statistics in a row
    */
   StatisticsCall(
-      String peer,
+      PeerTracker tracker,
       PeerStream<RelayedQuery, QueryResponse> stream,
       WaitBudget idleBudget,
       WorkerExecutor workers,
       Workspace spool,
       Selection selection,
       int values) {
-    this.peer = peer;
+    this.peer = tracker.cluster();
+    this.tracker = tracker;
+    this.names = tracker.names();
     this.stream = stream;
     this.idleBudget = idleBudget;
     this.workers = workers;
@@ -104,7 +118,7 @@ final class StatisticsCall {
                 promise.complete(part());
                 return Future.succeededFuture();
               }
-              return accept(message);
+              return accept(LinkMessages.toLocal(tracker, names, message));
             })
         .onComplete(
             accepted -> {
@@ -133,45 +147,57 @@ final class StatisticsCall {
 
   private Future<Void> add(byte[] page) {
     if (pages.isEmpty() && page.length <= INLINE_BYTES_MAX) {
-      List<StatisticsRow> decoded = checked(page);
-      pages.add(() -> decoded);
+      checked(page).forEach((network, decoded) -> pages.add(new Page(network, () -> decoded)));
       return Future.succeededFuture();
     }
     return workers.executeBlocking(() -> spill(page), false).mapEmpty();
   }
 
-  private boolean spill(byte[] page) {
-    checked(page);
-    long offset = spooledBytes;
-    int length = page.length;
-    spool.hold(ENTRY_BYTES * pages.size());
-    spool.append(page);
-    spooledBytes += length;
-    return pages.add(() -> PeerStatisticsCodec.rows(spool.read(offset, length), values));
+  private @Nullable Void spill(byte[] received) {
+    checked(received)
+        .forEach(
+            (network, decoded) -> {
+              byte[] page =
+                  names.renames()
+                      ? PeerStatisticsCodec.write(decoded).getStatistics().getRows().toByteArray()
+                      : received;
+              long offset = spooledBytes;
+              int length = page.length;
+              spool.hold(ENTRY_BYTES * pages.size());
+              spool.append(page);
+              spooledBytes += length;
+              pages.add(
+                  new Page(
+                      network, () -> PeerStatisticsCodec.rows(spool.read(offset, length), values)));
+            });
+    return null;
   }
 
-  private List<StatisticsRow> checked(byte[] page) {
-    List<StatisticsRow> decoded = PeerStatisticsCodec.rows(page, values);
-    for (StatisticsRow row : decoded) {
-      if (!row.station().equals(last)) {
-        check(row.station());
-        last = row.station();
-      }
+  /** The rows of a message in local names, by {@link Page#network}. */
+  private Map<String, List<StatisticsRow>> checked(byte[] page) {
+    var byNetwork = new HashMap<String, List<StatisticsRow>>();
+    for (StatisticsRow row : PeerStatisticsCodec.rows(page, values, this::checked)) {
+      String network = names.renames() ? row.station().network() : "";
+      byNetwork.computeIfAbsent(network, absent -> new ArrayList<>()).add(row);
+      rows++;
     }
-    rows += decoded.size();
-    return decoded;
+    return byNetwork;
   }
 
-  private void check(StationKey station) {
-    if (last != null && last.compareTo(station) > 0) {
+  private StationKey checked(StationKey remote) {
+    if (last != null && last.compareTo(remote) > 0) {
       throw invalid("its stations are not in ascending order");
     }
-    if (!selection.networks().contains(station.network())
+    last = remote;
+    StationKey station = names.toLocal(remote);
+    if (station == null
+        || !selection.networks().contains(station.network())
         || !(SubqueryAttempts.has(stations, station)
             || renames.idsOf(station).stream()
                 .anyMatch(id -> SubqueryAttempts.has(stations, id)))) {
       throw invalid("it sent a station that was not requested");
     }
+    return station;
   }
 
   private StatisticsPart part() {
@@ -185,14 +211,28 @@ final class StatisticsCall {
     }
     var sources = new AnswerSources();
     PeerRows.credit(end, peer, sources);
+    pages.sort(Comparator.comparing(Page::network));
+    var remaining = pages.iterator();
     return new StatisticsPart(
-        () -> pages.isEmpty() ? List.of() : pages.remove().get(),
+        () -> remaining.hasNext() ? remaining.next().rows().get() : List.of(),
         BatchCodec.columns(header.getHeader().getColumnsList()),
         header.getRemovedValues(),
-        header.getNoticesList(),
+        header.getNoticesList().stream().map(this::withLocalNames).toList(),
         sources,
         outcomes,
         edits);
+  }
+
+  /** Notices name stations as NETWORK/ID. */
+  private String withLocalNames(String notice) {
+    return NETWORK_OF_STATION
+        .matcher(notice)
+        .replaceAll(
+            word -> {
+              String network = names.toLocal(word.group());
+              boolean selected = network != null && selection.networks().contains(network);
+              return selected ? Matcher.quoteReplacement(network) : "$0";
+            });
   }
 
   private static PeerFailure invalid(String cause) {

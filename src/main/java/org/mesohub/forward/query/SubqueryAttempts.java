@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.RelayedQuery;
@@ -31,6 +32,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.SumGrid;
 import org.mesohub.query.VersionRead;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Ticket;
 import org.mesohub.segment.RowKey;
@@ -132,10 +134,12 @@ public record SubqueryAttempts(
 
   private Attempt attempt(Query query, Ticket ticket, WaitBudget attemptBudget, boolean hedge) {
     var renames = new AtomicReference<>(Renames.NONE);
+    LinkNames names = peer.names();
     var rows =
         new PeerRows(
-            share.peer(),
-            check(renames::get),
+            peer,
+            new NetworkReorder(names, order(), this::expected),
+            check(renames::get, names::toLocal),
             template.workers(),
             template.sources(),
             attemptBudget);
@@ -161,12 +165,13 @@ public record SubqueryAttempts(
   }
 
   private Attempt legacy() {
+    LinkNames names = peer.names();
     var rows =
         new LegacyRows(
             share.peer(),
             readsVersions() ? VersionRead.fallback(template.query(), null) : template.query(),
             template.order(),
-            check(() -> Renames.NONE),
+            check(() -> Renames.NONE, key -> names.toLocal(key) == null ? null : key),
             template.workers(),
             template.sources(),
             budget,
@@ -177,7 +182,16 @@ public record SubqueryAttempts(
         rows, () -> rows.begin(client, template.settings().cluster(), share.parts(), deadline));
   }
 
-  private AnswerCheck check(Supplier<Renames> renames) {
+  /** The networks that {@link #check} accepts on a day; null for any. */
+  private @Nullable Set<String> expected(int epochDay) {
+    var byDay = share.networksByDay();
+    return byDay == null || order() == Order.STATIONS
+        ? Forwarder.networks(template.query().selection())
+        : byDay.get(epochDay);
+  }
+
+  private AnswerCheck check(
+      Supplier<Renames> renames, Function<StationKey, @Nullable StationKey> toLocal) {
     Selection selection = template.query().selection();
     SortedSet<String> networks = Forwarder.networks(selection);
     // Parts may cover more than the share, and a station's latest row may lie outside the share.
@@ -186,11 +200,14 @@ public record SubqueryAttempts(
     return new AnswerCheck(
         template.order(),
         selection.range().intersect(TimeRange.ALL),
-        (day, station) ->
-            has(networks, station.network())
-                && (has(stations, station)
-                    || renames.get().idsOf(station).stream().anyMatch(id -> has(stations, id)))
-                && (latest || share.has(day, station.network())),
+        (day, remote) -> {
+          StationKey station = toLocal.apply(remote);
+          return station != null
+              && has(networks, station.network())
+              && (has(stations, station)
+                  || renames.get().idsOf(station).stream().anyMatch(id -> has(stations, id)))
+              && (latest || share.has(day, station.network()));
+        },
         readsVersions());
   }
 

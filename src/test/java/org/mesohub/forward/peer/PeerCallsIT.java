@@ -33,6 +33,7 @@ import org.mesohub.forward.FederationSettings.Dial;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.FederationSettings.Peer;
 import org.mesohub.forward.legacy.LegacyHealthCheck;
+import org.mesohub.forward.query.NetworkReorder;
 import org.mesohub.forward.query.PeerRows;
 import org.mesohub.forward.query.PeerSubquery;
 import org.mesohub.forward.query.SubqueryAttempts;
@@ -221,7 +222,8 @@ class PeerCallsIT {
     PeerTracker book = book(Dial.BOTH, at);
     var rows =
         new PeerRows(
-            "peer",
+            book,
+            new NetworkReorder(book.names(), Order.KEYS, day -> null),
             new AnswerCheck(Order.KEYS, TimeRange.ALL, (day, station) -> true),
             new Workers(),
             new AnswerSources(),

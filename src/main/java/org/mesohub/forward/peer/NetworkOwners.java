@@ -1,0 +1,99 @@
+package org.mesohub.forward.peer;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.forward.FederationSettings;
+import org.mesohub.forward.LocalCommits;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.routing.LinkNames;
+
+/**
+ * Determines which cluster a network name refers to, from the catalogue and the peers. Thread-safe.
+ */
+public final class NetworkOwners {
+  /** Bounds the cache, since clients choose the names. */
+  private static final int CACHED_MAX = 10_000;
+
+  private record Stored(long commit, Map<String, Boolean> own) {}
+
+  private final FederationSettings settings;
+  private final LocalCommits commits;
+  private final ReplicatedDays copies;
+  private final Supplier<List<PeerTracker>> peers;
+  private volatile Stored stored = new Stored(-1, Map.of());
+
+  public NetworkOwners(
+      FederationSettings settings, LocalCommits commits, Supplier<List<PeerTracker>> peers) {
+    this.settings = settings;
+    this.commits = commits;
+    this.copies = new ReplicatedDays(commits);
+    this.peers = peers;
+  }
+
+  /**
+   * The current names of a link. A partner's networks arrive only by its own link, and a partner
+   * passes on no direct peer, whose rows would then have two names.
+   */
+  public LinkNames link(PeerTracker peer) {
+    Set<String> joint = peer.peer().joint();
+    var excluded = new HashSet<>(Set.of(settings.cluster()));
+    var behindPartners = new HashSet<String>();
+    for (PeerTracker other : peers.get()) {
+      boolean partner = other.peer().joint() != null;
+      if (partner || joint != null) {
+        excluded.add(other.cluster());
+      }
+      if (partner) {
+        behindPartners.addAll(behind(other));
+      }
+    }
+    excluded.remove(peer.cluster());
+    Set<String> behind = peer.connects() == 0 ? null : behind(peer);
+    return new LinkNames(
+        peer.cluster(),
+        joint,
+        settings.names().get().former().keySet(),
+        behind,
+        excluded,
+        behindPartners,
+        this::isOwn);
+  }
+
+  private static Set<String> behind(PeerTracker peer) {
+    return peer.view().behind().stream().map(one -> one.view().peer()).collect(Collectors.toSet());
+  }
+
+  /** The networks that a peer and the clusters behind it are known to have. */
+  static Set<String> at(PeerTracker peer) {
+    var networks = new HashSet<String>();
+    peer.announced().forEach(one -> networks.add(one.network()));
+    peer.view().digests().forEach(digest -> networks.addAll(digest.networks()));
+    return networks;
+  }
+
+  /** Whether a network has rows here, other than as the copy of a qualified one. */
+  private boolean isOwn(String network) {
+    CatalogueState state = commits.now();
+    Stored known = stored;
+    if (known.commit != state.commit() || known.own.size() > CACHED_MAX) {
+      known = new Stored(state.commit(), new ConcurrentHashMap<>());
+      stored = known;
+    }
+    return known.own.computeIfAbsent(
+        network,
+        name ->
+            !isCopy(name)
+                && state.days().values().stream().anyMatch(day -> day.networks().contains(name)));
+  }
+
+  private boolean isCopy(String network) {
+    return !QualifiedName.owner(network).isEmpty()
+        && copies.now().days().values().stream().anyMatch(day -> day.contains(network));
+  }
+}
