@@ -25,6 +25,7 @@ import org.mesohub.forward.digest.DigestSubscription;
 import org.mesohub.forward.legacy.LegacyHealthCheck;
 import org.mesohub.forward.legacy.LegacyPushTarget;
 import org.mesohub.forward.overflow.PeerOverflow;
+import org.mesohub.forward.peer.NetworkOwners;
 import org.mesohub.forward.peer.OverflowLocations;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerDirectory;
@@ -68,6 +69,7 @@ final class PeerConnections implements PeerDirectory {
   private final SharingPolicies policies;
   private final DeletionExchange deletions;
   private final EditExchange edits;
+  final NetworkOwners owners;
 
   /** The connections by cluster name, in configuration order. */
   private Map<String, Connection> connections = Map.of();
@@ -106,6 +108,7 @@ final class PeerConnections implements PeerDirectory {
       DeletionExchange deletions,
       EditExchange edits) {
     this.edits = edits;
+    this.owners = new NetworkOwners(settings, commits, this::trackers);
     this.deletions = deletions;
     this.policies = policies;
     this.about = about;
@@ -235,6 +238,7 @@ final class PeerConnections implements PeerDirectory {
       }
       case CONTRACT -> {
         var tracker = new PeerTracker(peer, () -> 0);
+        tracker.registerNames(() -> owners.link(tracker));
         var client = new PeerClient(vertx, peer, settings.identity());
         var link = new LegacyHealthCheck(vertx, settings.cluster(), tracker, client);
         link.start();
@@ -301,6 +305,7 @@ final class PeerConnections implements PeerDirectory {
   /** Subscribes to a peer and starts replication; {@code dialled} may have a tunnel's address. */
   private Subscribed subscribe(Peer peer, Peer dialled, IntSupplier tunnelCount) {
     var tracker = new PeerTracker(peer, tunnelCount);
+    tracker.registerNames(() -> owners.link(tracker));
     var client = new PeerClient(vertx, dialled, settings.identity());
     Runnable stopReplication = startReplication(peer, dialled, tracker);
     // A separate connection, so that unread query results cannot stall the heartbeats.
