@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * An immutable snapshot of this node's knowledge of a peer's holdings.
@@ -41,6 +43,33 @@ public record PeerView(
         && digest.version() >= version
         && nowNanos - confirmedNanos <= CONFIRMED_NANOS
         && behind.stream().allMatch(other -> other.view().isCurrent(nowNanos));
+  }
+
+  /** The view of the peer alone, or of one downstream cluster; without a digest for any other. */
+  @Internal(shared = true)
+  public PeerView of(String cluster) {
+    return cluster.equals(peer)
+        ? new PeerView(peer, digest, version, confirmedNanos)
+        : behind.stream()
+            .map(Behind::view)
+            .filter(other -> other.peer.equals(cluster))
+            .findFirst()
+            .orElseGet(() -> new PeerView(cluster, null, 0, 0));
+  }
+
+  /** Returns a copy in which the digests of some clusters are stale. */
+  @Internal(shared = true)
+  public PeerView expired(Predicate<String> clusters, long nowNanos) {
+    return new PeerView(
+        peer,
+        digest,
+        version,
+        clusters.test(peer)
+            ? Math.min(nowNanos - CONFIRMED_NANOS - 1, confirmedNanos)
+            : confirmedNanos,
+        behind.stream()
+            .map(other -> new Behind(other.hops, other.view.expired(clusters, nowNanos)))
+            .toList());
   }
 
   /** Returns a copy without the given downstream clusters. */

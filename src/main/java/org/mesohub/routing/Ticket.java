@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.mesohub.Internal;
 
 /**
  * The routing header of a forwarded query: its id, path, hop limit and call budget. It ensures that
@@ -13,7 +14,7 @@ import java.util.Set;
  * @param requestId the key by which clusters deduplicate the query
  * @param origin the cluster that received the query from a client
  * @param path the clusters traversed, from the origin to the caller
- * @param asked the clusters that a cluster on the path queries directly
+ * @param asked the clusters that a cluster on the path queries directly, or has ruled out
  * @param hopsLeft how many more times in sequence the query may be forwarded
  * @param callsLeft how many more calls between clusters the query may cause in total
  */
@@ -35,6 +36,10 @@ public record Ticket(
    * release, withholds its restricted networks.
    */
   public static final String ANONYMOUS = "(anonymous)";
+
+  /** Among {@link #asked}, marks a request that no client has made, which statistics omit. */
+  @Internal(shared = true)
+  public static final String BACKGROUND = "(background)";
 
   public Ticket {
     path = List.copyOf(path);
@@ -91,6 +96,14 @@ public record Ticket(
   /** Returns this header with its hop limit capped at {@code hops}. */
   public Ticket within(int hops) {
     return hops >= hopsLeft ? this : new Ticket(requestId, origin, path, asked, hops, callsLeft);
+  }
+
+  /** Returns a copy by which no cluster queries the given ones. */
+  @Internal(shared = true)
+  public Ticket skipping(Collection<String> clusters) {
+    var skipped = new HashSet<>(asked);
+    skipped.addAll(clusters);
+    return new Ticket(requestId, origin, path, skipped, hopsLeft, callsLeft);
   }
 
   /** Returns a copy with another request id. */

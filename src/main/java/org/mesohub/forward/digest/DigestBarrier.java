@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.RelayedList;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.peer.ListCall;
@@ -153,9 +154,12 @@ public final class DigestBarrier {
             all -> {
               // One route to a cluster is enough.
               covered.addAll(versions.keySet());
-              trackers.stream()
-                  .filter(tracker -> !tracker.view().without(covered).behind().isEmpty())
-                  .forEach(PeerTracker::markDigestStale);
+              for (PeerTracker tracker : trackers) {
+                // A hub that is only slow does not show that the clusters behind it are down.
+                if (tracker.view().of(tracker.cluster()).isCurrent(System.nanoTime())) {
+                  tracker.markDigestsStale(cluster -> !covered.contains(cluster));
+                }
+              }
               return versions;
             });
   }
@@ -166,7 +170,17 @@ public final class DigestBarrier {
       return Future.failedFuture("no longer a peer");
     }
     var request = FederationCodec.write(new RelayedList(ticket, Selection.ALL, timeout.toMillis()));
+    long sentNanos = System.nanoTime();
     return ListCall.unary(vertx, client, FederationServiceGrpcClient.Confirm, request, timeout)
+        .andThen(
+            response -> {
+              if (response.succeeded()) {
+                tracker.onConfirmed();
+              } else if (PeerClient.failure(response.cause()).state()
+                  != PeerOutcome.State.REFUSED) {
+                tracker.onUnconfirmed(sentNanos);
+              }
+            })
         .map(ConfirmedVersions::getVersionsMap)
         .compose(
             versions -> {

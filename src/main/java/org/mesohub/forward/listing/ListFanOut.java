@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
@@ -64,12 +66,69 @@ public record ListFanOut(
         reach);
   }
 
+  /** See {@link RoutePlanner#unaffected}. */
+  public Future<Set<String>> unaffected(NodeApi local, Selection selection, Scope scope) {
+    return planner.unaffected(
+        vertx.getOrCreateContext(), local, local.canonical(selection), scope, trackers);
+  }
+
+  private Ticket newTicket() {
+    return Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops());
+  }
+
+  /** The whole list of one peer and the clusters behind it. */
+  <T, R extends Message> Future<Listed<T>> inBackground(
+      FederatedListing<T, R> listing, PeerTracker tracker) {
+    Ticket ticket =
+        newTicket()
+            .skipping(List.of(Ticket.BACKGROUND))
+            .passedOn(settings.cluster(), List.of(tracker.cluster()));
+    return request(
+        listing,
+        tracker,
+        new RelayedList(ticket, Selection.ALL, settings.patience().toMillis()),
+        Reach.NO_DEADLINE,
+        call -> {});
+  }
+
+  private <T, R extends Message> Future<Listed<T>> request(
+      FederatedListing<T, R> listing,
+      PeerTracker tracker,
+      RelayedList relayed,
+      long deadlineNanos,
+      Consumer<ListCall<?, R>> onStart) {
+    // Requests that do not need a hung peer may be waiting for the list of all stations.
+    long limitMillis =
+        tracker.isDown() && tracker.isStreaming()
+            ? PeerTracker.SILENCE_MAX.toMillis()
+            : Long.MAX_VALUE;
+    Duration timeout = Duration.ofMillis(Math.min(limitMillis, relayed.patienceMillis()));
+    return peers.request(
+        tracker,
+        listing.method(),
+        FederationCodec.write(relayed),
+        new WaitBudget(vertx, timeout, deadlineNanos),
+        onStart,
+        messages -> decode(listing, tracker, messages));
+  }
+
   /** The peers that a redirected client should query directly, with their endpoints. */
   public Future<List<PeerOutcome>> referrals(NodeApi local, Selection selection, Scope scope) {
     Future<List<PeerTracker>> wanted =
         scope == Scope.LOCAL
             ? Future.succeededFuture(List.of())
-            : selectPeers(local, local.canonical(selection), scope, trackers);
+            : unaffected(local, selection, scope)
+                .map(newTicket()::skipping)
+                .compose(
+                    ticket ->
+                        selectPeers(
+                            local,
+                            local.canonical(selection),
+                            scope,
+                            trackers.stream()
+                                .filter(peer -> ticket.mayAsk(peer.cluster()))
+                                .toList(),
+                            ticket));
     return wanted.map(
         targets ->
             targets.stream()
@@ -123,6 +182,18 @@ public record ListFanOut(
       Ticket ticket,
       Duration timeout,
       Reach reach) {
+    return unaffected(local, selection, reach.scope())
+        .compose(
+            skipped -> gather(listing, local, selection, ticket.skipping(skipped), timeout, reach));
+  }
+
+  private <T, R extends Message> Future<Listed<T>> gather(
+      FederatedListing<T, R> listing,
+      NodeApi local,
+      Selection selection,
+      Ticket ticket,
+      Duration timeout,
+      Reach reach) {
     Scope scope = reach.scope();
     List<PeerTracker> candidates =
         scope == Scope.LOCAL
@@ -135,7 +206,7 @@ public record ListFanOut(
     if (candidates.isEmpty()) {
       return listing.listLocal(local, selection).map(Listed::own);
     }
-    return selectPeers(local, selection, scope, candidates)
+    return selectPeers(local, selection, scope, candidates, ticket)
         .compose(
             trackers -> {
               if (trackers.isEmpty()) {
@@ -158,13 +229,7 @@ public record ListFanOut(
                   targets.stream()
                       .map(
                           tracker ->
-                              peers.request(
-                                  tracker,
-                                  listing.method(),
-                                  FederationCodec.write(relayed),
-                                  new WaitBudget(vertx, timeout, reach.deadlineNanos()),
-                                  calls::add,
-                                  messages -> decode(listing, tracker, messages)))
+                              request(listing, tracker, relayed, reach.deadlineNanos(), calls::add))
                       .toList();
               HeapPool.Reservation heap = charge(peerLists);
               return (peerLists.isEmpty() ? Future.succeededFuture() : Future.join(peerLists))
@@ -230,9 +295,14 @@ public record ListFanOut(
 
   /** The candidates that may hold rows of a selection. */
   private Future<List<PeerTracker>> selectPeers(
-      NodeApi local, Selection selection, Scope scope, List<PeerTracker> candidates) {
+      NodeApi local,
+      Selection selection,
+      Scope scope,
+      List<PeerTracker> candidates,
+      Ticket ticket) {
     Wanted wanted = Forwarder.wanted(selection, scope);
-    List<PeerView> views = candidates.stream().map(PeerTracker::view).toList();
+    List<PeerView> views =
+        candidates.stream().map(peer -> peer.view().without(ticket.asked())).toList();
     if (wanted == null || planner.isRuledOut(wanted, candidates, views)) {
       return Future.succeededFuture(List.of());
     }

@@ -1,11 +1,16 @@
 package org.mesohub.forward.peer;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnnouncedNetwork;
@@ -17,10 +22,13 @@ import org.mesohub.api.FederationApi.PeerState;
 import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.FederationApi.Seen;
 import org.mesohub.api.FederationApi.Told;
+import org.mesohub.api.KnownHoldings;
+import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.FederationSettings.Dial;
 import org.mesohub.observation.Day;
+import org.mesohub.query.Selection;
 import org.mesohub.routing.About;
 import org.mesohub.routing.Breaker;
 import org.mesohub.routing.Choice;
@@ -48,6 +56,9 @@ public final class PeerTracker {
 
   /** A peer that responds to none of its waiting callers for this long is considered hung. */
   private static final long HUNG_NANOS = 2_000_000_000L;
+
+  /** A peer is down after three missed heartbeats, shortly before its digest becomes stale. */
+  public static final Duration SILENCE_MAX = Duration.ofMillis(1_600);
 
   private static final long PAUSE_MIN_NANOS = 1_000_000_000L;
   private static final long PAUSE_MAX_NANOS = 30_000_000_000L;
@@ -84,7 +95,14 @@ public final class PeerTracker {
   private volatile String endpoint = "";
   private volatile String lastError = "not connected yet";
   private final WarningThrottle warnings = new WarningThrottle();
-  private volatile long lastContactNanos;
+  private final long createdNanos = System.nanoTime();
+  private volatile long lastContactNanos = createdNanos;
+  private volatile boolean unresponsive;
+  private final CompletableFuture<Boolean> firstContact =
+      new CompletableFuture<Boolean>()
+          .completeOnTimeout(false, SILENCE_MAX.toNanos(), TimeUnit.NANOSECONDS);
+  private volatile PeerHoldings remembered = PeerHoldings.UNKNOWN;
+  private volatile List<NodeApi.StationInfo> stations = List.of();
   private volatile boolean contacted;
   private volatile int protocol;
 
@@ -252,6 +270,7 @@ public final class PeerTracker {
             update.version(),
             confirmedNanos,
             List.copyOf(downstream));
+    remembered = remembered.with(view);
     identityLog.downstream(
         update.reachable().stream().map(Reachable::cluster).toList(), identities);
     markHealthy(nowNanos);
@@ -261,6 +280,98 @@ public final class PeerTracker {
     lastContactNanos = nowNanos;
     contacted = true;
     lastError = "";
+    unresponsive = false;
+    firstContact.complete(true);
+  }
+
+  /** Records that the peer has responded to a read barrier. */
+  public synchronized void onConfirmed() {
+    lastContactNanos = System.nanoTime();
+    unresponsive = false;
+  }
+
+  /**
+   * Records that a read barrier got no response. The peer is down unless it was heard meanwhile.
+   */
+  public synchronized void onUnconfirmed(long sentNanos) {
+    unresponsive |= lastContactNanos - sentNanos < 0;
+  }
+
+  /** Whether the peer is stopped, hung or unreachable, or refuses this cluster. */
+  public boolean isDown() {
+    return unresponsive
+        || (peer.dial() != Dial.CONTRACT
+            && System.nanoTime() - lastContactNanos >= SILENCE_MAX.toNanos());
+  }
+
+  /** Completes when it is known whether restored holdings stand in for the peer. */
+  public CompletableFuture<Boolean> firstContact() {
+    return remembered.clusters().isEmpty()
+        ? CompletableFuture.completedFuture(false)
+        : firstContact;
+  }
+
+  /** False if a selection has only networks that cannot arrive from the peer, whatever it holds. */
+  public boolean mayContribute(Selection selection) {
+    Set<String> networks = selection.namedNetworks();
+    LinkNames link = names();
+    return networks.isEmpty() || networks.stream().anyMatch(one -> link.toRemote(one) != null);
+  }
+
+  public PeerHoldings remembered() {
+    return remembered;
+  }
+
+  /** The last station list of the peer and the clusters behind it; empty if it is too large. */
+  public List<NodeApi.StationInfo> stations() {
+    return stations;
+  }
+
+  public synchronized void onListed(PeerHoldings listed, List<NodeApi.StationInfo> list) {
+    remembered = listed.with(view);
+    stations = list;
+  }
+
+  synchronized void restore(PeerHoldings stored, List<AnnouncedNetwork> announcement) {
+    remembered = stored.with(view);
+    if (protocol == 0) { // no heartbeat has arrived
+      announced = announcement;
+    }
+  }
+
+  /** What the peer and each cluster behind it are known to hold, and whether they are down. */
+  public synchronized List<KnownHoldings> holdings() {
+    var all = new ArrayList<KnownHoldings>();
+    remembered
+        .with(view)
+        .clusters()
+        .forEach(
+            (name, cluster) -> {
+              var ids = new HashMap<>(remembered.stations());
+              ids.keySet().retainAll(cluster.known());
+              all.add(
+                  new KnownHoldings(
+                      name,
+                      cluster(),
+                      cluster.hops(),
+                      cluster.networks(),
+                      ids,
+                      silentMillis(name)));
+            });
+    return all;
+  }
+
+  private long silentMillis(String cluster) {
+    long now = System.nanoTime();
+    if (isDown() || !contacted || cluster.equals(cluster())) {
+      return isDown() ? (now - lastContactNanos) / 1_000_000 : -1;
+    }
+    PeerView behind = view.of(cluster);
+    if (behind.digest() == null) {
+      return (now - createdNanos) / 1_000_000;
+    }
+    long age = now - behind.confirmedNanos();
+    return age > PeerView.CONFIRMED_NANOS ? age / 1_000_000 : -1;
   }
 
   /**
@@ -285,16 +396,13 @@ public final class PeerTracker {
   }
 
   /** Marks an unconfirmed digest stale, so that it rules nothing out until the next update. */
-  public synchronized void markDigestStale() {
-    PeerView current = view;
-    long expired = System.nanoTime() - PeerView.CONFIRMED_NANOS - 1;
-    view =
-        new PeerView(
-            current.peer(),
-            current.digest(),
-            current.version(),
-            Math.min(expired, current.confirmedNanos()),
-            current.behind());
+  public void markDigestStale() {
+    markDigestsStale(cluster()::equals);
+  }
+
+  /** As {@link #markDigestStale}, for any of the peer and the clusters behind it. */
+  public synchronized void markDigestsStale(Predicate<String> clusters) {
+    view = view.expired(clusters, System.nanoTime());
   }
 
   /** Whether a day has rows that match the push filter and that the peer has not acknowledged. */
@@ -347,6 +455,8 @@ public final class PeerTracker {
             : failure;
     endpoint = "";
     lastError = text;
+    unresponsive = true;
+    firstContact.complete(false);
 
     return warnings.onError(text, System.nanoTime());
   }

@@ -37,6 +37,7 @@ import org.mesohub.station.Edit;
  * parallel, here and at the peers, and are merged into one result.
  */
 public final class Forwarder {
+  private final Vertx vertx;
   private final RoutePlanner planner;
   private final List<PeerTracker> peers;
   private final Map<String, PeerClient> clients = new HashMap<>();
@@ -51,6 +52,7 @@ public final class Forwarder {
       RoutePlanner planner,
       List<PeerTracker> peers,
       Map<String, PeerClient> clients) {
+    this.vertx = vertx;
     this.planner = planner;
     this.peers = peers;
     this.clients.putAll(clients);
@@ -97,17 +99,19 @@ public final class Forwarder {
     if (wanted == null) {
       return request.prepareLocal(request.query());
     }
-    List<PeerTracker> candidates = candidates(request);
-    return plan(request, wanted, candidates, filter)
+    return skippingUnaffected(request)
         .compose(
-            plan -> {
-              if (countStats) {
-                countSkipped(candidates, plan.shares());
-              }
-              return plan.shares().isEmpty()
-                  ? request.prepareLocal(request.query())
-                  : fanOut.prepare(request, plan);
-            });
+            routed ->
+                plan(routed, wanted, filter)
+                    .compose(
+                        plan -> {
+                          if (countStats) {
+                            countSkipped(candidates(request), plan.shares());
+                          }
+                          return plan.shares().isEmpty()
+                              ? routed.prepareLocal(routed.query())
+                              : fanOut.prepare(routed, plan);
+                        }));
   }
 
   /** Plans as {@link #prepare}; empty unless each network's rows are at one cluster. */
@@ -115,16 +119,39 @@ public final class Forwarder {
     Wanted wanted = wanted(request.query().selection(), request.scope());
     return wanted == null || request.scope() == Scope.LOCAL
         ? splitter.split(request, FanOutPlan.NO_PEERS)
-        : plan(request, wanted, candidates(request), filter)
-            .compose(plan -> splitter.split(request, plan));
+        : skippingUnaffected(request)
+            .compose(
+                routed ->
+                    plan(routed, wanted, filter).compose(plan -> splitter.split(routed, plan)));
+  }
+
+  private Future<Request> skippingUnaffected(Request request) {
+    return planner
+        .unaffected(
+            vertx.getOrCreateContext(),
+            request.local(),
+            request.query().selection(),
+            request.scope(),
+            peers)
+        .map(request.ticket()::skipping)
+        .map(
+            ticket ->
+                new Request(
+                    request.local(),
+                    request.query(),
+                    request.order(),
+                    request.scope(),
+                    ticket,
+                    request.timeout(),
+                    request.reach()));
   }
 
   private List<PeerTracker> candidates(Request request) {
     return peers.stream().filter(peer -> request.ticket().mayAsk(peer.cluster())).toList();
   }
 
-  private Future<FanOutPlan> plan(
-      Request request, Wanted wanted, List<PeerTracker> candidates, OwnFilter filter) {
+  private Future<FanOutPlan> plan(Request request, Wanted wanted, OwnFilter filter) {
+    List<PeerTracker> candidates = candidates(request);
     List<PeerView> views = views(candidates, request.ticket());
     return planner.isRuledOut(wanted, candidates, views)
         ? Future.succeededFuture(FanOutPlan.NO_PEERS)

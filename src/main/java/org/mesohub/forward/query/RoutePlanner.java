@@ -1,12 +1,15 @@
 package org.mesohub.forward.query;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.api.FederationApi.Copied;
@@ -21,16 +24,21 @@ import org.mesohub.forward.peer.OverflowLocations;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEdits;
+import org.mesohub.query.Selection;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.Forwarding;
 import org.mesohub.routing.Held;
 import org.mesohub.routing.HeldInPart;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.PeerView;
+import org.mesohub.routing.Scope;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Wanted;
 import org.mesohub.station.Edit;
@@ -41,6 +49,106 @@ public record RoutePlanner(
     LocalCommits commits,
     OverflowLocations overflow,
     WorkerExecutor workers) {
+  /**
+   * The clusters that are down or have a stale digest, and that a selection cannot concern. They
+   * are not queried, neither by this cluster nor by a hub.
+   */
+  public Future<Set<String>> unaffected(
+      Context context, NodeApi local, Selection selection, Scope scope, List<PeerTracker> peers) {
+    Wanted wanted = Forwarder.wanted(selection, scope);
+    long now = System.nanoTime();
+    if (wanted == null
+        || scope == Scope.LOCAL
+        || peers.stream()
+            .allMatch(
+                peer ->
+                    peer.peer().dial() == FederationSettings.Dial.CONTRACT
+                        || (peer.view().isCurrent(now) && !peer.isDown()))) {
+      return Future.succeededFuture(Set.of());
+    }
+    List<StationSelector> bare =
+        selection.stations().stream().filter(one -> one.network().isEmpty()).toList();
+    // Stations that cannot be listed count as unknown.
+    Future<List<NodeApi.StationInfo>> stations =
+        bare.isEmpty()
+            ? Future.succeededFuture(List.of())
+            : local.stations(Selection.ALL.withStations(bare)).otherwise(List.of());
+    var connecting =
+        peers.stream()
+            .filter(peer -> peer.mayContribute(selection))
+            .map(PeerTracker::firstContact)
+            .toArray(CompletableFuture<?>[]::new);
+    return Future.fromCompletionStage(CompletableFuture.allOf(connecting), context)
+        .compose(connected -> local.version())
+        .compose(current -> stations)
+        .compose(
+            own ->
+                workers.executeBlocking(
+                    () -> impact(selection, wanted, peers, own).unaffected(), false));
+  }
+
+  private OutageImpact impact(
+      Selection selection,
+      Wanted wanted,
+      List<PeerTracker> peers,
+      List<NodeApi.StationInfo> stations) {
+    CatalogueState state = commits.now();
+    var networks = new HashSet<>(selection.networks());
+    selection.stations().forEach(station -> networks.add(station.network()));
+    Set<String> owned = settings.claimed();
+    networks.removeIf(
+        network ->
+            !owned.contains(network)
+                && state.days().values().stream()
+                    .noneMatch(day -> day.networks().contains(network)));
+    var keys = new ArrayList<StationKey>();
+    for (NodeApi.StationInfo station : stations) {
+      keys.add(station.key());
+      station
+          .history()
+          .formerIds()
+          .forEach(id -> keys.add(new StationKey(station.key().network(), id)));
+    }
+    return new OutageImpact(
+        selection,
+        peers.stream().flatMap(peer -> routes(peer, wanted, state)).toList(),
+        networks,
+        keys);
+  }
+
+  private Stream<OutageImpact.Route> routes(PeerTracker peer, Wanted wanted, CatalogueState state) {
+    var required = new HashSet<String>(Objects.requireNonNullElse(peer.peer().joint(), Set.of()));
+    var copies = new HashSet<String>();
+    peer.remembered()
+        .days()
+        .forEach(
+            (network, days) -> {
+              if (wanted.scope() == Scope.AUTO
+                  && settings.claimed().contains(network)
+                  && days.stream()
+                      .filter(day -> wanted.firstDay() <= day && day <= wanted.lastDay())
+                      .map(day -> state.days().get(new Day(day)))
+                      .allMatch(own -> own != null && own.present().contains(network))) {
+                copies.add(network);
+              }
+            });
+    overflow
+        .now()
+        .getOrDefault(peer.cluster(), NotedDays.NONE)
+        .within(wanted)
+        .days()
+        .values()
+        .forEach(required::addAll);
+    PeerView view = peer.view();
+    LinkNames names = peer.names();
+    long now = System.nanoTime();
+    return peer.holdings().stream()
+        .map(
+            known ->
+                new OutageImpact.Route(
+                    known, names, view.of(known.cluster()).isCurrent(now), required, copies));
+  }
+
   /** Whether the digests alone rule out every peer. Fast enough for an event loop. */
   public boolean isRuledOut(Wanted wanted, List<PeerTracker> peers, List<PeerView> views) {
     // A follower knows of overflowed rows only after its read barrier.

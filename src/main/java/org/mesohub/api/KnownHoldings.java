@@ -1,0 +1,29 @@
+package org.mesohub.api;
+
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+
+/**
+ * What another cluster last announced by one route, in the names of this cluster.
+ *
+ * @param peer the direct peer of the route: the cluster itself, or a hub
+ * @param hops its distance from that peer
+ * @param networks null if it has never been heard from
+ * @param stations station ids by network, including former ones; lacks a network that has not been
+ *     listed yet
+ * @param silentMillis how long it has been down, at most since this node started; -1 if it is up
+ */
+@Internal(shared = true)
+public record KnownHoldings(
+    String cluster,
+    String peer,
+    int hops,
+    @Nullable Set<String> networks,
+    Map<String, Set<String>> stations,
+    long silentMillis) {
+  public boolean isDown() {
+    return silentMillis >= 0;
+  }
+}

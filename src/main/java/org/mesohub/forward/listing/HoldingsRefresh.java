@@ -1,0 +1,197 @@
+package org.mesohub.forward.listing;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.KnownHoldings;
+import org.mesohub.api.Listed;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.concurrent.Backoff;
+import org.mesohub.forward.peer.HoldingsFile;
+import org.mesohub.forward.peer.PeerHoldings;
+import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.observation.Day;
+import org.mesohub.query.StoredStations;
+import org.mesohub.routing.Digest;
+import org.mesohub.station.Renames;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lists the stations of peers in the background, and stores what each is known to hold. Confined to
+ * one event loop.
+ */
+public final class HoldingsRefresh {
+  private static final Logger LOG = LoggerFactory.getLogger(HoldingsRefresh.class);
+  private static final long POLL_MS = 100;
+  private static final String SUFFIX = ".holdings.gz";
+
+  /** The pause after a listing, for each cluster and each station in it. */
+  private static final long CLUSTER_PAUSE_MS = 500;
+
+  private static final long STATION_PAUSE_MS = 10;
+
+  /** The most stations remembered of all peers; their ids take about 3 % of the heap. */
+  private static final long STATIONS_MAX = HeapPlan.STATIONS.bytes() / StoredStations.STATION_BYTES;
+
+  private final Vertx vertx;
+  private final Path folder;
+  private final Map<PeerTracker, Progress> peers = new HashMap<>();
+  private @Nullable ListFanOut lister;
+
+  private static final class Progress {
+    final Backoff retryMs = new Backoff(1_000, 600_000);
+    List<Object> listedVersions = List.of();
+    boolean busy;
+    long stations;
+    @Nullable HoldingsFile stored;
+  }
+
+  public HoldingsRefresh(Vertx vertx, Path folder) {
+    this.vertx = vertx;
+    this.folder = folder;
+    vertx.setPeriodic(POLL_MS, timer -> peers.forEach(this::poll));
+  }
+
+  /** Restores the holdings of new peers, and deletes the files of removed ones. */
+  public Future<?> update(ListFanOut current) {
+    lister = current;
+    List<PeerTracker> trackers = current.trackers();
+    peers.keySet().retainAll(trackers);
+    List<PeerTracker> added = trackers.stream().filter(peer -> !peers.containsKey(peer)).toList();
+    return onDisk(
+            () -> {
+              added.forEach(peer -> HoldingsFile.restore(file(peer), peer));
+              if (Files.isDirectory(folder)) {
+                List<Path> used = trackers.stream().map(this::file).toList();
+                try (var unused =
+                    Files.newDirectoryStream(
+                        folder, file -> file.toString().endsWith(SUFFIX) && !used.contains(file))) {
+                  for (Path file : unused) {
+                    Files.delete(file);
+                  }
+                }
+              }
+              return folder;
+            })
+        .andThen(
+            done ->
+                added.stream()
+                    .filter(Objects.requireNonNull(lister).trackers()::contains)
+                    .forEach(peer -> peers.putIfAbsent(peer, new Progress())));
+  }
+
+  private Path file(PeerTracker peer) {
+    return folder.resolve(URLEncoder.encode(peer.cluster(), StandardCharsets.UTF_8) + SUFFIX);
+  }
+
+  /** Tasks run in the order of their submission. Never fails. */
+  private Future<Path> onDisk(Callable<Path> task) {
+    return vertx
+        .executeBlocking(task)
+        .onFailure(
+            e -> LOG.warn("the holdings of peers cannot be stored in {}: {}", folder, e.toString()))
+        .otherwise(folder);
+  }
+
+  private void poll(PeerTracker peer, Progress progress) {
+    if (peer.view().digest() == null) {
+      return;
+    }
+    HoldingsFile current = HoldingsFile.of(peer);
+    if (!current.equals(progress.stored)) {
+      progress.stored = current;
+      onDisk(
+          () -> {
+            try {
+              Files.createDirectories(folder);
+              current.write(file(peer));
+              return folder;
+            } catch (IOException e) {
+              Files.deleteIfExists(
+                  file(peer)); // outdated knowledge would hide the peer's new networks
+              throw e;
+            }
+          });
+    }
+    if (!progress.busy && !peer.isDown() && !peer.breaker().isOpen()) {
+      List<Object> versions =
+          List.of(
+              peer.connects(),
+              peer.holdings().stream().map(KnownHoldings::isDown).toList(),
+              current.holdings().clusters(),
+              peer.view().digests().stream().map(Digest::version).toList());
+      if (!versions.equals(progress.listedVersions) && !current.holdings().networks().isEmpty()) {
+        progress.busy = true;
+        list(peer, progress)
+            .onComplete(
+                complete -> {
+                  long pauseMs =
+                      CLUSTER_PAUSE_MS * current.holdings().clusters().size()
+                          + STATION_PAUSE_MS * progress.stations;
+                  if (complete.succeeded() && complete.result()) {
+                    progress.listedVersions = versions;
+                    progress.retryMs.reset();
+                  } else {
+                    pauseMs += progress.retryMs.next();
+                  }
+                  vertx.setTimer(pauseMs, timer -> progress.busy = false);
+                });
+      }
+    }
+  }
+
+  /** Returns whether every cluster has responded, except those that are known to be down. */
+  private Future<Boolean> list(PeerTracker peer, Progress progress) {
+    ListFanOut lists = Objects.requireNonNull(lister);
+    PeerHoldings before = peer.remembered();
+    Set<String> owned = before.networks();
+    owned.retainAll(lists.settings().claimed());
+    var stations =
+        lists.inBackground(
+            new StationListing(() -> new Renames(List.of()), network -> false), peer);
+    Future<Listed<Map.Entry<Day, DayEntry>>> days =
+        owned.isEmpty()
+            ? Future.succeededFuture(Listed.own(List.of()))
+            : lists.inBackground(new DayListing(), peer);
+    return Future.all(stations, days)
+        .compose(
+            both ->
+                lists
+                    .workers()
+                    .executeBlocking(
+                        () -> before.with(stations.result(), days.result(), owned), false))
+        .map(
+            listed -> {
+              progress.stations = listed.stations().values().stream().mapToLong(Set::size).sum();
+              long total = peers.values().stream().mapToLong(one -> one.stations).sum();
+              peer.onListed(
+                  total <= STATIONS_MAX
+                      ? listed
+                      : new PeerHoldings(listed.clusters(), Map.of(), listed.days()),
+                  total <= STATIONS_MAX / 10 ? stations.result().items() : List.of());
+              List<String> down =
+                  peer.holdings().stream()
+                      .filter(one -> one.hops() > 0 && one.isDown())
+                      .map(KnownHoldings::cluster)
+                      .toList();
+              return Stream.concat(
+                      stations.result().peers().stream(), days.result().peers().stream())
+                  .noneMatch(
+                      outcome -> outcome.isIncomplete() && !down.contains(outcome.cluster()));
+            });
+  }
+}

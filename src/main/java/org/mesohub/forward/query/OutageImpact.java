@@ -1,0 +1,134 @@
+package org.mesohub.forward.query;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.api.KnownHoldings;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.LinkNames;
+
+/**
+ * Decides which clusters without a fresh digest a selection cannot concern.
+ *
+ * @param ownNetworks the networks that this cluster holds or owns
+ * @param ownStations this cluster's stations among those that are named without a network
+ */
+record OutageImpact(
+    Selection selection,
+    List<Route> routes,
+    Set<String> ownNetworks,
+    List<StationKey> ownStations) {
+  /**
+   * One route to a cluster.
+   *
+   * @param isCurrent whether its digest is fresh
+   * @param required the networks that it may hold without announcing them: joint ones and overflow
+   * @param copies the networks of which it has only days that this cluster holds as their owner
+   */
+  record Route(
+      KnownHoldings known,
+      LinkNames names,
+      boolean isCurrent,
+      Set<String> required,
+      Set<String> copies) {
+    Set<String> networks() {
+      return Objects.requireNonNullElse(known.networks(), Set.of());
+    }
+
+    /** A cluster that responds may have changed since a stale digest, and can be asked. */
+    boolean isKnown() {
+      return known.networks() != null && (isCurrent || known.isDown());
+    }
+
+    boolean holds(String network) {
+      return required.contains(network)
+          || (networks().contains(network) && !copies.contains(network));
+    }
+  }
+
+  Set<String> unaffected() {
+    var unaffected = new HashSet<String>();
+    routes.stream()
+        .filter(route -> !route.isCurrent || route.known.isDown())
+        .forEach(route -> unaffected.add(route.known.cluster()));
+    Set<String> direct =
+        routes.stream()
+            .map(Route::known)
+            .filter(one -> one.hops() == 0 && !one.isDown())
+            .map(KnownHoldings::cluster)
+            .collect(Collectors.toSet());
+    for (Route route : routes) {
+      KnownHoldings needed = route.known;
+      if (isConcerned(route)) {
+        unaffected.remove(needed.cluster());
+        if (!direct.contains(needed.cluster())) {
+          // Any nearer cluster may be on the way to it.
+          routes.stream()
+              .map(Route::known)
+              .filter(one -> one.peer().equals(needed.peer()) && one.hops() < needed.hops())
+              .forEach(one -> unaffected.remove(one.cluster()));
+        }
+      }
+    }
+    return unaffected;
+  }
+
+  private boolean isConcerned(Route route) {
+    Set<String> networks = Forwarder.networks(selection);
+    if (networks != null && networks.stream().noneMatch(network -> mayHold(route, network))) {
+      return false;
+    }
+    List<String> held =
+        Stream.concat(route.networks().stream(), route.required.stream())
+            .filter(network -> route.holds(network) && isSelected(network))
+            .toList();
+    if (selection.stations().isEmpty()) {
+      return networks != null || !route.isKnown() || !held.isEmpty();
+    }
+    // The station list of a cluster that is up may be outdated.
+    boolean isListed =
+        route.isKnown()
+            && held.stream()
+                .filter(route.networks()::contains)
+                .allMatch(
+                    network -> route.known.isDown() && route.known.stations().containsKey(network));
+    return selection.stations().stream()
+        .anyMatch(
+            station ->
+                station.network().isEmpty()
+                    ? !isListed || mayHoldStation(route, station.station())
+                    : mayHold(route, station.network()));
+  }
+
+  private boolean isSelected(String network) {
+    return selection.networks().isEmpty() || selection.networks().contains(network);
+  }
+
+  /** A network that nobody is known to hold may be anywhere. */
+  private boolean mayHold(Route route, String network) {
+    return route.holds(network)
+        || (route.names.toRemote(network) != null
+            && (!route.isKnown()
+                || (!ownNetworks.contains(network)
+                    && routes.stream().noneMatch(other -> other.networks().contains(network)))));
+  }
+
+  private boolean mayHoldStation(Route route, String id) {
+    Stream<String> own =
+        ownStations.stream()
+            .filter(key -> key.station().equalsIgnoreCase(id))
+            .map(StationKey::network);
+    Stream<String> remote =
+        routes.stream()
+            .flatMap(other -> other.known.stations().entrySet().stream())
+            .filter(network -> network.getValue().contains(id))
+            .map(Map.Entry::getKey);
+    List<String> networks = Stream.concat(own, remote).filter(this::isSelected).toList();
+    return networks.isEmpty() || networks.stream().anyMatch(route::holds);
+  }
+}
