@@ -87,7 +87,7 @@ class ArchitectureTest {
       http: heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
       grpc: heap concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report;
       senders: hash observation format api admission access config grpc;
-      forward: heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
+      forward: disk heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc;
       recovery: disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;

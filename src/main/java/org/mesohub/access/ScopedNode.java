@@ -386,6 +386,18 @@ public final class ScopedNode implements NodeApi {
   }
 
   @Override
+  @Internal(shared = true)
+  public Future<String> confirmPeers(Selection selection) {
+    return listed(selection).compose(node::confirmPeers);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Future<Set<String>> unaffectedPeers(Selection selection) {
+    return listed(selection).compose(node::unaffectedPeers);
+  }
+
+  @Override
   public Future<Void> ready() {
     return node.ready();
   }

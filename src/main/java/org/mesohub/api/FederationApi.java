@@ -378,4 +378,10 @@ public interface FederationApi {
   default List<AnnouncedNetwork> announced() {
     return List.of();
   }
+
+  /** What each peer and each cluster behind one is known to hold, also while it is down. */
+  @Internal(shared = true)
+  default List<KnownHoldings> holdings() {
+    return List.of();
+  }
 }

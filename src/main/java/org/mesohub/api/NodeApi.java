@@ -549,4 +549,16 @@ public interface NodeApi {
           List.of());
     }
   }
+
+  /** As {@code peerVersions(true)}, but does not wait if no peer can contribute to a selection. */
+  @Internal(shared = true)
+  default Future<String> confirmPeers(Selection selection) {
+    return peerVersions(true);
+  }
+
+  /** The clusters that may be down, and whose failure leaves a selection complete. */
+  @Internal(shared = true)
+  default Future<Set<String>> unaffectedPeers(Selection selection) {
+    return Future.succeededFuture(Set.of());
+  }
 }

@@ -99,7 +99,7 @@ final class FederatedNode implements NodeApi {
       Future<AnswerStream> localResult, Query query, Scope scope) {
     return localResult.compose(
         result ->
-            confirmedLister()
+            confirmedLister(query.selection())
                 .compose(lister -> lister.referrals(local, query.selection(), scope))
                 .<AnswerStream>map(referrals -> new RedirectedResult(result, referrals))
                 .onFailure(e -> result.close()));
@@ -177,7 +177,7 @@ final class FederatedNode implements NodeApi {
       return local.count(selection, asOfCommit, quality);
     }
     if (redirects) {
-      return confirmedLister()
+      return confirmedLister(selection)
           .compose(lister -> lister.referrals(local, selection, reach.scope()))
           .compose(
               referrals ->
@@ -277,9 +277,19 @@ final class FederatedNode implements NodeApi {
         .map(referrals -> !referrals.isEmpty());
   }
 
+  @Override
+  public Future<String> confirmPeers(Selection selection) {
+    return peerVersions(federation.mayInvolvePeers(selection));
+  }
+
+  @Override
+  public Future<Set<String>> unaffectedPeers(Selection selection) {
+    return federation.lister().unaffected(local, selection, reach.scope());
+  }
+
   /** Confirms the digests first, for results that may become empty when the caller filters them. */
-  private Future<ListFanOut> confirmedLister() {
-    return reach.scope() == Scope.LOCAL
+  private Future<ListFanOut> confirmedLister(Selection selection) {
+    return reach.scope() == Scope.LOCAL || !federation.mayInvolvePeers(selection)
         ? Future.succeededFuture(federation.lister())
         : federation.confirmDigests(reach.deadlineNanos()).map(passed -> federation.lister());
   }
@@ -361,7 +371,7 @@ final class FederatedNode implements NodeApi {
 
   private <T, R extends Message> Future<Listed<T>> list(
       FederatedListing<T, R> listing, Selection selection) {
-    return confirmedLister()
+    return confirmedLister(selection)
         .compose(
             lister ->
                 redirects

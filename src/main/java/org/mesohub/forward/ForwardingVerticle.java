@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ import org.mesohub.api.FederationApi.PeerState;
 import org.mesohub.api.FederationApi.Subscription;
 import org.mesohub.api.FederationApi.Taken;
 import org.mesohub.api.FederationApi.Told;
+import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
@@ -54,6 +56,7 @@ import org.mesohub.forward.digest.DigestPublisher;
 import org.mesohub.forward.digest.TransitRoutes;
 import org.mesohub.forward.legacy.LegacyDays;
 import org.mesohub.forward.listing.DayListing;
+import org.mesohub.forward.listing.HoldingsRefresh;
 import org.mesohub.forward.listing.ListCorrections;
 import org.mesohub.forward.listing.ListFanOut;
 import org.mesohub.forward.listing.StationListing;
@@ -107,6 +110,8 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   public static final Duration DIGEST_TIMEOUT = Duration.ofSeconds(1);
 
   private Duration digestTimeout = DIGEST_TIMEOUT;
+  private @Nullable Path holdingsFolder;
+  private @Nullable HoldingsRefresh holdings;
 
   private static final long WARNINGS_INTERVAL_MS = 1_000;
 
@@ -188,9 +193,16 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     digestTimeout = timeout;
   }
 
+  /** Remembers the stations of peers, and stores their holdings; call it before deployment. */
+  @Internal(shared = true)
+  public void setHoldingsFolder(Path folder) {
+    holdingsFolder = folder;
+  }
+
   @Override
   public Future<?> start() {
     loop.set(context);
+    holdings = holdingsFolder == null ? null : new HoldingsRefresh(vertx, holdingsFolder);
     var digestPublisher =
         new DigestPublisher(
             vertx,
@@ -293,7 +305,10 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
                       connections.trackers(),
                       connections.clients()));
               return updated;
-            });
+            })
+        .compose(
+            updated ->
+                holdings == null ? Future.succeededFuture() : holdings.update(lister()).mapEmpty());
   }
 
   @Override
@@ -494,6 +509,18 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         .toList();
   }
 
+  /** False if a selection has only own networks and all peers are partners. */
+  boolean mayInvolvePeers(Selection selection) {
+    Selection stored = local.canonical(selection);
+    return trackers().stream().anyMatch(peer -> peer.mayContribute(stored));
+  }
+
+  @Override
+  @Internal(shared = true)
+  public List<KnownHoldings> holdings() {
+    return trackers().stream().flatMap(peer -> peer.holdings().stream()).toList();
+  }
+
   boolean hasPeers() {
     return !trackers().isEmpty();
   }
@@ -522,7 +549,11 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         () -> started(forwarder).replan(newRequest(from, query, order, reach), filter);
     return started(forwarder)
         .prepare(newRequest(from, query, order, reach), filter)
-        .compose(read -> started(confirmed).of(read, reach.deadlineNanos(), replan));
+        .compose(
+            read ->
+                mayInvolvePeers(query.selection())
+                    ? started(confirmed).of(read, reach.deadlineNanos(), replan)
+                    : Future.succeededFuture(read));
   }
 
   private Request newRequest(NodeApi from, Query query, Order order, Reach reach) {

@@ -138,6 +138,7 @@ final class FederationModule {
             commits,
             commits.workers());
     verticle.setDigestTimeout(environment.timeouts().digest());
+    verticle.setHoldingsFolder(config.data().resolve("peers"));
     this.shares = new PeerShares(settings, local, verticle);
     shares.addTo(settingsCalls);
   }

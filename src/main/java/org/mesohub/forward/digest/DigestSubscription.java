@@ -298,6 +298,11 @@ public final class DigestSubscription {
       LOG.warn("peer {}: {}; trying again", tracker.cluster(), tracker.lastError());
     }
     long pause = backoffMs.nextWithJitter();
+    if (PeerClient.failure(failure).state() != State.REFUSED) {
+      // A peer that is down is skipped, so its return must be noticed before a digest would be
+      // stale.
+      pause = Math.min(pause, PeerTracker.SILENCE_MAX.toMillis());
+    }
     backingOff = true;
     timer = vertx.setTimer(pause, id -> start());
   }

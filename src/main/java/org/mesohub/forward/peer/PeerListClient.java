@@ -13,6 +13,7 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.routing.LinkNames;
+import org.mesohub.routing.Ticket;
 
 /**
  * Sends peers requests whose responses are a few messages long. Any error becomes the peer's
@@ -60,7 +61,12 @@ public record PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient
       return failedOutcome(
           tracker, State.REFUSED, "the limit of concurrent queries to it is reached");
     }
-    tracker.countQuery();
+    boolean counted =
+        !(message instanceof org.mesohub.proto.v1.RelayedList relayed
+            && relayed.getTicket().getAskedList().contains(Ticket.BACKGROUND));
+    if (counted) {
+      tracker.countQuery();
+    }
     tracker.beginWait();
     var call = new ListCall<Q, R>();
     onStart.accept(call);
@@ -74,7 +80,11 @@ public record PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient
             list -> {
               tracker.onResponse();
               tracker.breaker().succeeded();
-              tracker.endQuery(list.items().size(), true);
+              if (counted) {
+                tracker.endQuery(list.items().size(), true);
+              } else {
+                tracker.releaseQuery();
+              }
               return list;
             })
         .recover(
@@ -89,7 +99,11 @@ public record PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient
                   tracker.tripIfHung();
                 }
               }
-              tracker.endQuery(0, failure.state() == State.DUPLICATE);
+              if (counted) {
+                tracker.endQuery(0, failure.state() == State.DUPLICATE);
+              } else {
+                tracker.releaseQuery();
+              }
               return failedOutcome(tracker, failure.state(), String.valueOf(failure.getMessage()));
             })
         .andThen(done -> tracker.endWait());
