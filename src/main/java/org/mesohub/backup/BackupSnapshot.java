@@ -1,5 +1,6 @@
 package org.mesohub.backup;
 
+import org.mesohub.catalog.Registers;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -42,10 +43,7 @@ final class BackupSnapshot implements Backups.Copy {
   private final AtomicBoolean open = new AtomicBoolean(true);
 
   /**
-   * Registers that tell of rows and go where these go: whether there are more of them elsewhere,
-   * and who may see them. All others stay in the cluster: tokens are among them, and how far it and
-   * its peers have each other's rows.
-   */
+   * Registers that describe rows: whether there are more elsewhere, and who may see them. Of all others, a backup has only {@link BackedUpSettings}. */
   static final List<String> OF_ROWS =
       List.of(
           NotedDays.COPIES,
@@ -69,7 +67,9 @@ final class BackupSnapshot implements Backups.Copy {
       IntConsumer given,
       Runnable unpin) {
     CatalogueState state = plan == null ? source : plan.state();
-    this.catalogue = Snapshots.encode(state.withRegisters(state.registers().only(OF_ROWS)));
+    Registers all = state.registers();
+ var kept = all.only(OF_ROWS).byName().plusAll(BackedUpSettings.of(all));
+ this.catalogue = Snapshots.encode(state.withRegisters(new Registers(kept.isEmpty() ? 0 : all.epoch(), kept)));
     if (catalogue.length > Restores.BYTES_MAX) {
       throw ApiException.invalid(
           "the catalogue takes "

@@ -138,7 +138,7 @@ final class LocalRestore implements Backups.Restore {
     if (refusal != null) {
       throw ApiException.invalid(refusal);
     }
-    int level = here.commit() == 0 ? 0 : RestoreOverlay.FEATURE_LEVEL;
+    BackedUpSettings.requireSameNames(here, backup); int level = here.commit() == 0 ? 0 : RestoreOverlay.FEATURE_LEVEL;
     if (parts.featureLevel().getAsInt() < Math.max(level, Snapshots.levelOf(backup))) {
       throw ApiException.unavailable(
           "a node is unreachable, or runs a release that cannot read this backup"
@@ -306,7 +306,7 @@ final class LocalRestore implements Backups.Restore {
   /** What is to be known of the rows before they are here. */
   private List<Entry.Builder> notes(CatalogueState state) {
     Registers here = parts.catalogue().state().registers();
-    var notes = new ArrayList<Entry.Builder>();
+    List<Entry.Builder> notes = BackedUpSettings.entries(here, state.registers());
     state
         .registers()
         .only(BackupSnapshot.OF_ROWS)

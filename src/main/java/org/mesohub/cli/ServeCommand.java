@@ -40,6 +40,9 @@ final class ServeCommand implements Callable<Integer> {
   @Option(names = "--config", paramLabel = "FILE", description = "YAML file; see conf/node.yaml.")
   @Nullable Path config;
 
+  @Option(names = "--listen", paramLabel = "HOST:PORT", description = "Address of a node without --config. Off loopback, first run token create.")
+  @Nullable String listen;
+
   @Option(
       names = "--check",
       description = "Validate the configuration, print the effective settings, and exit.")
@@ -118,7 +121,13 @@ final class ServeCommand implements Callable<Integer> {
   }
 
   private NodeConfig settings() {
+    if (listen != null && config != null) {
+      throw CliException.usage("--listen cannot be combined with --config: set listen in the file");
+    }
     try {
+      if (listen != null) {
+        return ConfigFile.parse("--listen", "listen: '" + listen.replace("'", "''") + "'", Path.of(""));
+      }
       return config == null ? ConfigFile.defaults() : ConfigFile.read(config);
     } catch (ConfigException e) {
       throw CliException.of(e);

@@ -1,5 +1,6 @@
 package org.mesohub.config;
 
+import org.mesohub.Internal;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -154,6 +155,24 @@ public final class ConfigFile {
       throw new ConfigException("peer", problems);
     }
     return peer;
+  }
+
+  /** Reads one token by the rules of the list {@code security.tokens}. */
+  @Internal(shared = true)
+  public static NodeConfig.Token token(Map<String, Object> item) throws ConfigException {
+    var problems = new ArrayList<ConfigProblem>();
+    Node node = new Yaml().represent(Map.of("tokens", List.of(item)));
+    var tokens = new SecurityReader(Path.of("")).tokens(new Section("", node, problems));
+    if (!problems.isEmpty()) {
+      throw new ConfigException("token", problems);
+    }
+    return tokens.get(0);
+  }
+
+  /** The file that marks a data folder whose log has had tokens. It is read before the log. */
+  @Internal(shared = true)
+  public static Path tokenMarker(Path data) {
+    return data.resolve("tokens-required");
   }
 
   private static @Nullable Node compose(String text) {

@@ -1,5 +1,6 @@
 package org.mesohub.config;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,16 +59,20 @@ record ConfigReader(Path folder) {
     NodeConfig.Access access = SecurityReader.access(security);
     List<String> allowedHosts = List.copyOf(security.values("allowedHosts", ALLOWED_HOST));
     security.end();
+ Path data = root.value("data", Path.of("data"), ValueSyntax.PATH);
+ boolean hasStoredTokens = Files.exists(ConfigFile.tokenMarker(data));
+ boolean closed = !tokens.isEmpty() || access.anonymousRead() || hasStoredTokens;
     NodeConfig.Cluster cluster =
-        new ClusterReader(folder, nodeId, nodeNumber, !tokens.isEmpty() || access.anonymousRead())
+        new ClusterReader(folder, nodeId, nodeNumber, closed)
             .read(root.section("cluster"), tls, NODE_NUMBER_MAX);
-    Path profiles = root.optional("profiles", ValueSyntax.PATH);
+    // A new member receives the stored tokens from the others, and refuses all callers until then.
+ boolean mayHaveStoredTokens = hasStoredTokens || (cluster.tls() != null && cluster.members() != null && cluster.members().all().size() > 1);
+ Path profiles = root.optional("profiles", ValueSyntax.PATH);
     var config =
         new NodeConfig(
             nodeId,
             nodeNumber,
-            cluster,
-            root.value("data", Path.of("data"), ValueSyntax.PATH),
+            cluster, data,
             root.value("listen", new HostPort("127.0.0.1", 8080), HOST_PORT),
             secure,
             plain,
@@ -81,7 +86,7 @@ record ConfigReader(Path folder) {
             root.read("limits", ConfigReader::limits),
             root.read("cache", ConfigReader::cache),
             root.read("compaction", ConfigReader::compaction),
-            metrics(root.section("metrics"), tokens),
+            metrics(root.section("metrics"), tokens, mayHaveStoredTokens),
             new FederationReader(new SecurityReader(folder)::secret, files)
                 .read(root, cluster.id()),
             root.read("objects", ConfigReader::objects),
@@ -94,16 +99,16 @@ record ConfigReader(Path folder) {
             SenderReader.read(root, folder),
             MqttReader.read(root, folder),
             root.read("tuning", ConfigReader::tuning));
-    if (!config.listen().isLoopback() && config.isOpen()) {
+    if (!config.listen().isLoopback() && config.isOpen() && !mayHaveStoredTokens) {
       root.problem(
           "listen",
           "'"
               + config.listen()
               + "' can be reached from other machines, but security.tokens is empty, so anyone"
               + " could write and delete; expected at least one token there, or a loopback"
-              + " address such as 127.0.0.1:8080");
+              + " address such as 127.0.0.1:8080, where mesohub token create can store the first");
     }
-    if (plain != null && !plain.isLoopback() && config.isOpen()) {
+    if (plain != null && !plain.isLoopback() && config.isOpen() && !mayHaveStoredTokens) {
       root.problem(
           "plain",
           "'"
@@ -188,12 +193,12 @@ record ConfigReader(Path folder) {
         section.value("mapAttribution", defaults.mapAttribution(), ValueSyntax.text(200)));
   }
 
-  private static NodeConfig.Metrics metrics(Section section, List<NodeConfig.Token> tokens) {
+  private static NodeConfig.Metrics metrics(Section section, List<NodeConfig.Token> tokens, boolean mayHaveStoredTokens) {
     var metrics =
         new NodeConfig.Metrics(
             section.value("enabled", true, ValueSyntax.BOOL),
             section.value("requireToken", false, ValueSyntax.BOOL));
-    if (metrics.requireToken()
+    if (metrics.requireToken() && !mayHaveStoredTokens
         && tokens.stream()
             .noneMatch(one -> one.rights().contains(Right.READ) && one.networks().isEmpty())) {
       section.problem(

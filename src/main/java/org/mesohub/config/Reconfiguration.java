@@ -1,5 +1,7 @@
 package org.mesohub.config;
 
+import org.mesohub.Internal;
+import java.util.Set;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,13 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
 
   /** Throws IllegalStateException if applying only a part of the change would expose data. */
   public static Reconfiguration of(NodeConfig running, NodeConfig next) {
-    check(running, next);
+    return of(running, next, false);
+  }
+
+  /** With a stored token that has the right admin, the file may drop all its tokens. */
+  @Internal(shared = true)
+  public static Reconfiguration of(NodeConfig running, NodeConfig next, boolean hasStoredAdmin) {
+    check(running, next, hasStoredAdmin);
     NodeConfig effective = merge(running, next);
     Map<String, Object> applied = sections(effective);
     var differing = new LinkedHashSet<String>();
@@ -40,19 +48,20 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
     return new Yaml(new SafeConstructor(new LoaderOptions())).load(EffectiveConfig.render(config));
   }
 
-  private static void check(NodeConfig running, NodeConfig next) {
-    if (next.isOpen() && !running.isOpen()) {
+  private static void check(NodeConfig running, NodeConfig next, boolean hasStoredAdmin) {
+    if (next.isOpen() && !running.isOpen() && !hasStoredAdmin) {
       throw restartFor("security.tokens is empty, which would give everyone all rights");
     }
     if ((running.secure() == null) != (next.secure() == null)
         || (running.cluster().tls() == null) != (next.cluster().tls() == null)) {
       throw restartFor("tls is switched on or off");
     }
-    if (next.access().anonymousRead()
-        && !(running.federation().closed().equals(next.federation().closed())
-            && running.networks().aliases().equals(next.networks().aliases()))) {
-      throw restartFor(
-          "federation.policies or networks.aliases has changed, and anonymous readers would still get the old rules");
+    Map<String, Set<String>> policies = next.federation().closed();
+    if (!running.federation().closed().equals(policies)) {
+      throw restartFor("federation.policies has changed, which a reload cannot apply");
+    }
+    if ((next.access().anonymousRead() || !policies.isEmpty()) && !running.networks().aliases().equals(next.networks().aliases())) {
+      throw restartFor("networks.aliases has changed, and federation.policies would keep the old ones");
     }
   }
 

@@ -1,5 +1,11 @@
 package org.mesohub.grpc;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.mesohub.settings.StoredAccess;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.Map;
 import io.vertx.core.MultiMap;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -23,6 +29,7 @@ import org.mesohub.api.Right;
 import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.hash.Sha256;
+import org.mesohub.proto.v1.TokenInfo;
 import org.mesohub.http.Credentials;
 
 /**
@@ -37,29 +44,30 @@ public final class Principals implements Authenticator {
   /** The rights of a cluster that is authenticated by its certificate. */
   private static final Set<Right> CLUSTER_RIGHTS = Set.of(Right.PEER);
 
-  private static final int CREDENTIAL_BYTES = 8;
+  
 
   private final RefusalLog refusals = new RefusalLog(System::nanoTime);
   private volatile boolean metricsProtected;
-  private volatile Rules rules =
-      new Rules(List.of(), null, new TrustedProxies(List.of()), Set.of());
+  private volatile boolean certificateAccess = true;
+  private volatile boolean neverOpen;
+  private volatile Supplier<StoredAccess> stored = () -> StoredAccess.NONE;
+  private volatile Supplier<Map<String, String>> aliases = Map::of;
+  private volatile BooleanSupplier caughtUp = () -> true;
+  private List<HashedToken> configured = List.of();
 
-  @SuppressWarnings("ArrayRecordComponent")
-  private record HashedToken(Principal principal, byte[] hash) {}
+  /** Clusters that have had a peer token on this node, until the log records that. */
+  private final Set<String> unrecordedHolders = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param revoked credentials that were removed from this node's configuration. A credential that
-   *     was never configured here may be valid at the member that proxies a call.
+   * Whether each credential that this node has known is still valid. One that was never configured
+   * here may be valid at the member that proxies a call.
    */
-  private record Rules(
-      List<HashedToken> hashedTokens,
-      @Nullable AddressLimiter anonymous,
-      TrustedProxies proxies,
-      Set<String> revoked) {
-    boolean isOpen() {
-      return hashedTokens.isEmpty() && anonymous == null;
-    }
-  }
+  private final Map<String, Boolean> validity = new ConcurrentHashMap<>();
+
+  private volatile Rules rules = new Rules(List.of(), null, new TrustedProxies(List.of()), StoredAccess.NONE, Map.of());
+
+  private record Rules(List<HashedToken> hashedTokens, @Nullable AddressLimiter anonymous, TrustedProxies proxies, StoredAccess stored, Map<String, String> aliases) {}
+
 
   /**
    * A token as configured.
@@ -91,50 +99,124 @@ public final class Principals implements Authenticator {
   }
 
   /**
-   * Replaces all settings at once, for calls that begin from now on.
+   * Replaces the configured settings at once.
    *
    * @param anonymous the rate limit of readers without a token; null refuses them
    */
   public synchronized void replace(
       List<Token> tokens, @Nullable AddressLimiter anonymous, TrustedProxies proxies) {
-    List<HashedToken> hashedTokens = tokens.stream().map(Principals::hashed).toList();
-    var revoked = new HashSet<>(rules.revoked);
-    revoked.addAll(credentials(rules.hashedTokens, rules.anonymous != null));
-    revoked.removeAll(credentials(hashedTokens, anonymous != null));
-    rules = new Rules(hashedTokens, anonymous, proxies, revoked);
+    configured = tokens.stream().map(HashedToken::of).toList();
+    rebuild(anonymous, proxies);
   }
 
-  private static Set<String> credentials(List<HashedToken> hashedTokens, boolean anonymous) {
-    return Stream.concat(
-            hashedTokens.stream().map(HashedToken::principal),
-            anonymous ? Stream.of(Principal.PUBLIC) : Stream.empty())
-        .map(Principal::credential)
-        .collect(Collectors.toSet());
+  /**
+   * Also applies the replicated log. The suppliers are called for every request, and return a new
+   * instance only after a change.
+   *
+   * @param aliases the stored name of a network, by each of its other names
+   * @param caughtUp whether this member has applied the recent entries
+   */
+  @Internal(shared = true)
+  public void follow(Supplier<StoredAccess> stored, Supplier<Map<String, String>> aliases, BooleanSupplier caughtUp) {
+    this.stored = stored;
+    this.aliases = aliases;
+    this.caughtUp = caughtUp;
   }
 
-  private static HashedToken hashed(Token token) {
-    byte[] grant =
-        sha256(token.token() + " " + new TreeSet<>(token.rights()) + token.scope().networks());
-    return new HashedToken(
-        new Principal(
-            token.name(),
-            token.rights(),
-            token.scope(),
-            HexFormat.of().formatHex(grant, 0, CREDENTIAL_BYTES)),
-        sha256(token.token()));
+  /** Requires a token from now on, even while none is known. */
+  @Internal(shared = true)
+  public void neverOpen() {
+    neverOpen = true;
   }
 
-  boolean requiresTokens() {
-    return !rules.isOpen();
+  /** Sets whether a trusted certificate gives a cluster without a token the right {@code peer}. */
+  @Internal(shared = true)
+  public void allowCertificates(boolean allowed) {
+    certificateAccess = allowed;
   }
+
+  @SuppressWarnings("ReferenceEquality")
+  private Rules rules() {
+    Rules last = rules;
+    if (last.stored != stored.get() || last.aliases != aliases.get()) {
+      synchronized (this) {
+        rebuild(rules.anonymous, rules.proxies);
+      }
+    }
+    return rules;
+  }
+
+  private void rebuild(@Nullable AddressLimiter anonymous, TrustedProxies proxies) {
+    StoredAccess access = stored.get();
+    Map<String, String> names = aliases.get();
+    List<HashedToken> tokens = HashedToken.inForce(configured, access, names);
+    var valid = new HashSet<String>();
+    for (HashedToken token : tokens) {
+      valid.add(token.principal().credential());
+      if (token.principal().rights().contains(Right.PEER)) {
+        unrecordedHolders.add(token.principal().name());
+      }
+    }
+    access.invited().keySet().forEach(key -> valid.add(HashedToken.REPLICATED + key));
+    if (anonymous != null) {
+      valid.add(Principal.PUBLIC.credential());
+    }
+    valid.forEach(credential -> validity.put(credential, true));
+    validity.replaceAll((credential, before) -> valid.contains(credential));
+    if (!access.tokens().isEmpty()) {
+      neverOpen();
+    }
+    unrecordedHolders.removeAll(access.tokenHolders());
+    unrecordedHolders.removeAll(access.removed());
+    rules = new Rules(tokens, anonymous, proxies, access, names);
+  }
+
+  private boolean isOpen(Rules current) {
+    return !neverOpen && current.hashedTokens.isEmpty() && current.anonymous == null;
+  }
+
+  @Internal(shared = true)
+  public boolean requiresTokens() {
+    return !isOpen(rules());
+  }
+
+  /** The configured and stored tokens, with the rights that they have now. */
+  @Internal(shared = true)
+  public List<TokenInfo> tokens() {
+    return rules().hashedTokens.stream().map(HashedToken::info).toList();
+  }
+
+  @Internal(shared = true)
+  public StoredAccess stored() { return rules().stored; }
+
+  /** The clusters that are missing from {@link StoredAccess#tokenHolders}. */
+  @Internal(shared = true)
+  public synchronized Set<String> unrecordedHolders() {
+    rules();
+    return Set.copyOf(unrecordedHolders);
+  }
+
+  /** Why a cluster's trusted certificate gives it no access; null if it does. */
+  @Internal(shared = true)
+  public synchronized @Nullable String certificateRefusal(String cluster) {
+    Rules current = rules();
+    String refusal = current.stored.peerRefusal(cluster);
+    if (refusal != null || isOpen(current)) {
+      return refusal;
+    }
+    if (current.stored.tokenHolders().contains(cluster) || unrecordedHolders.contains(cluster)) {
+      return cluster + " was given a token, so its certificate grants nothing: send a valid token";
+    }
+    return certificateAccess ? null : "certificates grant nothing here (security.certificateAccess): send a token";
+  }
+
 
   /**
    * Identifies the sender of an authorization header. Fails as UNAUTHENTICATED for a malformed
    * header or an unknown token.
    */
   Principal authenticate(@Nullable String authorization) {
-    Rules current = rules;
-    if (current.isOpen()) {
+    Rules current = rules(); if (isOpen(current)) {
       return Principal.ANONYMOUS;
     }
     if (authorization == null) {
@@ -144,15 +226,21 @@ public final class Principals implements Authenticator {
       throw unauthenticated("the authorization metadata must read: Bearer <token>");
     }
     String token = authorization.substring(SCHEME.length()).trim();
-    byte[] hash = sha256(token);
+    byte[] hash = Sha256.of(token);
     Principal found = null;
     for (HashedToken one : current.hashedTokens) { // no early exit, against timing attacks
       if (MessageDigest.isEqual(one.hash(), hash)) {
         found = one.principal();
       }
     }
+    if (found != null && found.rights().isEmpty()) {
+      throw unauthenticated("this token is suspended, because " + Objects.requireNonNullElse(current.stored.peerRefusal(found.name()), "security.tokens gives its principal other rights or networks: use that token"));
+    }
     if (found != null) {
       return found;
+    }
+    if (token.startsWith(StoredAccess.SECRET_PREFIX) && !caughtUp.getAsBoolean()) {
+      throw lagging();
     }
     // For clients that insist on a token. A mistyped one must not yield a smaller result.
     if (current.anonymous != null && (token.isEmpty() || token.equals(Principal.PUBLIC.name()))) {
@@ -176,11 +264,11 @@ public final class Principals implements Authenticator {
     return principal.isAnonymous() ? "" : principal.name();
   }
 
-  /** Whether a token is one of those configured. */
+  /** Whether a token is configured or stored. */
   @Internal
   public boolean knows(String token) {
-    byte[] hash = sha256(token);
-    return rules.hashedTokens.stream()
+    byte[] hash = Sha256.of(token);
+    return rules().hashedTokens.stream()
             .filter(one -> MessageDigest.isEqual(one.hash(), hash))
             .count()
         > 0;
@@ -243,16 +331,46 @@ public final class Principals implements Authenticator {
   public Principal admit(MultiMap headers, @Nullable Right right) {
     String authorization = headers.get("authorization");
     String cluster = headers.get(ProxyHeaders.CERTIFIED);
-    Rules current = rules;
+    String key = headers.get(ProxyHeaders.PARTNER);
+    Rules current = rules();
+    if (right != null && key != null) {
+      return partner(current.stored, key, right);
+    }
     if (right == null
         || authorization != null
         || cluster == null
         || (right == Right.READ && current.anonymous != null)) {
       return authorize(authorization, right);
     }
-    var principal = new Principal(cluster, current.isOpen() ? ALL_RIGHTS : CLUSTER_RIGHTS);
+    String refusal = certificateRefusal(cluster);
+    if (refusal != null) {
+      throw unauthenticated(refusal);
+    }
+    var principal = new Principal(cluster, isOpen(current) ? ALL_RIGHTS : CLUSTER_RIGHTS);
     demand(principal, right);
     return principal;
+  }
+
+  private static Principal partner(StoredAccess access, String key, Right right) {
+    String cluster = access.invited().get(key);
+    if (cluster == null) {
+      throw unauthenticated("the caller is not a partner of this cluster: ask for a new invitation");
+    }
+    var principal = new Principal(cluster, CLUSTER_RIGHTS, NetworkScope.ALL, HashedToken.REPLICATED + key);
+    demand(principal, right);
+    return principal;
+  }
+
+  @Internal
+  @Override
+  public void confirm(Principal proxied) {
+    if (isRevokedForAllMembers(proxied)) {
+      throw lagging();
+    }
+  }
+
+  private static ApiException lagging() {
+    return ApiException.unavailable("this member lacks recent changes of tokens or peers; nothing was done: try again, or use another member");
   }
 
   @Override
@@ -276,9 +394,24 @@ public final class Principals implements Authenticator {
   }
 
   private boolean isRevoked(Principal principal) {
-    return principal.equals(Principal.ANONYMOUS)
-        ? requiresTokens()
-        : rules.revoked.contains(principal.credential());
+    return isRevokedForAllMembers(principal) || (wasAdmittedOpenly(principal) ? requiresTokens() : !validity.getOrDefault(principal.credential(), true));
+  }
+
+  /** Disregards changes of configured tokens, which the members reload one after another. */
+  private boolean isRevokedForAllMembers(Principal principal) {
+    StoredAccess access = rules().stored;
+    String credential = principal.credential();
+    if (credential.startsWith(HashedToken.REPLICATED)) {
+      return !validity.getOrDefault(credential, false);
+    }
+    if (credential.isEmpty() && principal.rights().equals(CLUSTER_RIGHTS)) {
+      return certificateRefusal(principal.name()) != null;
+    }
+    return (neverOpen && wasAdmittedOpenly(principal)) || (principal.rights().contains(Right.PEER) && access.peerRefusal(principal.name()) != null);
+  }
+
+  private static boolean wasAdmittedOpenly(Principal principal) {
+    return principal.credential().isEmpty() && principal.rights().equals(ALL_RIGHTS);
   }
 
   @Override
@@ -304,7 +437,5 @@ public final class Principals implements Authenticator {
     return new ApiException(ApiException.Reason.UNAUTHENTICATED, message);
   }
 
-  private static byte[] sha256(String text) {
-    return Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
-  }
+  
 }

@@ -1,5 +1,7 @@
 package org.mesohub.hash;
 
+import java.nio.charset.StandardCharsets;
+import org.mesohub.Internal;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
@@ -14,4 +16,8 @@ public final class Sha256 {
       throw new IllegalStateException("every Java platform has SHA-256", e);
     }
   }
+
+/** The hash of a text in UTF-8. */
+@Internal(shared = true)
+public static byte[] of(String text) { return newDigest().digest(text.getBytes(StandardCharsets.UTF_8)); }
 }

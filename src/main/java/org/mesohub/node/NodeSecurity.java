@@ -1,5 +1,7 @@
 package org.mesohub.node;
 
+import org.mesohub.service.StoredTokens;
+import org.mesohub.api.Right;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
@@ -32,7 +34,7 @@ final class NodeSecurity {
   private final NodeConfig initial;
 
   private final CertificateExpiryMonitor expiry;
-  private final Principals principals = Principals.of(List.of());
+  private final Principals principals;
   private final AtomicInteger reloadSucceeded = new AtomicInteger(1);
   private final FederationModule federation;
   private final @Nullable ClusterBus bus;
@@ -42,8 +44,8 @@ final class NodeSecurity {
       NodeConfig config,
       MeterRegistry registry,
       LongSupplier clockMicros,
-      FederationModule federation,
-      @Nullable ClusterBus bus) {
+      Principals principals, FederationModule federation,
+      @Nullable ClusterBus bus) { this.principals = principals;
     this.vertx = vertx;
     this.initial = config;
 
@@ -86,27 +88,25 @@ final class NodeSecurity {
     reloadSucceeded.set(1);
   }
 
-  void reloadFailed() {
+  boolean hasStoredAdmin() {
+ return principals.stored().tokens().stream().anyMatch(token -> StoredTokens.has(token.getInfo(), Right.ADMIN)); }
+
+void reloadFailed() {
     reloadSucceeded.set(0);
   }
 
   private void applyAccess(NodeConfig config) {
     NodeConfig.Access access = config.access();
-    principals.replace(
-        config.tokens().stream().map(this::token).toList(),
+    principals.allowCertificates(access.certificateAccess()); principals.replace(
+        config.tokens().stream().map(NodeSecurity::token).toList(),
         access.anonymousRead()
             ? new AddressLimiter(access.requestsPerMinute(), access.burst())
             : null,
         new TrustedProxies(access.trustedProxies()));
   }
 
-  private Principals.Token token(NodeConfig.Token token) {
-    Map<String, String> aliases = initial.networks().aliases();
-    Set<String> networks =
-        token.networks().stream()
-            .map(name -> aliases.getOrDefault(name, name))
-            .collect(Collectors.toSet());
+  private static Principals.Token token(NodeConfig.Token token) {
     return new Principals.Token(
-        token.principal(), token.secret(), token.rights(), NetworkScope.of(networks));
+        token.principal(), token.secret(), token.rights(), NetworkScope.of(token.networks()));
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.call;
 
+import org.mesohub.Internal;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,10 @@ public interface Authenticator {
    * right; a null right admits every caller.
    */
   Principal admit(MultiMap headers, @Nullable Right right);
+
+  /** Fails as UNAVAILABLE if another member has admitted a caller by outdated settings. */
+  @Internal
+  default void confirm(Principal proxied) {}
 
   /** Resolves the client's address from the connection's remote address and the proxy headers. */
   String address(String connection, MultiMap headers);

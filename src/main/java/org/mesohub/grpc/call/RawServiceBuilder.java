@@ -133,7 +133,7 @@ public final class RawServiceBuilder {
     call.open();
     if (refusal != null) {
       call.fail(refusal);
-    } else if (!call.isDone()) {
+    } else if (!call.isDone()) { if (right != null) { call.recheck(caller::requireValid); }
       Inbound.guarded(call, () -> handler.accept(call));
     }
   }

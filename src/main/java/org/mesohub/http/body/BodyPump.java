@@ -1,5 +1,7 @@
 package org.mesohub.http.body;
 
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -38,6 +40,7 @@ public final class BodyPump {
   private boolean pending;
   private boolean again;
   private final StallWatch stalls;
+ private Runnable stopRechecks = () -> {};
 
   /**
    * @param allowedMillis the current limit of a stall, see {@link StallWatch}
@@ -63,6 +66,17 @@ public final class BodyPump {
     this.refuse = refuse;
   }
 
+  /** Starts a response that fails when its caller's credentials are revoked. */
+  void start(Vertx vertx, Caller caller) {
+    long timer = vertx.setPeriodic(Caller.RECHECK_MS, id -> {
+      if (caller.revoked().getAsBoolean()) {
+        fail(Caller.revocation());
+      }
+    });
+    stopRechecks = () -> vertx.cancelTimer(timer);
+    start();
+  }
+
   public void start() {
     response.exceptionHandler(closed -> abandon());
     response.closeHandler(closed -> abandon());
@@ -80,7 +94,7 @@ public final class BodyPump {
 
   private void finish() {
     if (!done) {
-      done = true;
+      done = true; stopRechecks.run();
       stalls.end();
       body.close();
     }
@@ -179,7 +193,9 @@ public final class BodyPump {
       LOG.info("a response ended early: {}", failure.getMessage());
       Exchange.invalidateTags();
       outflow.end(response::end, false, stalls);
-    } else {
+    } else if (failure instanceof ApiException e && e.isDenial()) {
+ LOG.info("a response was cancelled: {}", e.getMessage()); abort();
+ } else {
       LOG.warn("a response was interrupted", failure);
       abort();
     }

@@ -1,0 +1,85 @@
+package org.mesohub.grpc;
+
+import org.mesohub.api.NetworkScope;
+import org.mesohub.settings.StoredAccess;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.mesohub.hash.Sha256;
+import java.util.Set;
+import org.mesohub.api.Right;
+import java.util.TreeSet;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
+import org.mesohub.proto.internal.v1.TokenSetting;
+import org.mesohub.proto.v1.TokenInfo;
+
+/**
+ * A configured or stored token, without its secret.
+ *
+ * @param principal has no rights while the token is suspended
+ * @param origin where the token is defined
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
+  /** Begins the credentials that the replicated log defines, which the leader always knows. */
+  static final String REPLICATED = "log:";
+
+  private static final int CREDENTIAL_BYTES = 8;
+
+  static HashedToken of(Principals.Token token) {
+    String credential = credential(token.token(), token.rights(), token.scope());
+    return new HashedToken(new Principal(token.name(), token.rights(), token.scope(), credential), Sha256.of(token.token()), TokenInfo.newBuilder().setConfigured(true).build());
+  }
+
+  static HashedToken of(TokenSetting stored) {
+    TokenInfo info = stored.getInfo();
+    var rights = EnumSet.allOf(Right.class);
+    rights.removeIf(right -> !info.getRightsList().contains(right.toString()));
+    var scope = NetworkScope.of(Set.copyOf(info.getNetworksList()));
+    return new HashedToken(new Principal(info.getPrincipal(), rights, scope, REPLICATED + info.getId()), stored.getHash().toByteArray(), info);
+  }
+
+  /** The tokens with the current names of their networks, and the rights that they have now. */
+  static List<HashedToken> inForce(List<HashedToken> configured, StoredAccess stored, Map<String, String> aliases) {
+    var all = new ArrayList<>(configured);
+    stored.tokens().forEach(token -> all.add(of(token)));
+    var grants = new HashMap<String, List<Set<?>>>();
+    all.replaceAll(token -> {
+      Principal holder = token.principal;
+      Set<String> networks = holder.scope().networks().stream().map(name -> aliases.getOrDefault(name, name)).collect(Collectors.toSet());
+      List<Set<?>> grant = List.of(holder.rights(), networks);
+      boolean overridden = !grants.computeIfAbsent(holder.name(), first -> grant).equals(grant) && !token.origin.getConfigured();
+      var rights = new HashSet<>(holder.rights());
+      boolean refusedPeer = stored.peerRefusal(holder.name()) != null && rights.remove(Right.PEER);
+      // Removing a peer must not lock out an administrator of the same name.
+      if (overridden || (refusedPeer && !rights.contains(Right.ADMIN))) {
+        rights.clear();
+      }
+      return token.granting(rights, new NetworkScope(networks, holder.scope().publicOnly()));
+    });
+    return all;
+  }
+
+  /** Another grant is another credential, so that the calls under the former one end. */
+  private HashedToken granting(Set<Right> rights, NetworkScope scope) {
+    if (rights.equals(principal.rights()) && scope.equals(principal.scope())) {
+      return this;
+    }
+    String credential = principal.credential() + credential("", rights, scope);
+    return new HashedToken(new Principal(principal.name(), rights, scope, credential), hash, origin);
+  }
+
+  private static String credential(String secret, Set<Right> rights, NetworkScope scope) {
+    byte[] grant = Sha256.of(secret + " " + new TreeSet<>(rights) + scope.networks());
+    return HexFormat.of().formatHex(grant, 0, CREDENTIAL_BYTES);
+  }
+
+  TokenInfo info() {
+    return origin.toBuilder().setPrincipal(principal.name()).clearRights().addAllRights(principal.rights().stream().sorted().map(Right::toString).toList())
+        .clearNetworks().addAllNetworks(principal.scope().networks()).build();
+  }
+}

@@ -1,0 +1,120 @@
+package org.mesohub.node;
+
+import java.nio.file.Path;
+import org.mesohub.config.NodeConfig;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.List;
+import org.mesohub.config.ConfigFile;
+import io.vertx.core.Vertx;
+import org.mesohub.proto.internal.v1.Entry;
+import io.vertx.core.Future;
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.service.StoredTokens;
+import java.util.function.Supplier;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import org.mesohub.settings.StoredAccess;
+import org.mesohub.grpc.Principals;
+import java.util.Map;
+import org.mesohub.retrieval.Blocking;
+import org.mesohub.disk.DurableFile;
+import org.mesohub.catalog.Registers;
+import java.io.IOException;
+import org.mesohub.api.Caller;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Files;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import org.mesohub.settings.Names;
+import org.mesohub.api.ClusterApi.ClusterStatus;
+import org.mesohub.api.ClusterApi.MemberStatus;
+
+/**
+ * Puts the tokens of the replicated log in force on this node.
+ *
+ * @param cluster null on a single node
+ */
+record TokenModule(Vertx vertx, NodeConfig config, Principals principals, @Nullable ClusterModule cluster) {
+  private static final Logger LOG = LoggerFactory.getLogger(TokenModule.class);
+  private static final long POLL_MS = 50;
+  private static final Duration LAG_MAX = Duration.ofSeconds(5);
+
+  /** Call it before any port opens. */
+  @SuppressWarnings("ReferenceEquality") // most log entries leave the registers as they are
+  void follow(CatalogueLog catalogue, Supplier<Names> names) {
+    List<String> peers = config.federation().peers().stream().map(NodeConfig.Peer::cluster).toList();
+    var cache = new AtomicReference<Map.@Nullable Entry<Registers, StoredAccess>>();
+    Supplier<StoredAccess> stored = () -> {
+      Registers now = catalogue.state().registers();
+      Map.Entry<Registers, StoredAccess> last = cache.get();
+      if (last == null || last.getKey() != now) {
+        last = Map.entry(now, StoredAccess.of(now, peers));
+        cache.set(last);
+      }
+      return last.getValue();
+    };
+    principals.follow(stored, () -> names.get().aliases(), this::isCaughtUp);
+    boolean exposed = !config.listen().isLoopback() || (config.plain() != null && !config.plain().isLoopback());
+    if (config.isOpen() && (exposed || config.metrics().requireToken() || Files.exists(marker()))) {
+      principals.neverOpen();
+    }
+    vertx.setPeriodic(Caller.RECHECK_MS, timer -> {
+      if (!principals.stored().tokens().isEmpty()) {
+        vertx.executeBlocking(Executors.callable(this::markFolder));
+        vertx.cancelTimer(timer);
+      }
+    });
+  }
+
+  void serve(FederationModule federation, LongSupplier clockMicros) {
+    new StoredTokens(federation.settings(), principals, config.cluster(), federation.clientApi(), clockMicros, this::awaitMembers).addTo(federation.settingsCalls());
+  }
+
+  private boolean isCaughtUp() {
+    return cluster == null || cluster.leadership().within(LAG_MAX);
+  }
+
+  /** Delays the public port of a member that may have missed the first token, while it catches up. */
+  Future<?> awaitTokens() {
+    if (cluster != null && config.cluster().tls() != null && !principals.requiresTokens() && cluster.leadership().leader().isPresent() && cluster.leadership().trouble().isEmpty() && !isCaughtUp()) {
+      return vertx.timer(POLL_MS).compose(elapsed -> awaitTokens());
+    }
+    if (config.isOpen() && principals.requiresTokens() && principals.tokens().isEmpty()) {
+      LOG.warn("this node knows no token yet, and refuses all clients: unless other members have stored ones, set security.tokens");
+    }
+    return Future.succeededFuture();
+  }
+
+  private Path marker() {
+    return ConfigFile.tokenMarker(config.data());
+  }
+
+  private synchronized void markFolder() {
+    try {
+      DurableFile.write(marker());
+    } catch (IOException e) {
+      LOG.warn("{} cannot be written, which a start off loopback needs: create it", marker(), e);
+    }
+  }
+
+  /** Blocks until the reachable members have applied what this one has, and names the others. */
+  private String awaitMembers() {
+    markFolder();
+    if (cluster == null) {
+      return "";
+    }
+    long applied = status(cluster).appliedIndex();
+    long deadline = System.nanoTime() + LAG_MAX.toNanos();
+    List<MemberStatus> behind;
+    do {
+      Blocking.pause(POLL_MS);
+      behind = status(cluster).members().stream().filter(one -> one.appliedIndex() < applied).toList();
+    } while (behind.stream().anyMatch(MemberStatus::reachable) && System.nanoTime() - deadline < 0);
+    return behind.isEmpty() ? "" : "\nnot yet confirmed by the members " + behind.stream().map(MemberStatus::id).toList();
+  }
+
+  private static ClusterStatus status(ClusterModule cluster) {
+    return Blocking.await(cluster.monitor().clusterStatus(), LAG_MAX.toMillis(), "the status");
+  }
+}
