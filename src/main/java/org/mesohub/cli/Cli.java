@@ -19,6 +19,7 @@ import org.mesohub.cli.admin.NodeCommand;
 import org.mesohub.cli.admin.PeerCommand;
 import org.mesohub.cli.admin.ScrubCommand;
 import org.mesohub.cli.admin.StatusCommand;
+import org.mesohub.cli.admin.TokenCommand;
 import org.mesohub.cli.backup.BackupCommand;
 import org.mesohub.cli.backup.RecoverCommand;
 import org.mesohub.cli.backup.RepairCommand;
@@ -101,6 +102,7 @@ public final class Cli {
     commands.put("node", NodeCommand::new);
     commands.put("cluster", ClusterCommand::new);
     commands.put("peer", PeerCommand::new);
+    commands.put("token", TokenCommand::new);
     commands.put("generate", GenerateCommand::new);
     commands.put("bench", BenchCommand::new);
     commands.put("compact", CompactCommand::new);

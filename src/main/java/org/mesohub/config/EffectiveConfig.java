@@ -214,6 +214,7 @@ public final class EffectiveConfig {
     line(out, 2, "requestsPerMinute", access.requestsPerMinute());
     line(out, 2, "burst", access.burst());
     line(out, 1, "trustedProxies", list(access.trustedProxies()));
+    line(out, 1, "certificateAccess", access.certificateAccess());
   }
 
   private static void log(StringBuilder out, NodeConfig.Log log) {

@@ -79,6 +79,11 @@ record FederationReader(Function<Section, @Nullable String> secret, PublicTlsRea
 
   private static Map<String, Set<String>> closed(Section section) {
     Map<String, Set<String>> closed = new TreeMap<>();
+    if (section.hasEntry("policies", "*")) {
+      section.problem(
+          "policies",
+          "has no default \"*\"; to share only named networks with a peer, run mesohub peer separate NAME --share NETWORK");
+    }
     section
         .map("policies", ValueSyntax.ID, POLICY)
         .forEach(

@@ -92,10 +92,25 @@ public record NodeConfig(
    * @param requestsPerMinute their sustained rate, per address
    * @param burst requests that one address may make at once
    * @param trustedProxies addresses or CIDR ranges whose {@code X-Forwarded-For} header is believed
+   * @param certificateAccess whether a peer without a token has the right {@code peer} by its
+   *     certificate
    */
   public record Access(
-      boolean anonymousRead, int requestsPerMinute, int burst, List<String> trustedProxies) {
+      boolean anonymousRead,
+      int requestsPerMinute,
+      int burst,
+      List<String> trustedProxies,
+      @Internal(shared = true) boolean certificateAccess) {
     public static final Access DEFAULT = new Access(false, 600, 100, List.of());
+
+    @Internal
+    public Access {}
+
+    /** With access by certificate. */
+    public Access(
+        boolean anonymousRead, int requestsPerMinute, int burst, List<String> trustedProxies) {
+      this(anonymousRead, requestsPerMinute, burst, trustedProxies, true);
+    }
   }
 
   /**

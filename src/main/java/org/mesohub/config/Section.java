@@ -115,6 +115,11 @@ final class Section {
     return values.containsKey(key);
   }
 
+  /** Whether the value of a key is a mapping with an entry. Reports no problems. */
+  boolean hasEntry(String key, String entry) {
+    return new Section(key, values.get(key), new ArrayList<>()).isWritten(entry);
+  }
+
   boolean isList(String key) {
     return value(key) instanceof SequenceNode;
   }

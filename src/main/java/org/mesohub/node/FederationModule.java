@@ -31,6 +31,7 @@ import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.FederationSettings.Peer;
 import org.mesohub.forward.FederationSettings.Pull;
 import org.mesohub.forward.ForwardingVerticle;
+import org.mesohub.grpc.Principals;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.v1.NameClusterRequest;
 import org.mesohub.retrieval.ApiErrors;
@@ -38,6 +39,7 @@ import org.mesohub.routing.Choice;
 import org.mesohub.routing.Grant;
 import org.mesohub.service.ClusterName;
 import org.mesohub.service.LocalCommitsAdapter;
+import org.mesohub.service.PeerCredentials;
 import org.mesohub.service.PeerRegistry;
 import org.mesohub.service.PeerShares;
 import org.mesohub.service.SettingsCalls;
@@ -63,6 +65,10 @@ final class FederationModule {
 
   private final NodeConfig config;
   private final PeerRegistry registry;
+  private final Principals principals;
+  private final PeerCredentials credentials;
+  private final IntSupplier featureLevel;
+  private volatile List<NodeConfig.Peer> trusted = List.of();
   private final ClusterName clusterName;
   private final Supplier<Names> names;
   private Names appliedNames;
@@ -86,6 +92,7 @@ final class FederationModule {
       NodeConfig config,
       String clusterId,
       Supplier<Names> names,
+      Principals principals,
       @Nullable ClusterModule cluster,
       NodeEnvironment environment,
       NodeApi local,
@@ -96,8 +103,7 @@ final class FederationModule {
     this.config = config;
     this.configuredPeers = withLoadedAuthorities(federation.peers());
     this.identifiedNanos = System.nanoTime() - IDENTIFY_NANOS;
-    IntSupplier featureLevel =
-        cluster == null ? () -> Snapshots.FEATURE_LEVEL : cluster::featureLevel;
+    this.featureLevel = cluster == null ? () -> Snapshots.FEATURE_LEVEL : cluster::featureLevel;
     this.settings = new Settings(catalogue, featureLevel);
     this.settingsCalls = new SettingsCalls(vertx);
     this.partners = settings.view(Partner.KIND, Partner::all);
@@ -106,6 +112,8 @@ final class FederationModule {
         new PeerRegistry(
             vertx, catalogue, () -> names.get().cluster(), federation.peers(), featureLevel);
     this.names = names;
+    this.principals = principals;
+    this.credentials = new PeerCredentials(registry, catalogue, principals);
     this.appliedNames = names.get();
     this.clusterName = new ClusterName(clusterId, config, catalogue, settings, registry);
     settingsCalls.addChange(
@@ -125,7 +133,7 @@ final class FederationModule {
                 federation.transit(),
                 federation.queriesPerSecond(),
                 config.networks().aliases(),
-                () -> clashes,
+                () -> Stream.concat(clashes.stream(), credentials.warnings().stream()).toList(),
                 federation.acceptDeletionsFrom(),
                 partners),
             registry::identity,
@@ -159,7 +167,10 @@ final class FederationModule {
       }
     }
     clashes = List.copyOf(duplicates);
-    if (config.isOpen() && all.stream().anyMatch(peer -> peer.dial() == NodeConfig.Peer.Dial.OUT)) {
+    trusted = all;
+    if (config.isOpen()
+        && !principals.requiresTokens()
+        && all.stream().anyMatch(peer -> peer.dial() == NodeConfig.Peer.Dial.OUT)) {
       LOG.warn(
           "peers with dial: out reach this node's port, which requires no token: anyone who can"
               + " connect to loopback on such a peer has full access here; set security.tokens");
@@ -189,6 +200,12 @@ final class FederationModule {
 
   /** Applies the peer list if it has changed, or if the last attempt failed. */
   private void refreshPeers(Runnable onPeersChanged) {
+    if (config.secure() != null) { // only then can callers present certificates
+      credentials.checkCertificates(trusted);
+      if (isLeader.getAsBoolean()) {
+        credentials.recordTokenHolders(featureLevel);
+      }
+    }
     identify();
     SortedMap<String, Registers.Value> entries = registry.entries();
     Map<String, Partner> current = partners.get();
@@ -309,7 +326,7 @@ final class FederationModule {
   }
 
   SharedPeers peerRegistry() {
-    return registry;
+    return credentials;
   }
 
   /** Whether this cluster currently has no peers. */

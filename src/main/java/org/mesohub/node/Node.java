@@ -35,6 +35,7 @@ import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.deletion.Deletion;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.grpc.Principals;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.host.DiskSpaceMonitor;
@@ -123,6 +124,7 @@ public final class Node {
   private final LongSupplier clockMicros;
   private final ExecutorService lookAhead;
   private final Ports ports;
+  private final Principals principals = Principals.of(List.of());
   private @Nullable NodeStore store;
   private @Nullable ClusterBus bus;
   private volatile @Nullable RaftVerticle raft;
@@ -315,9 +317,14 @@ public final class Node {
       cluster.initClusterId(catalogue, identity.clusterId());
       cluster.startBackground(machine::state, engine.chunks, engine.leases, started(ingest));
     }
+    var tokens = new TokenModule(vertx, config, principals, cluster);
+    tokens.follow(catalogue, names);
     FederationModule federation = federation(engine, local, cluster);
-    security = new NodeSecurity(vertx, config, registry, clockMicros, federation, bus);
-    Supplier<Future<?>> join = () -> environment.join(vertx, started(raft), cluster);
+    security = new NodeSecurity(vertx, config, registry, clockMicros, principals, federation, bus);
+    tokens.serve(federation, clockMicros);
+    Supplier<Future<?>> join =
+        () ->
+            environment.join(vertx, started(raft), cluster).compose(joined -> tokens.awaitTokens());
     var parts =
         new NodeParts(
             vertx,
@@ -641,7 +648,15 @@ public final class Node {
             engine.featureLevel);
     var federation =
         new FederationModule(
-            vertx, config, identity.clusterId(), names, cluster, environment, local, commits);
+            vertx,
+            config,
+            identity.clusterId(),
+            names,
+            principals,
+            cluster,
+            environment,
+            local,
+            commits);
     started(ingest).overflowTo(federation.overflow());
     started(upkeep).keep(federation::owes);
     return federation;

@@ -592,7 +592,7 @@ public final class Exchange {
           rc.response().putHeader(ReadProfile.HEADER, timing);
         };
     new BodyPump(vertx(), allowedMillis, account, request, releasing, timedHead, this::refuse)
-        .start();
+        .start(vertx(), caller);
   }
 
   /** A partial response is neither stored nor validated. */
