@@ -1,32 +1,38 @@
 package org.mesohub.backup;
 
-import java.util.ArrayList;
-import org.mesohub.settings.StoredAccess;
-import java.util.Map;
-import org.mesohub.catalog.CatalogueState;
-import java.util.List;
-import org.mesohub.settings.Partner;
-import java.util.TreeMap;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import org.mesohub.proto.internal.v1.PartnerSetting;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.mesohub.api.ApiException;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Registers;
 import org.mesohub.proto.internal.v1.Entry;
-import com.google.protobuf.ByteString;
-import org.mesohub.api.ApiException;
-import java.util.function.UnaryOperator;
-import org.mesohub.catalog.NameRegisters;
+import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.settings.Partner;
+import org.mesohub.settings.StoredAccess;
+
 /**
  * The fate of each kind of setting in a backup. A kind that is not listed here is left out: tokens,
  * the cluster's key and its name. In a restore, the target's own value of a setting prevails.
  */
 final class BackedUpSettings {
   /** By prefix of the registers: what a backup holds of a value; empty for nothing. */
-  private static final Map<String, UnaryOperator<ByteString>> KEPT = Map.of(
-      NameRegisters.FORMER, UnaryOperator.identity(),
-      StoredAccess.REMOVED, UnaryOperator.identity(),
-      StoredAccess.TOKEN_HOLDER, UnaryOperator.identity(),
-      Partner.KIND.register(""), BackedUpSettings::partnerName);
+  private static final Map<String, UnaryOperator<ByteString>> KEPT =
+      Map.of(
+          NameRegisters.FORMER,
+          UnaryOperator.identity(),
+          StoredAccess.REMOVED,
+          UnaryOperator.identity(),
+          StoredAccess.TOKEN_HOLDER,
+          UnaryOperator.identity(),
+          Partner.KIND.register(""),
+          BackedUpSettings::partnerName);
 
   private BackedUpSettings() {}
 
@@ -34,7 +40,9 @@ final class BackedUpSettings {
   private static ByteString partnerName(ByteString value) {
     try {
       PartnerSetting partner = PartnerSetting.parseFrom(value);
-      return partner.hasInvitation() ? ByteString.EMPTY : PartnerSetting.newBuilder().setCluster(partner.getCluster()).build().toByteString();
+      return partner.hasInvitation()
+          ? ByteString.EMPTY
+          : PartnerSetting.newBuilder().setCluster(partner.getCluster()).build().toByteString();
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("the register of a partner is damaged", e);
     }
@@ -44,7 +52,12 @@ final class BackedUpSettings {
   static Map<String, Registers.Value> of(Registers all) {
     var kept = new TreeMap<String, Registers.Value>();
     for (var kind : KEPT.entrySet()) {
-      all.startingWith(kind.getKey()).forEach((name, value) -> kept.put(name, new Registers.Value(value.version(), kind.getValue().apply(value.bytes()))));
+      all.startingWith(kind.getKey())
+          .forEach(
+              (name, value) ->
+                  kept.put(
+                      name,
+                      new Registers.Value(value.version(), kind.getValue().apply(value.bytes()))));
     }
     kept.values().removeIf(value -> value.bytes().isEmpty());
     return kept;
@@ -55,26 +68,38 @@ final class BackedUpSettings {
     var entries = new ArrayList<Entry.Builder>();
     Map<String, Registers.Value> missing = of(backup);
     missing.keySet().removeAll(here.byName().keySet());
-    missing.forEach((name, value) -> {
-      Entry.Builder entry = Registers.entry(name, 0, value.bytes());
-      entries.add(name.startsWith(Registers.SETTINGS) ? entry.setSetSetting(entry.getSetRegister()) : entry);
-    });
+    missing.forEach(
+        (name, value) -> {
+          Entry.Builder entry = Registers.entry(name, 0, value.bytes());
+          entries.add(
+              name.startsWith(Registers.SETTINGS)
+                  ? entry.setSetSetting(entry.getSetRegister())
+                  : entry);
+        });
     return entries;
   }
 
   /** Fails as INVALID if a former name in one catalogue would hide a network of the other. */
   static void requireSameNames(CatalogueState here, CatalogueState backup) {
-    requireUnused(backup, here, "the backup has renamed the network %1$s to %2$s; nothing was changed: first run 'mesohub network rename %1$s %2$s' here");
-    requireUnused(here, backup, "this cluster has renamed the backup's network %s to %s; nothing was changed: restore into a new cluster, and rename it there");
+    requireUnused(
+        backup,
+        here,
+        "the backup has renamed the network %1$s to %2$s; nothing was changed: first run 'mesohub network rename %1$s %2$s' here");
+    requireUnused(
+        here,
+        backup,
+        "this cluster has renamed the backup's network %s to %s; nothing was changed: restore into a new cluster, and rename it there");
   }
 
   private static void requireUnused(CatalogueState renamed, CatalogueState other, String message) {
     var used = new HashSet<>(NameRegisters.former(other.registers()).values());
     other.days().values().forEach(day -> used.addAll(day.networks()));
-    NameRegisters.former(renamed.registers()).forEach((former, current) -> {
-      if (used.contains(former)) {
-        throw ApiException.invalid(message.formatted(former, current));
-      }
-    });
+    NameRegisters.former(renamed.registers())
+        .forEach(
+            (former, current) -> {
+              if (used.contains(former)) {
+                throw ApiException.invalid(message.formatted(former, current));
+              }
+            });
   }
 }

@@ -1,6 +1,5 @@
 package org.mesohub.backup;
 
-import org.mesohub.catalog.Registers;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Repairs;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.Restores;
 import org.mesohub.catalog.SharedRows;
 import org.mesohub.catalog.Snapshots;
@@ -43,7 +43,9 @@ final class BackupSnapshot implements Backups.Copy {
   private final AtomicBoolean open = new AtomicBoolean(true);
 
   /**
-   * Registers that describe rows: whether there are more elsewhere, and who may see them. Of all others, a backup has only {@link BackedUpSettings}. */
+   * Registers that describe rows: whether there are more elsewhere, and who may see them. Of all
+   * others, a backup has only {@link BackedUpSettings}.
+   */
   static final List<String> OF_ROWS =
       List.of(
           NotedDays.COPIES,
@@ -68,8 +70,10 @@ final class BackupSnapshot implements Backups.Copy {
       Runnable unpin) {
     CatalogueState state = plan == null ? source : plan.state();
     Registers all = state.registers();
- var kept = all.only(OF_ROWS).byName().plusAll(BackedUpSettings.of(all));
- this.catalogue = Snapshots.encode(state.withRegisters(new Registers(kept.isEmpty() ? 0 : all.epoch(), kept)));
+    var kept = all.only(OF_ROWS).byName().plusAll(BackedUpSettings.of(all));
+    this.catalogue =
+        Snapshots.encode(
+            state.withRegisters(new Registers(kept.isEmpty() ? 0 : all.epoch(), kept)));
     if (catalogue.length > Restores.BYTES_MAX) {
       throw ApiException.invalid(
           "the catalogue takes "

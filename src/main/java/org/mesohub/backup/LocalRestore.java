@@ -2,7 +2,6 @@ package org.mesohub.backup;
 
 import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -138,7 +137,8 @@ final class LocalRestore implements Backups.Restore {
     if (refusal != null) {
       throw ApiException.invalid(refusal);
     }
-    BackedUpSettings.requireSameNames(here, backup); int level = here.commit() == 0 ? 0 : RestoreOverlay.FEATURE_LEVEL;
+    BackedUpSettings.requireSameNames(here, backup);
+    int level = here.commit() == 0 ? 0 : RestoreOverlay.FEATURE_LEVEL;
     if (parts.featureLevel().getAsInt() < Math.max(level, Snapshots.levelOf(backup))) {
       throw ApiException.unavailable(
           "a node is unreachable, or runs a release that cannot read this backup"

@@ -40,7 +40,10 @@ final class ServeCommand implements Callable<Integer> {
   @Option(names = "--config", paramLabel = "FILE", description = "YAML file; see conf/node.yaml.")
   @Nullable Path config;
 
-  @Option(names = "--listen", paramLabel = "HOST:PORT", description = "Address of a node without --config. Off loopback, first run token create.")
+  @Option(
+      names = "--listen",
+      paramLabel = "HOST:PORT",
+      description = "Address of a node without --config. Off loopback, first run token create.")
   @Nullable String listen;
 
   @Option(
@@ -126,7 +129,8 @@ final class ServeCommand implements Callable<Integer> {
     }
     try {
       if (listen != null) {
-        return ConfigFile.parse("--listen", "listen: '" + listen.replace("'", "''") + "'", Path.of(""));
+        return ConfigFile.parse(
+            "--listen", "listen: '" + listen.replace("'", "''") + "'", Path.of(""));
       }
       return config == null ? ConfigFile.defaults() : ConfigFile.read(config);
     } catch (ConfigException e) {

@@ -59,20 +59,25 @@ record ConfigReader(Path folder) {
     NodeConfig.Access access = SecurityReader.access(security);
     List<String> allowedHosts = List.copyOf(security.values("allowedHosts", ALLOWED_HOST));
     security.end();
- Path data = root.value("data", Path.of("data"), ValueSyntax.PATH);
- boolean hasStoredTokens = Files.exists(ConfigFile.tokenMarker(data));
- boolean closed = !tokens.isEmpty() || access.anonymousRead() || hasStoredTokens;
+    Path data = root.value("data", Path.of("data"), ValueSyntax.PATH);
+    boolean hasStoredTokens = Files.exists(ConfigFile.tokenMarker(data));
+    boolean closed = !tokens.isEmpty() || access.anonymousRead() || hasStoredTokens;
     NodeConfig.Cluster cluster =
         new ClusterReader(folder, nodeId, nodeNumber, closed)
             .read(root.section("cluster"), tls, NODE_NUMBER_MAX);
     // A new member receives the stored tokens from the others, and refuses all callers until then.
- boolean mayHaveStoredTokens = hasStoredTokens || (cluster.tls() != null && cluster.members() != null && cluster.members().all().size() > 1);
- Path profiles = root.optional("profiles", ValueSyntax.PATH);
+    boolean mayHaveStoredTokens =
+        hasStoredTokens
+            || (cluster.tls() != null
+                && cluster.members() != null
+                && cluster.members().all().size() > 1);
+    Path profiles = root.optional("profiles", ValueSyntax.PATH);
     var config =
         new NodeConfig(
             nodeId,
             nodeNumber,
-            cluster, data,
+            cluster,
+            data,
             root.value("listen", new HostPort("127.0.0.1", 8080), HOST_PORT),
             secure,
             plain,
@@ -193,12 +198,14 @@ record ConfigReader(Path folder) {
         section.value("mapAttribution", defaults.mapAttribution(), ValueSyntax.text(200)));
   }
 
-  private static NodeConfig.Metrics metrics(Section section, List<NodeConfig.Token> tokens, boolean mayHaveStoredTokens) {
+  private static NodeConfig.Metrics metrics(
+      Section section, List<NodeConfig.Token> tokens, boolean mayHaveStoredTokens) {
     var metrics =
         new NodeConfig.Metrics(
             section.value("enabled", true, ValueSyntax.BOOL),
             section.value("requireToken", false, ValueSyntax.BOOL));
-    if (metrics.requireToken() && !mayHaveStoredTokens
+    if (metrics.requireToken()
+        && !mayHaveStoredTokens
         && tokens.stream()
             .noneMatch(one -> one.rights().contains(Right.READ) && one.networks().isEmpty())) {
       section.problem(

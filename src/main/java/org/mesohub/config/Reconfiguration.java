@@ -1,11 +1,11 @@
 package org.mesohub.config;
 
-import org.mesohub.Internal;
-import java.util.Set;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import org.mesohub.Internal;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -60,8 +60,10 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
     if (!running.federation().closed().equals(policies)) {
       throw restartFor("federation.policies has changed, which a reload cannot apply");
     }
-    if ((next.access().anonymousRead() || !policies.isEmpty()) && !running.networks().aliases().equals(next.networks().aliases())) {
-      throw restartFor("networks.aliases has changed, and federation.policies would keep the old ones");
+    if ((next.access().anonymousRead() || !policies.isEmpty())
+        && !running.networks().aliases().equals(next.networks().aliases())) {
+      throw restartFor(
+          "networks.aliases has changed, and federation.policies would keep the old ones");
     }
   }
 

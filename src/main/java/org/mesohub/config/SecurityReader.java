@@ -50,7 +50,8 @@ record SecurityReader(Path folder) {
             !security.values("anonymous", ANONYMOUS_RIGHT).isEmpty(),
             limit.value("requestsPerMinute", defaults.requestsPerMinute(), REQUESTS),
             limit.value("burst", defaults.burst(), REQUESTS),
-            List.copyOf(security.values("trustedProxies", PROXY)), security.value("certificateAccess", defaults.certificateAccess(), ValueSyntax.BOOL));
+            List.copyOf(security.values("trustedProxies", PROXY)),
+            security.value("certificateAccess", defaults.certificateAccess(), ValueSyntax.BOOL));
     limit.end();
     return access;
   }

@@ -1,21 +1,21 @@
 package org.mesohub.grpc;
 
-import org.mesohub.api.NetworkScope;
-import org.mesohub.settings.StoredAccess;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Collectors;
-import org.mesohub.hash.Sha256;
-import java.util.Set;
-import org.mesohub.api.Right;
-import java.util.TreeSet;
-import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.Right;
+import org.mesohub.hash.Sha256;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.TokenInfo;
+import org.mesohub.settings.StoredAccess;
 
 /**
  * A configured or stored token, without its secret.
@@ -32,7 +32,10 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
 
   static HashedToken of(Principals.Token token) {
     String credential = credential(token.token(), token.rights(), token.scope());
-    return new HashedToken(new Principal(token.name(), token.rights(), token.scope(), credential), Sha256.of(token.token()), TokenInfo.newBuilder().setConfigured(true).build());
+    return new HashedToken(
+        new Principal(token.name(), token.rights(), token.scope(), credential),
+        Sha256.of(token.token()),
+        TokenInfo.newBuilder().setConfigured(true).build());
   }
 
   static HashedToken of(TokenSetting stored) {
@@ -40,27 +43,38 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
     var rights = EnumSet.allOf(Right.class);
     rights.removeIf(right -> !info.getRightsList().contains(right.toString()));
     var scope = NetworkScope.of(Set.copyOf(info.getNetworksList()));
-    return new HashedToken(new Principal(info.getPrincipal(), rights, scope, REPLICATED + info.getId()), stored.getHash().toByteArray(), info);
+    return new HashedToken(
+        new Principal(info.getPrincipal(), rights, scope, REPLICATED + info.getId()),
+        stored.getHash().toByteArray(),
+        info);
   }
 
   /** The tokens with the current names of their networks, and the rights that they have now. */
-  static List<HashedToken> inForce(List<HashedToken> configured, StoredAccess stored, Map<String, String> aliases) {
+  static List<HashedToken> inForce(
+      List<HashedToken> configured, StoredAccess stored, Map<String, String> aliases) {
     var all = new ArrayList<>(configured);
     stored.tokens().forEach(token -> all.add(of(token)));
     var grants = new HashMap<String, List<Set<?>>>();
-    all.replaceAll(token -> {
-      Principal holder = token.principal;
-      Set<String> networks = holder.scope().networks().stream().map(name -> aliases.getOrDefault(name, name)).collect(Collectors.toSet());
-      List<Set<?>> grant = List.of(holder.rights(), networks);
-      boolean overridden = !grants.computeIfAbsent(holder.name(), first -> grant).equals(grant) && !token.origin.getConfigured();
-      var rights = new HashSet<>(holder.rights());
-      boolean refusedPeer = stored.peerRefusal(holder.name()) != null && rights.remove(Right.PEER);
-      // Removing a peer must not lock out an administrator of the same name.
-      if (overridden || (refusedPeer && !rights.contains(Right.ADMIN))) {
-        rights.clear();
-      }
-      return token.granting(rights, new NetworkScope(networks, holder.scope().publicOnly()));
-    });
+    all.replaceAll(
+        token -> {
+          Principal holder = token.principal;
+          Set<String> networks =
+              holder.scope().networks().stream()
+                  .map(name -> aliases.getOrDefault(name, name))
+                  .collect(Collectors.toSet());
+          List<Set<?>> grant = List.of(holder.rights(), networks);
+          boolean overridden =
+              !grants.computeIfAbsent(holder.name(), first -> grant).equals(grant)
+                  && !token.origin.getConfigured();
+          var rights = new HashSet<>(holder.rights());
+          boolean refusedPeer =
+              stored.peerRefusal(holder.name()) != null && rights.remove(Right.PEER);
+          // Removing a peer must not lock out an administrator of the same name.
+          if (overridden || (refusedPeer && !rights.contains(Right.ADMIN))) {
+            rights.clear();
+          }
+          return token.granting(rights, new NetworkScope(networks, holder.scope().publicOnly()));
+        });
     return all;
   }
 
@@ -70,7 +84,8 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
       return this;
     }
     String credential = principal.credential() + credential("", rights, scope);
-    return new HashedToken(new Principal(principal.name(), rights, scope, credential), hash, origin);
+    return new HashedToken(
+        new Principal(principal.name(), rights, scope, credential), hash, origin);
   }
 
   private static String credential(String secret, Set<Right> rights, NetworkScope scope) {
@@ -79,7 +94,12 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
   }
 
   TokenInfo info() {
-    return origin.toBuilder().setPrincipal(principal.name()).clearRights().addAllRights(principal.rights().stream().sorted().map(Right::toString).toList())
-        .clearNetworks().addAllNetworks(principal.scope().networks()).build();
+    return origin.toBuilder()
+        .setPrincipal(principal.name())
+        .clearRights()
+        .addAllRights(principal.rights().stream().sorted().map(Right::toString).toList())
+        .clearNetworks()
+        .addAllNetworks(principal.scope().networks())
+        .build();
   }
 }

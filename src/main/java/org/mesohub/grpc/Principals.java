@@ -1,22 +1,16 @@
 package org.mesohub.grpc;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
-import org.mesohub.settings.StoredAccess;
-import java.util.Objects;
-import java.util.function.Supplier;
-import java.util.Map;
 import io.vertx.core.MultiMap;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.access.AddressLimiter;
@@ -29,8 +23,9 @@ import org.mesohub.api.Right;
 import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.hash.Sha256;
-import org.mesohub.proto.v1.TokenInfo;
 import org.mesohub.http.Credentials;
+import org.mesohub.proto.v1.TokenInfo;
+import org.mesohub.settings.StoredAccess;
 
 /**
  * Authenticates callers by {@code authorization: Bearer <token>} or, without one, by the
@@ -43,8 +38,6 @@ public final class Principals implements Authenticator {
 
   /** The rights of a cluster that is authenticated by its certificate. */
   private static final Set<Right> CLUSTER_RIGHTS = Set.of(Right.PEER);
-
-  
 
   private final RefusalLog refusals = new RefusalLog(System::nanoTime);
   private volatile boolean metricsProtected;
@@ -64,10 +57,15 @@ public final class Principals implements Authenticator {
    */
   private final Map<String, Boolean> validity = new ConcurrentHashMap<>();
 
-  private volatile Rules rules = new Rules(List.of(), null, new TrustedProxies(List.of()), StoredAccess.NONE, Map.of());
+  private volatile Rules rules =
+      new Rules(List.of(), null, new TrustedProxies(List.of()), StoredAccess.NONE, Map.of());
 
-  private record Rules(List<HashedToken> hashedTokens, @Nullable AddressLimiter anonymous, TrustedProxies proxies, StoredAccess stored, Map<String, String> aliases) {}
-
+  private record Rules(
+      List<HashedToken> hashedTokens,
+      @Nullable AddressLimiter anonymous,
+      TrustedProxies proxies,
+      StoredAccess stored,
+      Map<String, String> aliases) {}
 
   /**
    * A token as configured.
@@ -117,7 +115,10 @@ public final class Principals implements Authenticator {
    * @param caughtUp whether this member has applied the recent entries
    */
   @Internal(shared = true)
-  public void follow(Supplier<StoredAccess> stored, Supplier<Map<String, String>> aliases, BooleanSupplier caughtUp) {
+  public void follow(
+      Supplier<StoredAccess> stored,
+      Supplier<Map<String, String>> aliases,
+      BooleanSupplier caughtUp) {
     this.stored = stored;
     this.aliases = aliases;
     this.caughtUp = caughtUp;
@@ -187,7 +188,9 @@ public final class Principals implements Authenticator {
   }
 
   @Internal(shared = true)
-  public StoredAccess stored() { return rules().stored; }
+  public StoredAccess stored() {
+    return rules().stored;
+  }
 
   /** The clusters that are missing from {@link StoredAccess#tokenHolders}. */
   @Internal(shared = true)
@@ -207,16 +210,18 @@ public final class Principals implements Authenticator {
     if (current.stored.tokenHolders().contains(cluster) || unrecordedHolders.contains(cluster)) {
       return cluster + " was given a token, so its certificate grants nothing: send a valid token";
     }
-    return certificateAccess ? null : "certificates grant nothing here (security.certificateAccess): send a token";
+    return certificateAccess
+        ? null
+        : "certificates grant nothing here (security.certificateAccess): send a token";
   }
-
 
   /**
    * Identifies the sender of an authorization header. Fails as UNAUTHENTICATED for a malformed
    * header or an unknown token.
    */
   Principal authenticate(@Nullable String authorization) {
-    Rules current = rules(); if (isOpen(current)) {
+    Rules current = rules();
+    if (isOpen(current)) {
       return Principal.ANONYMOUS;
     }
     if (authorization == null) {
@@ -234,7 +239,11 @@ public final class Principals implements Authenticator {
       }
     }
     if (found != null && found.rights().isEmpty()) {
-      throw unauthenticated("this token is suspended, because " + Objects.requireNonNullElse(current.stored.peerRefusal(found.name()), "security.tokens gives its principal other rights or networks: use that token"));
+      throw unauthenticated(
+          "this token is suspended, because "
+              + Objects.requireNonNullElse(
+                  current.stored.peerRefusal(found.name()),
+                  "security.tokens gives its principal other rights or networks: use that token"));
     }
     if (found != null) {
       return found;
@@ -354,9 +363,11 @@ public final class Principals implements Authenticator {
   private static Principal partner(StoredAccess access, String key, Right right) {
     String cluster = access.invited().get(key);
     if (cluster == null) {
-      throw unauthenticated("the caller is not a partner of this cluster: ask for a new invitation");
+      throw unauthenticated(
+          "the caller is not a partner of this cluster: ask for a new invitation");
     }
-    var principal = new Principal(cluster, CLUSTER_RIGHTS, NetworkScope.ALL, HashedToken.REPLICATED + key);
+    var principal =
+        new Principal(cluster, CLUSTER_RIGHTS, NetworkScope.ALL, HashedToken.REPLICATED + key);
     demand(principal, right);
     return principal;
   }
@@ -370,7 +381,8 @@ public final class Principals implements Authenticator {
   }
 
   private static ApiException lagging() {
-    return ApiException.unavailable("this member lacks recent changes of tokens or peers; nothing was done: try again, or use another member");
+    return ApiException.unavailable(
+        "this member lacks recent changes of tokens or peers; nothing was done: try again, or use another member");
   }
 
   @Override
@@ -394,7 +406,10 @@ public final class Principals implements Authenticator {
   }
 
   private boolean isRevoked(Principal principal) {
-    return isRevokedForAllMembers(principal) || (wasAdmittedOpenly(principal) ? requiresTokens() : !validity.getOrDefault(principal.credential(), true));
+    return isRevokedForAllMembers(principal)
+        || (wasAdmittedOpenly(principal)
+            ? requiresTokens()
+            : !validity.getOrDefault(principal.credential(), true));
   }
 
   /** Disregards changes of configured tokens, which the members reload one after another. */
@@ -407,7 +422,9 @@ public final class Principals implements Authenticator {
     if (credential.isEmpty() && principal.rights().equals(CLUSTER_RIGHTS)) {
       return certificateRefusal(principal.name()) != null;
     }
-    return (neverOpen && wasAdmittedOpenly(principal)) || (principal.rights().contains(Right.PEER) && access.peerRefusal(principal.name()) != null);
+    return (neverOpen && wasAdmittedOpenly(principal))
+        || (principal.rights().contains(Right.PEER)
+            && access.peerRefusal(principal.name()) != null);
   }
 
   private static boolean wasAdmittedOpenly(Principal principal) {
@@ -436,6 +453,4 @@ public final class Principals implements Authenticator {
   private static ApiException unauthenticated(String message) {
     return new ApiException(ApiException.Reason.UNAUTHENTICATED, message);
   }
-
-  
 }

@@ -20,7 +20,8 @@ final class ConfigReload {
   /** Returns the configuration now in effect: {@code running} if the reload failed. Blocks. */
   static NodeConfig apply(Path file, NodeConfig running, Node node) {
     try {
-      Reconfiguration change = Reconfiguration.of(running, ConfigFile.read(file), node.security().hasStoredAdmin());
+      Reconfiguration change =
+          Reconfiguration.of(running, ConfigFile.read(file), node.security().hasStoredAdmin());
       NodeConfig next = change.effective();
       AuditFile.check(next.log().audit());
       node.reload(next);

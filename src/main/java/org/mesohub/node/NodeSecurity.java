@@ -1,27 +1,24 @@
 package org.mesohub.node;
 
-import org.mesohub.service.StoredTokens;
-import org.mesohub.api.Right;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.access.AddressLimiter;
 import org.mesohub.access.TrustedProxies;
 import org.mesohub.api.NetworkScope;
+import org.mesohub.api.Right;
 import org.mesohub.bus.BusTls;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.Principals;
 import org.mesohub.host.CertificateExpiryMonitor;
 import org.mesohub.retrieval.Blocking;
+import org.mesohub.service.StoredTokens;
 import org.mesohub.tls.PeerTls;
 import org.mesohub.tls.PublicTls;
 
@@ -44,8 +41,10 @@ final class NodeSecurity {
       NodeConfig config,
       MeterRegistry registry,
       LongSupplier clockMicros,
-      Principals principals, FederationModule federation,
-      @Nullable ClusterBus bus) { this.principals = principals;
+      Principals principals,
+      FederationModule federation,
+      @Nullable ClusterBus bus) {
+    this.principals = principals;
     this.vertx = vertx;
     this.initial = config;
 
@@ -89,15 +88,18 @@ final class NodeSecurity {
   }
 
   boolean hasStoredAdmin() {
- return principals.stored().tokens().stream().anyMatch(token -> StoredTokens.has(token.getInfo(), Right.ADMIN)); }
+    return principals.stored().tokens().stream()
+        .anyMatch(token -> StoredTokens.has(token.getInfo(), Right.ADMIN));
+  }
 
-void reloadFailed() {
+  void reloadFailed() {
     reloadSucceeded.set(0);
   }
 
   private void applyAccess(NodeConfig config) {
     NodeConfig.Access access = config.access();
-    principals.allowCertificates(access.certificateAccess()); principals.replace(
+    principals.allowCertificates(access.certificateAccess());
+    principals.replace(
         config.tokens().stream().map(NodeSecurity::token).toList(),
         access.anonymousRead()
             ? new AddressLimiter(access.requestsPerMinute(), access.burst())

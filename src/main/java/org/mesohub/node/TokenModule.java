@@ -1,41 +1,41 @@
 package org.mesohub.node;
 
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.mesohub.config.NodeConfig;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.List;
-import org.mesohub.config.ConfigFile;
-import io.vertx.core.Vertx;
-import org.mesohub.proto.internal.v1.Entry;
-import io.vertx.core.Future;
-import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.service.StoredTokens;
-import java.util.function.Supplier;
-import java.time.Duration;
 import java.util.function.LongSupplier;
-import org.mesohub.settings.StoredAccess;
-import org.mesohub.grpc.Principals;
-import java.util.Map;
-import org.mesohub.retrieval.Blocking;
-import org.mesohub.disk.DurableFile;
-import org.mesohub.catalog.Registers;
-import java.io.IOException;
-import org.mesohub.api.Caller;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import java.nio.file.Files;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import org.mesohub.settings.Names;
+import org.mesohub.api.Caller;
 import org.mesohub.api.ClusterApi.ClusterStatus;
 import org.mesohub.api.ClusterApi.MemberStatus;
+import org.mesohub.catalog.Registers;
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.disk.DurableFile;
+import org.mesohub.grpc.Principals;
+import org.mesohub.retrieval.Blocking;
+import org.mesohub.service.StoredTokens;
+import org.mesohub.settings.Names;
+import org.mesohub.settings.StoredAccess;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Puts the tokens of the replicated log in force on this node.
  *
  * @param cluster null on a single node
  */
-record TokenModule(Vertx vertx, NodeConfig config, Principals principals, @Nullable ClusterModule cluster) {
+record TokenModule(
+    Vertx vertx, NodeConfig config, Principals principals, @Nullable ClusterModule cluster) {
   private static final Logger LOG = LoggerFactory.getLogger(TokenModule.class);
   private static final long POLL_MS = 50;
   private static final Duration LAG_MAX = Duration.ofSeconds(5);
@@ -43,45 +43,65 @@ record TokenModule(Vertx vertx, NodeConfig config, Principals principals, @Nulla
   /** Call it before any port opens. */
   @SuppressWarnings("ReferenceEquality") // most log entries leave the registers as they are
   void follow(CatalogueLog catalogue, Supplier<Names> names) {
-    List<String> peers = config.federation().peers().stream().map(NodeConfig.Peer::cluster).toList();
+    List<String> peers =
+        config.federation().peers().stream().map(NodeConfig.Peer::cluster).toList();
     var cache = new AtomicReference<Map.@Nullable Entry<Registers, StoredAccess>>();
-    Supplier<StoredAccess> stored = () -> {
-      Registers now = catalogue.state().registers();
-      Map.Entry<Registers, StoredAccess> last = cache.get();
-      if (last == null || last.getKey() != now) {
-        last = Map.entry(now, StoredAccess.of(now, peers));
-        cache.set(last);
-      }
-      return last.getValue();
-    };
+    Supplier<StoredAccess> stored =
+        () -> {
+          Registers now = catalogue.state().registers();
+          Map.Entry<Registers, StoredAccess> last = cache.get();
+          if (last == null || last.getKey() != now) {
+            last = Map.entry(now, StoredAccess.of(now, peers));
+            cache.set(last);
+          }
+          return last.getValue();
+        };
     principals.follow(stored, () -> names.get().aliases(), this::isCaughtUp);
-    boolean exposed = !config.listen().isLoopback() || (config.plain() != null && !config.plain().isLoopback());
+    boolean exposed =
+        !config.listen().isLoopback() || (config.plain() != null && !config.plain().isLoopback());
     if (config.isOpen() && (exposed || config.metrics().requireToken() || Files.exists(marker()))) {
       principals.neverOpen();
     }
-    vertx.setPeriodic(Caller.RECHECK_MS, timer -> {
-      if (!principals.stored().tokens().isEmpty()) {
-        vertx.executeBlocking(Executors.callable(this::markFolder));
-        vertx.cancelTimer(timer);
-      }
-    });
+    vertx.setPeriodic(
+        Caller.RECHECK_MS,
+        timer -> {
+          if (!principals.stored().tokens().isEmpty()) {
+            vertx.executeBlocking(Executors.callable(this::markFolder));
+            vertx.cancelTimer(timer);
+          }
+        });
   }
 
   void serve(FederationModule federation, LongSupplier clockMicros) {
-    new StoredTokens(federation.settings(), principals, config.cluster(), federation.clientApi(), clockMicros, this::awaitMembers).addTo(federation.settingsCalls());
+    new StoredTokens(
+            federation.settings(),
+            principals,
+            config.cluster(),
+            federation.clientApi(),
+            clockMicros,
+            this::awaitMembers)
+        .addTo(federation.settingsCalls());
   }
 
   private boolean isCaughtUp() {
     return cluster == null || cluster.leadership().within(LAG_MAX);
   }
 
-  /** Delays the public port of a member that may have missed the first token, while it catches up. */
+  /**
+   * Delays the public port of a member that may have missed the first token, while it catches up.
+   */
   Future<?> awaitTokens() {
-    if (cluster != null && config.cluster().tls() != null && !principals.requiresTokens() && cluster.leadership().leader().isPresent() && cluster.leadership().trouble().isEmpty() && !isCaughtUp()) {
+    if (cluster != null
+        && config.cluster().tls() != null
+        && !principals.requiresTokens()
+        && cluster.leadership().leader().isPresent()
+        && cluster.leadership().trouble().isEmpty()
+        && !isCaughtUp()) {
       return vertx.timer(POLL_MS).compose(elapsed -> awaitTokens());
     }
     if (config.isOpen() && principals.requiresTokens() && principals.tokens().isEmpty()) {
-      LOG.warn("this node knows no token yet, and refuses all clients: unless other members have stored ones, set security.tokens");
+      LOG.warn(
+          "this node knows no token yet, and refuses all clients: unless other members have stored ones, set security.tokens");
     }
     return Future.succeededFuture();
   }
@@ -109,9 +129,12 @@ record TokenModule(Vertx vertx, NodeConfig config, Principals principals, @Nulla
     List<MemberStatus> behind;
     do {
       Blocking.pause(POLL_MS);
-      behind = status(cluster).members().stream().filter(one -> one.appliedIndex() < applied).toList();
+      behind =
+          status(cluster).members().stream().filter(one -> one.appliedIndex() < applied).toList();
     } while (behind.stream().anyMatch(MemberStatus::reachable) && System.nanoTime() - deadline < 0);
-    return behind.isEmpty() ? "" : "\nnot yet confirmed by the members " + behind.stream().map(MemberStatus::id).toList();
+    return behind.isEmpty()
+        ? ""
+        : "\nnot yet confirmed by the members " + behind.stream().map(MemberStatus::id).toList();
   }
 
   private static ClusterStatus status(ClusterModule cluster) {

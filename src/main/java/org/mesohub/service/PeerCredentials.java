@@ -1,25 +1,25 @@
 package org.mesohub.service;
 
-import java.util.function.IntSupplier;
-import org.mesohub.catalog.Snapshots;
-import org.mesohub.Internal;
-import org.mesohub.config.NodeConfig;
-import java.util.ArrayList;
-import org.mesohub.settings.StoredAccess;
-import org.mesohub.grpc.Principals;
-import java.util.List;
-import org.mesohub.settings.Partner;
-import org.mesohub.api.SharedPeers;
-import org.mesohub.catalog.Registers;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
-import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.tls.ClusterTrust;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntSupplier;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
-import org.mesohub.retrieval.ApiErrors;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import org.mesohub.api.PeerSettings;
+import org.mesohub.api.SharedPeers;
+import org.mesohub.catalog.Registers;
+import org.mesohub.catalog.Snapshots;
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.grpc.Principals;
+import org.mesohub.retrieval.ApiErrors;
+import org.mesohub.settings.Partner;
+import org.mesohub.settings.StoredAccess;
+import org.mesohub.tls.ClusterTrust;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Ends the access of removed peers, and watches what trusted certificates grant. Thread-safe. */
 @Internal(shared = true)
@@ -47,31 +47,48 @@ public final class PeerCredentials implements SharedPeers {
   @Override
   public Future<String> remove(String cluster) {
     Registers registers = catalogue.state().registers();
-    if (registers.get(StoredAccess.ADDED + cluster) == null && !Partner.all(Partner.KIND.in(registers)).containsKey(cluster)) {
+    if (registers.get(StoredAccess.ADDED + cluster) == null
+        && !Partner.all(Partner.KIND.in(registers)).containsKey(cluster)) {
       return peers.remove(cluster);
     }
     // The mark comes first: it has no effect until the peer is gone, and then leaves no gap.
     return set(StoredAccess.REMOVED + cluster, true)
         .compose(marked -> peers.remove(cluster))
-        .compose(text -> principals.stored().removed().contains(cluster)
-            ? set(StoredAccess.TOKEN_HOLDER + cluster, false).map(text + remainingAccess(cluster))
-            : Future.succeededFuture(text));
+        .compose(
+            text ->
+                principals.stored().removed().contains(cluster)
+                    ? set(StoredAccess.TOKEN_HOLDER + cluster, false)
+                        .map(text + remainingAccess(cluster))
+                    : Future.succeededFuture(text));
   }
 
   private String remainingAccess(String cluster) {
-    return principals.tokens().stream().filter(token -> token.getPrincipal().equals(cluster)).findFirst()
-        .map(token -> token.getRightsCount() == 0
-            ? "\nits token is suspended until it is added again"
-            : "\nthe token of %s keeps the rights %s: revoke it if that cluster has it".formatted(cluster, token.getRightsList()))
+    return principals.tokens().stream()
+        .filter(token -> token.getPrincipal().equals(cluster))
+        .findFirst()
+        .map(
+            token ->
+                token.getRightsCount() == 0
+                    ? "\nits token is suspended until it is added again"
+                    : "\nthe token of %s keeps the rights %s: revoke it if that cluster has it"
+                        .formatted(cluster, token.getRightsList()))
         .orElse("");
   }
 
-  /** Records which clusters have a token, so that losing it does not leave them their certificate. */
+  /**
+   * Records which clusters have a token, so that losing it does not leave them their certificate.
+   */
   public synchronized void recordTokenHolders(IntSupplier featureLevel) {
- // The level is unknown while a member is down, but any earlier register proves it.
- boolean supported = catalogue.state().registers().epoch() > 0 || featureLevel.getAsInt() >= Snapshots.WITH_REGISTERS;
- if (supported && recording.isComplete()) {
-      recording = Future.join(principals.unrecordedHolders().stream().map(cluster -> set(StoredAccess.TOKEN_HOLDER + cluster, true)).toList());
+    // The level is unknown while a member is down, but any earlier register proves it.
+    boolean supported =
+        catalogue.state().registers().epoch() > 0
+            || featureLevel.getAsInt() >= Snapshots.WITH_REGISTERS;
+    if (supported && recording.isComplete()) {
+      recording =
+          Future.join(
+              principals.unrecordedHolders().stream()
+                  .map(cluster -> set(StoredAccess.TOKEN_HOLDER + cluster, true))
+                  .toList());
     }
   }
 
@@ -80,8 +97,13 @@ public final class PeerCredentials implements SharedPeers {
     var found = new ArrayList<String>();
     for (NodeConfig.Peer peer : all) {
       ClusterTrust trust = peer.tls();
-      if (trust != null && (trust.fingerprint() != null || trust.authority() != null) && principals.requiresTokens() && principals.certificateRefusal(peer.cluster()) == null) {
-        found.add("%s can query this cluster by its certificate, without a token: to end that, give it a token, or set security.certificateAccess: false".formatted(peer.cluster()));
+      if (trust != null
+          && (trust.fingerprint() != null || trust.authority() != null)
+          && principals.requiresTokens()
+          && principals.certificateRefusal(peer.cluster()) == null) {
+        found.add(
+            "%s can query this cluster by its certificate, without a token: to end that, give it a token, or set security.certificateAccess: false"
+                .formatted(peer.cluster()));
       }
     }
     found.stream().filter(warning -> !warnings.contains(warning)).forEach(LOG::warn);
@@ -98,12 +120,17 @@ public final class PeerCredentials implements SharedPeers {
     if (present == (before != null)) {
       return Future.succeededFuture();
     }
-    var entry = before == null ? Registers.entry(register, 0, PRESENT) : Registers.entry(register, before.version(), ByteString.EMPTY);
-    return ApiErrors.translated(catalogue.submit(entry)).map(applied -> {
-      if (applied.hasRefused()) {
-        throw ApiException.invalid(applied.getRefused().getMessage());
-      }
-      return applied;
-    });
+    var entry =
+        before == null
+            ? Registers.entry(register, 0, PRESENT)
+            : Registers.entry(register, before.version(), ByteString.EMPTY);
+    return ApiErrors.translated(catalogue.submit(entry))
+        .map(
+            applied -> {
+              if (applied.hasRefused()) {
+                throw ApiException.invalid(applied.getRefused().getMessage());
+              }
+              return applied;
+            });
   }
 }

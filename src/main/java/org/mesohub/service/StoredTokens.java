@@ -1,37 +1,37 @@
 package org.mesohub.service;
 
-import org.mesohub.api.ApiException;
-import java.security.SecureRandom;
-import org.mesohub.settings.StoredAccess;
-import java.util.HexFormat;
-import org.mesohub.Internal;
-import org.mesohub.observation.TimeRange;
-import org.mesohub.api.NodeApi;
-import org.mesohub.api.Right;
-import java.util.TreeSet;
-import java.util.function.Supplier;
-import java.util.Map;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.NodeConfig;
-import java.util.function.LongSupplier;
-import org.mesohub.settings.Partner;
-import java.util.List;
-import org.mesohub.hash.Sha256;
-import java.util.Set;
-import org.mesohub.grpc.Principals;
-import org.mesohub.config.ConfigException;
-import java.util.HashMap;
-import com.google.protobuf.ByteString;
 import static org.mesohub.api.ApiException.invalid;
 
+import com.google.protobuf.ByteString;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.Right;
+import org.mesohub.config.ConfigException;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.grpc.Principals;
+import org.mesohub.hash.Sha256;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.ListTokensRequest;
 import org.mesohub.proto.v1.ListTokensResponse;
 import org.mesohub.proto.v1.RevokeTokenRequest;
 import org.mesohub.proto.v1.TokenInfo;
-import org.mesohub.settings.Settings;
 import org.mesohub.query.Selection;
+import org.mesohub.settings.Partner;
+import org.mesohub.settings.Settings;
+import org.mesohub.settings.StoredAccess;
 
 /**
  * Creates, lists and revokes the tokens in the replicated log. Thread-safe; changes block.
@@ -40,13 +40,23 @@ import org.mesohub.query.Selection;
  * @param awaitMembers waits until a change is in force, and returns a note on members that lack it
  */
 @Internal(shared = true)
-public record StoredTokens(Settings settings, Principals principals,  NodeConfig.Cluster cluster, NodeApi node, LongSupplier clockMicros, Supplier<String> awaitMembers) {
+public record StoredTokens(
+    Settings settings,
+    Principals principals,
+    NodeConfig.Cluster cluster,
+    NodeApi node,
+    LongSupplier clockMicros,
+    Supplier<String> awaitMembers) {
   private static final int SECRET_BYTES = 24;
   private static final int ID_BYTES = 6;
 
   public void addTo(SettingsCalls calls) {
     calls.add("CreateToken", TokenInfo.parser(), this::create);
-    calls.add("ListTokens", ListTokensRequest.parser(), (admin, request) -> ListTokensResponse.newBuilder().addAllTokens(principals.tokens()).build());
+    calls.add(
+        "ListTokens",
+        ListTokensRequest.parser(),
+        (admin, request) ->
+            ListTokensResponse.newBuilder().addAllTokens(principals.tokens()).build());
     calls.addChange("RevokeToken", RevokeTokenRequest.parser(), this::revoke);
   }
 
@@ -57,19 +67,26 @@ public record StoredTokens(Settings settings, Principals principals,  NodeConfig
   private synchronized IssuedSecret create(String admin, TokenInfo request) {
     String secret = StoredAccess.SECRET_PREFIX + random(SECRET_BYTES);
     NodeConfig.Token valid = validated(request, secret);
-    TokenInfo token = TokenInfo.newBuilder().setId(random(ID_BYTES)).setPrincipal(valid.principal())
-        .addAllRights(valid.rights().stream().sorted().map(Right::toString).toList())
-        .addAllNetworks(new TreeSet<>(resolved(valid)))
-        .setCreatedUs(clockMicros.getAsLong()).setCreatedBy(admin).build();
+    TokenInfo token =
+        TokenInfo.newBuilder()
+            .setId(random(ID_BYTES))
+            .setPrincipal(valid.principal())
+            .addAllRights(valid.rights().stream().sorted().map(Right::toString).toList())
+            .addAllNetworks(new TreeSet<>(resolved(valid)))
+            .setCreatedUs(clockMicros.getAsLong())
+            .setCreatedBy(admin)
+            .build();
     requireUsable(token);
     String text = describe(token);
-    var stored = TokenSetting.newBuilder().setInfo(token).setHash(ByteString.copyFrom(Sha256.of(secret)));
+    var stored =
+        TokenSetting.newBuilder().setInfo(token).setHash(ByteString.copyFrom(Sha256.of(secret)));
     settings.update(StoredAccess.TOKEN, token.getId(), none -> stored.build());
     return IssuedSecret.newBuilder().setToken(secret).setText(text + awaitMembers.get()).build();
   }
 
   private static NodeConfig.Token validated(TokenInfo request, String secret) {
-    var item = new HashMap<String, Object>(Map.of("principal", request.getPrincipal(), "token", secret));
+    var item =
+        new HashMap<String, Object>(Map.of("principal", request.getPrincipal(), "token", secret));
     if (request.getRightsCount() > 0) {
       item.put("rights", request.getRightsList());
     }
@@ -84,29 +101,47 @@ public record StoredTokens(Settings settings, Principals principals,  NodeConfig
   }
 
   private Set<String> resolved(NodeConfig.Token token) {
-    return node.canonical(new Selection(TimeRange.ALL, List.of(), token.networks(), null, List.of())).networks();
+    return node.canonical(
+            new Selection(TimeRange.ALL, List.of(), token.networks(), null, List.of()))
+        .networks();
   }
 
   private void requireUsable(TokenInfo token) {
     if (cluster.members() != null && cluster.tls() == null) {
-      throw invalid("with tls.plaintext, any local process could bypass tokens through the internal port: first give the members certificates (mesohub cert)");
+      throw invalid(
+          "with tls.plaintext, any local process could bypass tokens through the internal port: first give the members certificates (mesohub cert)");
     }
     if (!principals.requiresTokens() && !has(token, Right.ADMIN)) {
-      throw invalid("the first token ends all access without one, so it needs the right admin: first run mesohub token create ops --rights read,put,delete,curate,admin");
+      throw invalid(
+          "the first token ends all access without one, so it needs the right admin: first run mesohub token create ops --rights read,put,delete,curate,admin");
     }
     String refusal = principals.stored().peerRefusal(token.getPrincipal());
     if (refusal != null && has(token, Right.PEER)) {
       throw invalid(refusal);
     }
     for (TokenInfo other : principals.tokens()) {
-      if (other.getPrincipal().equals(token.getPrincipal()) && !(other.getRightsList().equals(token.getRightsList()) && other.getNetworksList().equals(token.getNetworksList()))) {
-        throw invalid("%s has a token with other rights or networks: choose another principal, or %s".formatted(other.getPrincipal(), other.getConfigured() ? "change security.tokens" : "revoke token " + other.getId()));
+      if (other.getPrincipal().equals(token.getPrincipal())
+          && !(other.getRightsList().equals(token.getRightsList())
+              && other.getNetworksList().equals(token.getNetworksList()))) {
+        throw invalid(
+            "%s has a token with other rights or networks: choose another principal, or %s"
+                .formatted(
+                    other.getPrincipal(),
+                    other.getConfigured()
+                        ? "change security.tokens"
+                        : "revoke token " + other.getId()));
       }
     }
   }
 
   private String describe(TokenInfo token) {
-    String text = "token %s gives %s the rights %s on %s; it cannot be shown again".formatted(token.getId(), token.getPrincipal(), token.getRightsList(), token.getNetworksCount() == 0 ? "all networks" : token.getNetworksList());
+    String text =
+        "token %s gives %s the rights %s on %s; it cannot be shown again"
+            .formatted(
+                token.getId(),
+                token.getPrincipal(),
+                token.getRightsList(),
+                token.getNetworksCount() == 0 ? "all networks" : token.getNetworksList());
     if (has(token, Right.READ) && settings.all(Partner.KIND).containsKey(token.getPrincipal())) {
       text += "\nthe right read is not limited to what is shared with the partner of this name";
     }
@@ -119,11 +154,20 @@ public record StoredTokens(Settings settings, Principals principals,  NodeConfig
   private synchronized String revoke(RevokeTokenRequest request) {
     String name = request.getName();
     List<TokenInfo> all = principals.tokens();
-    List<TokenInfo> named = all.stream().filter(one -> one.getPrincipal().equals(name) || (!name.isEmpty() && one.getId().equals(name))).toList();
+    List<TokenInfo> named =
+        all.stream()
+            .filter(
+                one ->
+                    one.getPrincipal().equals(name)
+                        || (!name.isEmpty() && one.getId().equals(name)))
+            .toList();
     if (named.isEmpty()) {
-      throw new ApiException(ApiException.Reason.NOT_FOUND, "no token has that id or principal: see mesohub token list");
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          "no token has that id or principal: see mesohub token list");
     }
-    List<String> ids = named.stream().filter(one -> !one.getConfigured()).map(TokenInfo::getId).toList();
+    List<String> ids =
+        named.stream().filter(one -> !one.getConfigured()).map(TokenInfo::getId).toList();
     String configured = name + " has a token in security.tokens: remove it there, and reload";
     if (ids.isEmpty()) {
       throw invalid(configured);
@@ -132,8 +176,10 @@ public record StoredTokens(Settings settings, Principals principals,  NodeConfig
       throw invalid("no token with the right admin would remain: first create another");
     }
     ids.forEach(id -> settings.update(StoredAccess.TOKEN, id, stored -> null));
-    return "revoked token %s of %s; open requests end within seconds".formatted(String.join(", ", ids), named.get(0).getPrincipal())
-        + (ids.size() < named.size() ? "\n" + configured : "") + awaitMembers.get();
+    return "revoked token %s of %s; open requests end within seconds"
+            .formatted(String.join(", ", ids), named.get(0).getPrincipal())
+        + (ids.size() < named.size() ? "\n" + configured : "")
+        + awaitMembers.get();
   }
 
   private static String random(int length) {

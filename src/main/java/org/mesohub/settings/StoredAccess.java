@@ -1,14 +1,14 @@
 package org.mesohub.settings;
 
-import java.util.Map;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
-import java.util.HashSet;
-import java.util.HashMap;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.internal.v1.TokenSetting;
 
@@ -21,11 +21,16 @@ import org.mesohub.proto.internal.v1.TokenSetting;
  * @param tokenHolders the clusters that have had a token with the right {@code peer}
  */
 @Internal(shared = true)
-public record StoredAccess(List<TokenSetting> tokens, Map<String, String> invited, Set<String> removed, Set<String> tokenHolders) {
+public record StoredAccess(
+    List<TokenSetting> tokens,
+    Map<String, String> invited,
+    Set<String> removed,
+    Set<String> tokenHolders) {
   public static final StoredAccess NONE = new StoredAccess(List.of(), Map.of(), Set.of(), Set.of());
 
   /** By token id. */
-  public static final Settings.Kind<TokenSetting> TOKEN = new Settings.Kind<>("token", TokenSetting.parser());
+  public static final Settings.Kind<TokenSetting> TOKEN =
+      new Settings.Kind<>("token", TokenSetting.parser());
 
   /** Begins the secret of every stored token. */
   public static final String SECRET_PREFIX = "mht_";
@@ -37,16 +42,23 @@ public record StoredAccess(List<TokenSetting> tokens, Map<String, String> invite
 
   public static StoredAccess of(Registers registers, List<String> configuredPeers) {
     var invited = new HashMap<String, String>();
-    Partner.KIND.in(registers).values().stream().filter(PartnerSetting::hasLink)
+    Partner.KIND.in(registers).values().stream()
+        .filter(PartnerSetting::hasLink)
         .forEach(partner -> invited.put(partner.getLink().getFingerprint(), partner.getCluster()));
     Set<String> removed = names(registers, REMOVED);
     removed.removeAll(names(registers, ADDED));
     removed.removeAll(configuredPeers);
-    return new StoredAccess(List.copyOf(TOKEN.in(registers).values()), invited, removed, names(registers, TOKEN_HOLDER));
+    return new StoredAccess(
+        List.copyOf(TOKEN.in(registers).values()),
+        invited,
+        removed,
+        names(registers, TOKEN_HOLDER));
   }
 
   private static Set<String> names(Registers registers, String prefix) {
-    return registers.startingWith(prefix).keySet().stream().map(name -> name.substring(prefix.length())).collect(Collectors.toCollection(HashSet::new));
+    return registers.startingWith(prefix).keySet().stream()
+        .map(name -> name.substring(prefix.length()))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** Why no token or trusted certificate may act as a cluster; null if one may. */
@@ -54,6 +66,8 @@ public record StoredAccess(List<TokenSetting> tokens, Map<String, String> invite
     if (invited.containsValue(cluster)) {
       return cluster + " is an invited partner, which only its key identifies: it needs no token";
     }
-    return removed.contains(cluster) ? cluster + " was removed as a peer: an administrator must add it again" : null;
+    return removed.contains(cluster)
+        ? cluster + " was removed as a peer: an administrator must add it again"
+        : null;
   }
 }

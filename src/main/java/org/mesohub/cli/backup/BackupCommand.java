@@ -192,6 +192,7 @@ public final class BackupCommand extends ClientCommand {
       BackupLabel label = BackupLabel.of(copy.header(), files.writeList(sizes));
       long number = files.finish(label, taken, leftOut(copy.header()).lines().toList());
       tell(copy.header(), target, fetched);
+      console.report(RestoreCommand.SETTINGS_LEFT_OUT);
       reportLeftOut(copy.header());
       if (files.hasGenerations()) {
         console.report(

@@ -39,6 +39,9 @@ import picocli.CommandLine.Parameters;
     description =
         "Restore a backup into a new cluster, keeping the rows that feeds have put there. The whole backup is verified first.")
 public final class RestoreCommand extends ClientCommand {
+  static final String SETTINGS_LEFT_OUT =
+      "a backup has no tokens, added peers, invitations, links, shares or cluster name: set them again after a restore";
+
   @Parameters(paramLabel = "DIR", description = "Folder written by 'backup'.")
   @Nullable Path folder;
 
@@ -195,6 +198,8 @@ public final class RestoreCommand extends ClientCommand {
         + " days, "
         + Numbers.chunks(restored.getChunks(), restored.getBytes())
         + "  "
-        + node;
+        + node
+        + "\n"
+        + SETTINGS_LEFT_OUT;
   }
 }

@@ -1,9 +1,9 @@
 package org.mesohub.grpc.call;
 
-import org.mesohub.Internal;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.access.RefusalLog;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;

@@ -33,7 +33,8 @@ public record ProxiedCallers(Authenticator local) implements Authenticator {
           "this port is internal to the cluster: use the public port");
     }
     Principal principal = GrantHeader.read(claimedName(headers), rights);
-    Principals.demand(principal, right); local.confirm(principal);
+    Principals.demand(principal, right);
+    local.confirm(principal);
     return principal;
   }
 

@@ -133,7 +133,10 @@ public final class RawServiceBuilder {
     call.open();
     if (refusal != null) {
       call.fail(refusal);
-    } else if (!call.isDone()) { if (right != null) { call.recheck(caller::requireValid); }
+    } else if (!call.isDone()) {
+      if (right != null) {
+        call.recheck(caller::requireValid);
+      }
       Inbound.guarded(call, () -> handler.accept(call));
     }
   }

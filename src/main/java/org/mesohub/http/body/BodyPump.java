@@ -1,7 +1,5 @@
 package org.mesohub.http.body;
 
-import org.mesohub.api.ApiException;
-import org.mesohub.api.Caller;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -11,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.SendBudget;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.http.Outflow;
 import org.mesohub.http.Responses;
@@ -40,7 +40,7 @@ public final class BodyPump {
   private boolean pending;
   private boolean again;
   private final StallWatch stalls;
- private Runnable stopRechecks = () -> {};
+  private Runnable stopRechecks = () -> {};
 
   /**
    * @param allowedMillis the current limit of a stall, see {@link StallWatch}
@@ -68,11 +68,14 @@ public final class BodyPump {
 
   /** Starts a response that fails when its caller's credentials are revoked. */
   void start(Vertx vertx, Caller caller) {
-    long timer = vertx.setPeriodic(Caller.RECHECK_MS, id -> {
-      if (caller.revoked().getAsBoolean()) {
-        fail(Caller.revocation());
-      }
-    });
+    long timer =
+        vertx.setPeriodic(
+            Caller.RECHECK_MS,
+            id -> {
+              if (caller.revoked().getAsBoolean()) {
+                fail(Caller.revocation());
+              }
+            });
     stopRechecks = () -> vertx.cancelTimer(timer);
     start();
   }
@@ -94,7 +97,8 @@ public final class BodyPump {
 
   private void finish() {
     if (!done) {
-      done = true; stopRechecks.run();
+      done = true;
+      stopRechecks.run();
       stalls.end();
       body.close();
     }
@@ -194,8 +198,9 @@ public final class BodyPump {
       Exchange.invalidateTags();
       outflow.end(response::end, false, stalls);
     } else if (failure instanceof ApiException e && e.isDenial()) {
- LOG.info("a response was cancelled: {}", e.getMessage()); abort();
- } else {
+      LOG.info("a response was cancelled: {}", e.getMessage());
+      abort();
+    } else {
       LOG.warn("a response was interrupted", failure);
       abort();
     }
