@@ -389,7 +389,7 @@ public final class GrpcServerVerticle extends VerticleBase {
     return http;
   }
 
-  private static HttpServerOptions serverOptions(PortLimits limits) {
+  static HttpServerOptions serverOptions(PortLimits limits) {
     return new HttpServerOptions()
         .setInitialSettings(
             new Http2Settings()

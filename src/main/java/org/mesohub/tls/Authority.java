@@ -92,15 +92,17 @@ public final class Authority {
 
   /** An authority from its PEM files' content; what is none fails as IllegalArgumentException. */
   public static Authority of(String certificatePem, String keyPem, SecureRandom random) {
+Certified own = read(certificatePem, keyPem);
+if (own.certificate().getBasicConstraints() < 0) { throw new IllegalArgumentException("the certificate is not a CA certificate"); }
+return new Authority(own, random);
+}
+
+static Certified read(String certificatePem, String keyPem) {
     try {
       PrivateKey key =
           KeyFactory.getInstance("EC")
               .generatePrivate(new PKCS8EncodedKeySpec(unpacked("PRIVATE KEY", keyPem)));
-      X509Certificate certificate = certificate(unpacked("CERTIFICATE", certificatePem));
-      if (certificate.getBasicConstraints() < 0) {
-        throw new IllegalArgumentException("the certificate is not a CA certificate");
-      }
-      return new Authority(new Certified(certificate, key), random);
+      return new Certified(certificate(unpacked("CERTIFICATE", certificatePem)), key);
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException(
           "not the certificate and the EC key of an authority: " + e.getMessage(), e);

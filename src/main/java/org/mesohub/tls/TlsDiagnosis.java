@@ -1,5 +1,6 @@
 package org.mesohub.tls;
 
+import org.mesohub.Internal;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.vertx.core.Future;
@@ -11,6 +12,8 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.net.SocketException;
+import java.nio.channels.ClosedChannelException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
@@ -162,7 +165,17 @@ public enum TlsDiagnosis {
         .otherwise(e -> has(e, GeneralSecurityException.class)); // it presented a certificate
   }
 
-  private static boolean wasClosed(Throwable failure) {
+  /** Whether the server presented another certificate than the pinned one. */
+@Internal(shared = true)
+public static boolean isOtherKey(Throwable failure) { return has(failure, ClusterTrust.FingerprintMismatch.class); }
+
+/** Whether the connection ended without a TLS error, even if it did so during the handshake. */
+@Internal(shared = true)
+public static boolean isDisconnect(Throwable failure) {
+return CLOSED.equals(failure.getMessage()) || has(failure, ClosedChannelException.class) || has(failure, SocketException.class);
+}
+
+private static boolean wasClosed(Throwable failure) {
     return (CLOSED.equals(failure.getMessage()) || has(failure, IOException.class))
         && !has(failure, SslHandshakeTimeoutException.class)
         && !neverConnected(failure);

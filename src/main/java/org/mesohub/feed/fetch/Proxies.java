@@ -1,5 +1,6 @@
 package org.mesohub.feed.fetch;
 
+import org.mesohub.Internal;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -10,14 +11,16 @@ import java.util.stream.Stream;
  * Chooses a proxy by {@code http_proxy}, {@code https_proxy}, {@code all_proxy} and {@code
  * no_proxy}, in lower or upper case. Loopback addresses are never proxied.
  */
-record Proxies(Map<String, String> environment) {
+@Internal(shared = true)
+public record Proxies(Map<String, String> environment) {
   Optional<WebAddress> of(WebAddress target) {
-    if (isExempt(target)) {
-      return Optional.empty();
-    }
-    String name = target.isSecure() ? "https_proxy" : "http_proxy";
-    return variable(name).or(() -> variable("all_proxy")).map(Proxies::parse);
-  }
+    return setting(target, target.isSecure() ? "https_proxy" : "http_proxy").map(Proxies::parse);
+}
+
+/** The value of a proxy variable, or else of {@code all_proxy}; empty for an exempt target. */
+public Optional<String> setting(WebAddress target, String name) {
+return isExempt(target) ? Optional.empty() : variable(name).or(() -> variable("all_proxy"));
+}
 
   private static WebAddress parse(String value) {
     return WebAddress.tryParse(WebAddress.isUrl(value) ? value : "http://" + value)

@@ -54,7 +54,7 @@ public final class WebAddress {
                         + " percent-encode / ? and # in a password"));
   }
 
-  static Optional<WebAddress> tryParse(String text) {
+  public static Optional<WebAddress> tryParse(String text) {
     String withoutFragment = text.strip().replaceFirst("#.*", "");
     Matcher user = USER_INFO.matcher(withoutFragment);
     boolean hasUser = user.lookingAt();
@@ -107,15 +107,15 @@ public final class WebAddress {
     return url;
   }
 
-  boolean isSecure() {
+  public boolean isSecure() {
     return url.getProtocol().equals("https");
   }
 
-  String host() {
+  public String host() {
     return url.getHost().toLowerCase(Locale.ROOT);
   }
 
-  int port() {
+  public int port() {
     return url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
   }
 
@@ -124,7 +124,7 @@ public final class WebAddress {
   }
 
   /** {@code user:password}, decoded; empty without credentials. */
-  String userInfo() {
+  public String userInfo() {
     return userInfo.isEmpty() || userInfo.contains(":") ? userInfo : userInfo + ":";
   }
 

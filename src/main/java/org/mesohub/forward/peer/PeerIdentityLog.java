@@ -18,10 +18,13 @@ public final class PeerIdentityLog {
   /** Clock skew is reported above this, until it falls to half of it. */
   static final long SKEW_MICROS_MAX = 10_000_000;
 
+static final String CLONED = "two clones of it are running, as when a data folder was copied; results that need it are incomplete until one is stopped";
+
   private final Map<String, Seen> direct = new LinkedHashMap<>();
   private Map<String, About> downstream = Map.of();
   private long clockAheadMicros;
   private boolean skewed;
+private volatile boolean cloned;
 
   private record Seen(About about, long nanos) {}
 
@@ -57,7 +60,11 @@ public final class PeerIdentityLog {
     return clockAheadMicros;
   }
 
-  synchronized boolean isSkewed() {
+  public void recordClones(boolean running) { cloned = running; }
+
+boolean isCloned() { return cloned; }
+
+synchronized boolean isSkewed() {
     return skewed;
   }
 

@@ -1,5 +1,9 @@
 package org.mesohub.forward.tunnel;
 
+import org.mesohub.grpc.PartnerPort;
+import io.vertx.core.net.NetSocket;
+import org.mesohub.forward.LinkRoute;
+import org.mesohub.grpc.TunnelSocket;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
@@ -33,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The dialling end of a reverse tunnel, for networks that block inbound connections. It holds
  * connections to one endpoint of a peer open, one more than are in use; through each the peer
- * reaches this node's public port. Pings detect a dead path, such as an expired NAT mapping, within
+ * reaches this node's public port, or an inviter its partner listener. Pings detect a dead path, such as an expired NAT mapping, within
  * seconds. Confined to one context.
  */
 public final class TunnelClient {
@@ -187,7 +191,7 @@ public final class TunnelClient {
       }
     }
 
-    /** Writes to the public port. The first write connects to it and opens a new spare tunnel. */
+    /** Writes to the local port. The first write connects to it and opens a new spare tunnel. */
     private Future<Void> writeToSocket(ByteString data) {
       Buffer bytes = Buffer.buffer(data.toByteArray());
       TunnelSocket existing = socket;
@@ -197,8 +201,7 @@ public final class TunnelClient {
       used = true;
       backoffMs.reset();
       ensureSpare();
-      return sockets
-          .connect(localEndpoint.port(), localEndpoint.host())
+      return connectLocally()
           .compose(
               connected -> {
                 if (ended) {
@@ -211,8 +214,13 @@ public final class TunnelClient {
               });
     }
 
-    /** Returns a future that completes on this client's context. */
-    private Future<Void> onContext(Future<Void> future) {
+    private Future<NetSocket> connectLocally() {
+LinkRoute link = peer.link();
+return link == null ? sockets.connect(localEndpoint.port(), localEndpoint.host()) : onContext(link.listener().get()).compose(port -> sockets.connect(port, PartnerPort.HOST));
+}
+
+/** Returns a future that completes on this client's context. */
+    private <T> Future<T> onContext(Future<T> future) {
       return Future.fromCompletionStage(future.toCompletionStage(), context);
     }
 
@@ -226,15 +234,7 @@ public final class TunnelClient {
               return;
             }
             sentNanos = System.nanoTime();
-            request.write(
-                LinkMessage.newBuilder()
-                    .setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes()))
-                    .build());
-            if (request.writeQueueFull()) {
-              request.drainHandler(drained -> writable.tryComplete());
-            } else {
-              writable.complete();
-            }
+TunnelSocket.send(request, bytes).onComplete(writable);
           });
       return writable.future();
     }
@@ -372,5 +372,6 @@ public final class TunnelClient {
     vertx.cancelTimer(pingTimer);
     Set.copyOf(tunnels).forEach(tunnel -> tunnel.ended(null));
     sockets.close();
+client.close();
   }
 }

@@ -1,5 +1,7 @@
 package org.mesohub.forward.tunnel;
 
+import java.util.function.Consumer;
+import org.mesohub.grpc.TunnelSocket;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,13 +43,20 @@ public final class TunnelServer {
   private final Deque<Tunnel> idle = new ArrayDeque<>();
   private final Deque<NetSocket> pendingSockets = new ArrayDeque<>();
   private Runnable tunnelListener = () -> {};
-  private volatile int count;
+  private Consumer<Boolean> cloneListener = running -> {};
+private final Deque<Dialler> superseded = new ArrayDeque<>();
+private boolean cloned;
+private volatile int count;
   private @Nullable NetServer server;
 
-  /** One connection that the peer holds open. */
+  /** A connection of one of the peer's nodes. A node opens tunnels only on its latest one. */
+private record Dialler(String node, long epoch) {
+boolean rivals(Dialler other) { return node.equals(other.node) && epoch != other.epoch; }
+}
+
+/** One connection that the peer holds open. */
   private final class Tunnel implements LinkEnd {
-    private final String node;
-    private final long epoch;
+    private final Dialler dialler;
     private final LinkEnd remote;
 
     /** The local connection assigned to this tunnel; null while it is idle. */
@@ -55,9 +64,7 @@ public final class TunnelServer {
 
     private volatile @Nullable TunnelSocket socket;
 
-    Tunnel(String node, long epoch, LinkEnd remote) {
-      this.node = node;
-      this.epoch = epoch;
+    Tunnel(Dialler dialler, LinkEnd remote) { this.dialler = dialler;
       this.remote = remote;
     }
 
@@ -98,20 +105,18 @@ public final class TunnelServer {
     tunnelListener = listener;
   }
 
-  /** Accepts a tunnel, and drops its node's tunnels of earlier epochs. Callable from any thread. */
+  /** Reports when clones of the peer begin and cease to run. No call reaches it meanwhile. */
+public void onClones(Consumer<Boolean> listener) { cloneListener = listener; }
+
+/** Accepts a tunnel. A new epoch drops its node's other tunnels. Callable from any thread. */
   public LinkEnd attach(String node, long epoch, LinkEnd remote) {
-    var tunnel = new Tunnel(node, epoch, remote);
+    var tunnel = new Tunnel(new Dialler(node, epoch), remote);
     context.runOnContext(v -> add(tunnel));
     return tunnel;
   }
 
   private void add(Tunnel tunnel) {
-    for (Tunnel existing : new ArrayList<>(tunnels)) {
-      if (existing.node.equals(tunnel.node) && existing.epoch < tunnel.epoch) {
-        existing.remote.reset();
-        drop(existing);
-      }
-    }
+    if (!superseded.contains(tunnel.dialler) && tunnels.stream().noneMatch(existing -> existing.dialler.equals(tunnel.dialler))) { supersede(tunnel.dialler); }
     if (tunnels.size() >= TUNNELS_MAX) {
       tunnel.remote.refuse(
           ApiException.overloaded(
@@ -121,7 +126,8 @@ public final class TunnelServer {
     }
     tunnels.add(tunnel);
     count = tunnels.size();
-    NetSocket localSocket = pendingSockets.poll();
+    detectClones();
+NetSocket localSocket = pendingSockets.poll();
     if (localSocket == null) {
       idle.add(tunnel);
     } else {
@@ -130,7 +136,31 @@ public final class TunnelServer {
     tunnelListener.run();
   }
 
-  private void drop(Tunnel tunnel) {
+  private void supersede(Dialler latest) {
+for (Tunnel existing : new ArrayList<>(tunnels)) {
+if (existing.dialler.rivals(latest)) {
+superseded.add(existing.dialler);
+if (superseded.size() > TUNNELS_MAX) { superseded.remove(); }
+existing.remote.reset();
+drop(existing);
+}
+}
+}
+
+/** After a restart or a change of address, the superseded connection is dead. If it opens another tunnel instead, two processes run as one node, and each may have rows that the other lacks. */
+private void detectClones() {
+boolean found = tunnels.stream().anyMatch(one -> tunnels.stream().anyMatch(other -> one.dialler.rivals(other.dialler)));
+if (found == cloned) { return; }
+cloned = found;
+cloneListener.accept(found);
+if (found) {
+pendingSockets.forEach(NetSocket::close);
+pendingSockets.clear();
+tunnels.stream().filter(one -> one.localSocket != null).toList().forEach(this::drop);
+} else { tunnelListener.run(); }
+}
+
+private void drop(Tunnel tunnel) {
     if (tunnels.remove(tunnel)) {
       idle.remove(tunnel);
       count = tunnels.size();
@@ -142,14 +172,15 @@ public final class TunnelServer {
         onLocalConnect(localSocket); // nothing was forwarded yet, so another tunnel can serve it
       }
       tunnel.remote.end();
+detectClones();
     }
   }
 
   private void onLocalConnect(NetSocket socket) {
-    Tunnel tunnel = idle.pollLast();
+    Tunnel tunnel = cloned ? null : idle.pollLast();
     if (tunnel != null) {
       join(socket, tunnel);
-    } else if (pendingSockets.size() >= PENDING_MAX) {
+    } else if (cloned || pendingSockets.size() >= PENDING_MAX) {
       socket.close();
     } else {
       socket.pause();

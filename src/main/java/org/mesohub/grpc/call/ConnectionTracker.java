@@ -80,7 +80,9 @@ public final class ConnectionTracker {
     this.slots = new Shares(limits.connectionsMax());
   }
 
-  public long size() {
+  public boolean isOpen(HttpConnection connection) { return open.containsKey(connection); }
+
+public long size() {
     return slots.taken();
   }
 

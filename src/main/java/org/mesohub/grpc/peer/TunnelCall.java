@@ -1,5 +1,8 @@
 package org.mesohub.grpc.peer;
 
+import org.mesohub.grpc.PartnerPort;
+import io.vertx.core.net.NetSocket;
+import org.mesohub.grpc.TunnelSocket;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -19,11 +22,8 @@ import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.v1.LinkHello;
 import org.mesohub.proto.v1.LinkMessage;
 
-/**
- * Serves the {@code Link} call that carries one reverse tunnel connection, and represents its
- * dialling end as a {@code LinkEnd}.
- */
-final class TunnelCall implements LinkEnd {
+/** Serves a call that carries one connection, and represents its dialling end as a {@code LinkEnd}. */
+public final class TunnelCall implements LinkEnd {
   private static final long PING_MS = 5_000;
 
   /** Time without a ping acknowledgement or any message after which the connection is closed. */
@@ -40,7 +40,23 @@ final class TunnelCall implements LinkEnd {
     this.context = context;
   }
 
-  /** Serves a call on its own context. */
+  /** Joins a {@code Connect} call to a local socket, on the call's context. */
+public static void relay(Call call, Future<NetSocket> socket) {
+Vertx vertx = call.vertx();
+var own = new TunnelCall(call, vertx.getOrCreateContext());
+own.schedulePing(vertx, System.nanoTime());
+long heartbeat = vertx.setPeriodic(PartnerPort.HEARTBEAT_MS, id -> call.write(LinkMessage.getDefaultInstance()));
+call.cleanup(() -> vertx.cancelTimer(heartbeat));
+Future<TunnelSocket> local = socket.map(open -> TunnelSocket.join(own.context, open, own)).onFailure(call::fail);
+call.cleanup(() -> local.onSuccess(TunnelSocket::end));
+Inbound.feed(call, bytes -> {
+own.lastReceivedNanos = System.nanoTime();
+byte[] data = Messages.parse(LinkMessage.parser(), bytes).getData().toByteArray();
+return local.compose(open -> open.write(Buffer.buffer(data)));
+}, call::end);
+}
+
+/** Serves a {@code Link} call on its own context. */
   static void serve(Vertx vertx, Call call, FederationApi federation, String nodeId) {
     Context context = vertx.getOrCreateContext();
     var other = new AtomicReference<@Nullable LinkEnd>();
@@ -135,9 +151,7 @@ final class TunnelCall implements LinkEnd {
     vertx.setTimer(
         PING_MS,
         next -> {
-          if (call.caller().revoked().getAsBoolean()) {
-            call.fail(Caller.revocation());
-          }
+          
           if (call.isDone()) {
             return;
           }

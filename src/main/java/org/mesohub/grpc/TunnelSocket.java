@@ -1,5 +1,9 @@
-package org.mesohub.forward.tunnel;
+package org.mesohub.grpc;
 
+import org.mesohub.Internal;
+import io.vertx.grpc.client.GrpcClientRequest;
+import org.mesohub.proto.v1.LinkMessage;
+import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -12,7 +16,8 @@ import org.mesohub.api.LinkEnd;
  * A socket as one end of a tunnel connection: forwards what it reads to the other end, one buffer
  * at a time.
  */
-final class TunnelSocket implements LinkEnd {
+@Internal(shared = true)
+public final class TunnelSocket implements LinkEnd {
   private static final String ENDED = "the tunnelled connection is closed";
 
   private final Context context;
@@ -28,7 +33,7 @@ final class TunnelSocket implements LinkEnd {
    *
    * @param context the socket's context, on which this method must be called
    */
-  static TunnelSocket join(Context context, NetSocket socket, LinkEnd other) {
+  public static TunnelSocket join(Context context, NetSocket socket, LinkEnd other) {
     socket.handler(
         bytes -> {
           socket.pause();
@@ -50,7 +55,13 @@ final class TunnelSocket implements LinkEnd {
     return new TunnelSocket(context, socket);
   }
 
-  @Override
+  /** Sends bytes on a client's call, on its context. Completes when more may be sent. */
+public static Future<Void> send(GrpcClientRequest<LinkMessage, LinkMessage> request, Buffer bytes) {
+request.write(LinkMessage.newBuilder().setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes())).build());
+return request.writeQueueFull() ? Future.future(writable -> request.drainHandler(drained -> writable.tryComplete())) : Future.succeededFuture();
+}
+
+@Override
   public Future<Void> write(Buffer bytes) {
     Promise<Void> writable = Promise.promise();
     context.runOnContext(
