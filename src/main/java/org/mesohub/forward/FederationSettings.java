@@ -164,6 +164,7 @@ public record FederationSettings(
    * @param overflow whether puts are redirected to the peer while this cluster is full
    * @param joint the networks held jointly with a partner; null for any other peer, with which all
    *     are
+   * @param link null unless the peer is a partner by invitation
    */
   public record Peer(
       String cluster,
@@ -175,7 +176,8 @@ public record FederationSettings(
       @Nullable Choice push,
       @Nullable Pull pull,
       boolean overflow,
-      @Internal(shared = true) @Nullable Set<String> joint) {
+      @Internal(shared = true) @Nullable Set<String> joint,
+      @Internal(shared = true) @Nullable LinkRoute link) {
     @Internal(shared = true)
     public Peer {}
 
@@ -190,13 +192,19 @@ public record FederationSettings(
         @Nullable Choice push,
         @Nullable Pull pull,
         boolean overflow) {
-      this(cluster, endpoints, dial, token, tls, added, push, pull, overflow, null);
+      this(cluster, endpoints, dial, token, tls, added, push, pull, overflow, null, null);
+    }
+
+    /** The addresses to which clients may be redirected; a link is for this cluster alone. */
+    @Internal
+    public List<Endpoint> publicEndpoints() {
+      return link == null ? endpoints : List.of();
     }
 
     /** Returns a copy with the given endpoint as its only one. */
     Peer at(Endpoint endpoint) {
       return new Peer(
-          cluster, List.of(endpoint), dial, token, tls, added, push, pull, overflow, joint);
+          cluster, List.of(endpoint), dial, token, tls, added, push, pull, overflow, joint, link);
     }
 
     /** Omits the token, which is secret. */

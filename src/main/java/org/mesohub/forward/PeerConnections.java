@@ -232,6 +232,7 @@ final class PeerConnections implements PeerDirectory {
                   Subscribed subscribed =
                       subscribe(peer, peer.at(entry), tunnelServer::tunnelCount);
                   tunnelServer.onTunnel(subscribed.link()::retry);
+                  tunnelServer.onClones(subscribed.tracker().identityLog()::recordClones);
                   return subscribed.connection(
                       () -> leave(peer, tunnelServer), tunnelServer::close);
                 });

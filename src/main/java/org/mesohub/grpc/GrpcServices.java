@@ -125,13 +125,14 @@ public record GrpcServices(
       FederationApi api,
       SharedPeers list,
       String nodeId,
-      @Internal(shared = true) List<SettingsCall<?>> settings) {
+      @Internal(shared = true) List<SettingsCall<?>> settings,
+      @Internal(shared = true) @Nullable PartnerPort links) {
     @Internal(shared = true)
     public Federated {}
 
     /** Without replicated settings. */
     public Federated(FederationApi api, SharedPeers list, String nodeId) {
-      this(api, list, nodeId, List.of());
+      this(api, list, nodeId, List.of(), null);
     }
   }
 
@@ -163,6 +164,9 @@ public record GrpcServices(
     }
     if (federation != null) {
       services.add(SettingsCall.service(context, federation.settings()));
+      if (federation.links() != null) {
+        services.add(federation.links().service(context));
+      }
       services.add(
           FederationService.of(
               context,

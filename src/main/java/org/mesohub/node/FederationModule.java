@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -31,6 +32,8 @@ import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.FederationSettings.Peer;
 import org.mesohub.forward.FederationSettings.Pull;
 import org.mesohub.forward.ForwardingVerticle;
+import org.mesohub.forward.LinkRoute;
+import org.mesohub.grpc.PartnerPort;
 import org.mesohub.grpc.Principals;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.v1.NameClusterRequest;
@@ -38,6 +41,8 @@ import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.Grant;
 import org.mesohub.service.ClusterName;
+import org.mesohub.service.Inviter;
+import org.mesohub.service.Joiner;
 import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.PeerCredentials;
 import org.mesohub.service.PeerRegistry;
@@ -75,6 +80,8 @@ final class FederationModule {
   private final Settings settings;
   private final SettingsCalls settingsCalls;
   private final PeerShares shares;
+  private final LinkModule links;
+  private Map<String, LinkRoute> appliedRoutes;
   private final Supplier<Map<String, Partner>> partners;
   private Map<String, Partner> appliedPartners;
   private final ClusterTrusts callers = new ClusterTrusts(List.of());
@@ -108,6 +115,8 @@ final class FederationModule {
     this.settingsCalls = new SettingsCalls(vertx);
     this.partners = settings.view(Partner.KIND, Partner::all);
     this.appliedPartners = partners.get();
+    this.links = new LinkModule(vertx, settings);
+    this.appliedRoutes = links.routes();
     this.registry =
         new PeerRegistry(
             vertx, catalogue, () -> names.get().cluster(), federation.peers(), featureLevel);
@@ -149,6 +158,18 @@ final class FederationModule {
     verticle.setHoldingsFolder(config.data().resolve("peers"));
     this.shares = new PeerShares(settings, local, verticle);
     shares.addTo(settingsCalls);
+    links.serve(
+        settingsCalls,
+        new Inviter(
+            config,
+            settings,
+            registry,
+            shares,
+            clusterName,
+            verticle,
+            () -> LinkModule.addresses(cluster),
+            clockMicros),
+        new Joiner(vertx, settings, registry, shares, clusterName, verticle));
   }
 
   /** Returns the configured peers and those added at run time, and trusts their certificates. */
@@ -176,9 +197,18 @@ final class FederationModule {
               + " connect to loopback on such a peer has full access here; set security.tokens");
     }
     callers.become(all.stream().map(NodeConfig.Peer::tls).flatMap(Stream::ofNullable).toList());
-    return all.stream()
-        .map(peer -> peer(peer, !configured.contains(peer), appliedNames.aliases()))
-        .toList();
+    var peers = new LinkedHashMap<String, Peer>();
+    Map<String, String> aliases = appliedNames.aliases();
+    all.forEach(
+        peer -> peers.put(peer.cluster(), peer(peer, !configured.contains(peer), aliases, null)));
+    // The keys of invited partners are not among the callers of the public port.
+    appliedRoutes.forEach(
+        (name, route) -> {
+          if (appliedPartners.containsKey(name)) {
+            peers.putIfAbsent(name, peer(LinkModule.peer(name, route), true, aliases, route));
+          }
+        });
+    return List.copyOf(peers.values());
   }
 
   /** Reads the peers' authority files, so that a changed file makes a changed peer. */
@@ -210,11 +240,14 @@ final class FederationModule {
     SortedMap<String, Registers.Value> entries = registry.entries();
     Map<String, Partner> current = partners.get();
     Names named = names.get();
+    Map<String, LinkRoute> routes = links.routes();
     if (dirty
+        || !routes.equals(appliedRoutes)
         || !named.equals(appliedNames)
         || !entries.equals(applied)
         || !current.equals(appliedPartners)) {
       appliedPartners = current;
+      appliedRoutes = routes;
       appliedNames = named;
       dirty = false;
       applied = entries;
@@ -241,7 +274,8 @@ final class FederationModule {
     }
   }
 
-  private Peer peer(NodeConfig.Peer peer, boolean added, Map<String, String> aliases) {
+  private Peer peer(
+      NodeConfig.Peer peer, boolean added, Map<String, String> aliases, @Nullable LinkRoute link) {
     Partner partner = appliedPartners.get(peer.cluster());
     return new Peer(
         peer.cluster(),
@@ -260,7 +294,8 @@ final class FederationModule {
             ? null
             : new Pull(choice(peer.pull().chosen(), aliases), peer.pull().every()),
         peer.overflow(),
-        partner == null ? null : partner.granted(Grant.JOINT));
+        partner == null ? null : partner.granted(Grant.JOINT),
+        link);
   }
 
   private static Choice choice(NodeConfig.Chosen chosen, Map<String, String> aliases) {
@@ -319,6 +354,10 @@ final class FederationModule {
 
   Settings settings() {
     return settings;
+  }
+
+  PartnerPort partnerPort() {
+    return links.port();
   }
 
   SettingsCalls settingsCalls() {

@@ -170,11 +170,13 @@ final class Ports {
                 federation.api(),
                 federation.peerRegistry(),
                 config.nodeId(),
-                federation.settingsCalls().all()),
+                federation.settingsCalls().all(),
+                federation.partnerPort()),
             webGuard,
             alerts,
             mqtt,
             networks);
+    federation.partnerPort().enable(services, this::guard, relay(cluster));
     warmupPort = new WarmupPort(vertx, services, http, this::guard, federation, clockMicros);
     return vertx
         .deployVerticle(http)
@@ -390,6 +392,8 @@ final class Ports {
     if (federation != null) {
       federation.leave();
     }
+    Future<?> links =
+        federation == null ? Future.succeededFuture() : federation.partnerPort().close();
     List<String> deployments = new ArrayList<>();
     synchronized (servers) {
       servers.forEach(server -> deployments.add(server.deploymentID()));
@@ -405,6 +409,7 @@ final class Ports {
                 .filter(vertx.deploymentIDs()::contains) // not one that failed to open the port
                 .map(vertx::undeploy)
                 .toList())
+        .eventually(() -> links)
         .onComplete(closed -> spool.close())
         .onComplete(closed -> results.close());
   }

@@ -9,12 +9,15 @@ import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -28,9 +31,11 @@ import org.mesohub.config.ConfigFile;
 import org.mesohub.config.ConfigProblem;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.FederationCodec;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.routing.NotedDays;
+import org.mesohub.settings.Partner;
 import org.mesohub.tls.ClusterTrust;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -225,6 +230,31 @@ public final class PeerRegistry implements SharedPeers {
             ? "; queries now miss the overflow rows stored there when this cluster was full: add"
                 + " it again, or remove it once more to discard the record"
             : "");
+  }
+
+  /** Fails as INVALID unless a partner by invitation can have this name. */
+  void requireFree(String name) {
+    if (!QualifiedName.isPart(name)) {
+      throw invalid("'" + name + "' is not a cluster name: use " + QualifiedName.PART_SYNTAX);
+    }
+    if (name.equals(cluster.get())) {
+      throw invalid(
+          "the name " + name + " is taken by this cluster itself: name the other cluster");
+    }
+    if (isConfigured(name) || entries().containsKey(PREFIX + name)) {
+      throw invalid(
+          "the name %s is taken by a peer: make that one a partner with mesohub peer separate %<s, or first remove it %s"
+              .formatted(
+                  name,
+                  isConfigured(name) ? "from the configuration" : "with mesohub peer remove"));
+    }
+    Set<String> others = new HashSet<>(Partner.KIND.in(catalogue.state().registers()).keySet());
+    Stream.concat(configured.stream(), peers().stream())
+        .forEach(peer -> others.add(peer.cluster()));
+    others.remove(name);
+    if (others.size() >= PEERS_MAX) {
+      throw invalid("the limit of " + PEERS_MAX + " peers and invitations is reached: remove one");
+    }
   }
 
   private boolean isConfigured(String name) {

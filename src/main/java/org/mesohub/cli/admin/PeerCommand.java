@@ -64,6 +64,23 @@ public final class PeerCommand implements Runnable {
   }
 
   @Command(
+      name = "invite",
+      mixinStandardHelpOptions = true,
+      description = "Print an invitation with which another cluster can become a partner, once.")
+  int invite(@Mixin ConnectionOptions connection, @Mixin InviteOptions options) {
+    return options.invite(connection, console);
+  }
+
+  @Command(
+      name = "join",
+      mixinStandardHelpOptions = true,
+      description =
+          "Become a partner of the cluster that has issued an invitation, also from behind NAT.")
+  int join(@Mixin ConnectionOptions connection, @Mixin JoinOptions options) throws IOException {
+    return options.join(connection, console);
+  }
+
+  @Command(
       name = "add",
       mixinStandardHelpOptions = true,
       description = {

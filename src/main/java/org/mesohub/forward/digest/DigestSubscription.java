@@ -205,13 +205,13 @@ public final class DigestSubscription {
       return;
     }
     backoffMs.reset();
-    if (tracker.connected(client.endpoint().toString())) {
-      LOG.info("receiving digests of peer {} from {}", tracker.cluster(), client.endpoint());
+    if (tracker.connected(address())) {
+      LOG.info("receiving digests of peer {} from {}", tracker.cluster(), address());
     }
     if (update.hasAbout()) {
       tracker.onIdentity(
           FederationCodec.read(update.getCluster(), update.getAbout()),
-          client.endpoint().toString(),
+          address(),
           System.nanoTime());
     }
     if (update.getTimeUs() != 0) {
@@ -264,6 +264,11 @@ public final class DigestSubscription {
       reconnectedNanos = now;
       queryClient.reconnect(GRACE_MS);
     }
+  }
+
+  /** The endpoint in use, for operators, to whom the loopback port of a tunnel means nothing. */
+  private String address() {
+    return tracker.peer().dial() == Dial.IN ? "its tunnel" : client.endpoint().toString();
   }
 
   private static PeerFailure idleTimeout() {

@@ -138,10 +138,12 @@ public record ListFanOut(
                             tracker.cluster(),
                             State.NOT_ASKED,
                             0,
-                            tracker.peer().endpoints().isEmpty()
+                            tracker.peer().publicEndpoints().isEmpty()
                                 ? "it has no address: only this cluster can query it"
                                 : "",
-                            tracker.peer().endpoints().stream().map(Object::toString).toList()))
+                            tracker.peer().publicEndpoints().stream()
+                                .map(Object::toString)
+                                .toList()))
                 .toList());
   }
 

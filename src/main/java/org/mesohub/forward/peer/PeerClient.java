@@ -18,6 +18,9 @@ import io.vertx.grpc.common.GrpcErrorException;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.MessageSizeOverflowException;
 import io.vertx.grpc.common.ServiceMethod;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +30,7 @@ import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.forward.FederationSettings.Dial;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.FederationSettings.Peer;
+import org.mesohub.forward.LinkRoute;
 import org.mesohub.grpc.AnswerCall;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.StatusText;
@@ -52,6 +56,8 @@ public final class PeerClient {
   /** Grace period of an abandoned connection: stalled calls time out, and live ones may be long. */
   private static final long GRACE_MS = 600_000;
 
+  private static final String NO_TUNNEL =
+      "it has no usable reverse tunnel: see mesohub peer status";
   private static final String UNREACHABLE_PREFIX = "nothing answers at ";
 
   /** Prefix of a node's error for a caller with neither a token nor a trusted certificate. */
@@ -64,6 +70,7 @@ public final class PeerClient {
   private final @Nullable PublicTls identity;
   private final int windowBytes;
   private final Vertx vertx;
+  private final Map<Endpoint, LinkForwarder> forwarders = new HashMap<>();
   private volatile Transport transport;
   private final AtomicInteger current = new AtomicInteger();
   private final LegacyQueryTracker legacyQueries = new LegacyQueryTracker();
@@ -84,6 +91,12 @@ public final class PeerClient {
     this.windowBytes = windowBytes;
     this.identity = identity;
     this.vertx = vertx;
+    LinkRoute link = peer.link();
+    if (link != null && peer.dial() == Dial.OUT) {
+      for (Endpoint endpoint : Set.copyOf(peer.endpoints())) {
+        forwarders.put(endpoint, new LinkForwarder(vertx, link, endpoint));
+      }
+    }
     this.transport = connect();
   }
 
@@ -105,6 +118,9 @@ public final class PeerClient {
     if (trust != null) {
       // A peer that dials in is reached at a loopback port, so its host name is not verified.
       trust.secure(http, identity, peer.dial() != Dial.IN);
+    }
+    if (peer.link() != null) {
+      http.setKeyCertOptions(peer.link().key().identity());
     }
     boolean allowsLarge = peer.dial() == Dial.CONTRACT || windowBytes == DIGEST_WINDOW_BYTES;
     long messageBytesMax = allowsLarge ? LARGE_MESSAGE_BYTES_MAX : BatchCodec.MESSAGE_BYTES_MAX;
@@ -139,6 +155,7 @@ public final class PeerClient {
   /** Ends all calls. */
   public void close() {
     transport.http().close();
+    forwarders.values().forEach(LinkForwarder::close);
   }
 
   /** The endpoint that new calls try first. */
@@ -211,6 +228,13 @@ public final class PeerClient {
   }
 
   private Future<String> explain(Endpoint endpoint, Throwable failure) {
+    LinkForwarder forwarder = forwarders.get(endpoint);
+    if (forwarder != null) {
+      return Future.succeededFuture(forwarder.explain(failure));
+    }
+    if (peer.dial() == Dial.IN && peer.tls() != null && TlsDiagnosis.isDisconnect(failure)) {
+      return Future.succeededFuture(NO_TUNNEL);
+    }
     String where = peer.dial() == Dial.IN ? "through its tunnel" : "to " + endpoint;
     return TlsDiagnosis.PEER
         .diagnose(vertx, address(endpoint), peer.tls() != null, failure)
@@ -218,18 +242,20 @@ public final class PeerClient {
             problem ->
                 problem
                     .map(text -> "cannot connect " + where + ": " + text)
-                    .orElse(UNREACHABLE_PREFIX + endpoint + ": " + failure.getMessage()));
+                    .orElse(
+                        peer.dial() == Dial.IN
+                            ? NO_TUNNEL
+                            : UNREACHABLE_PREFIX + endpoint + ": " + failure.getMessage()));
   }
 
   private Future<AnswerCall> query(Endpoint endpoint) {
-    return AnswerCall.open(transport.http(), address(endpoint), peer.token());
+    return dialled(endpoint).compose(at -> AnswerCall.open(transport.http(), at, peer.token()));
   }
 
   private <Q, R> Future<GrpcClientRequest<Q, R>> request(
       ServiceMethod<R, Q> method, Endpoint endpoint) {
-    return transport
-        .grpc()
-        .<Q, R>request(address(endpoint), method)
+    return dialled(endpoint)
+        .compose(at -> transport.grpc().<Q, R>request(at, method))
         .map(
             request -> {
               String token = peer.token();
@@ -238,6 +264,11 @@ public final class PeerClient {
               }
               return request;
             });
+  }
+
+  private Future<SocketAddress> dialled(Endpoint endpoint) {
+    LinkForwarder forwarder = forwarders.get(endpoint);
+    return forwarder == null ? Future.succeededFuture(address(endpoint)) : forwarder.address();
   }
 
   private static SocketAddress address(Endpoint endpoint) {

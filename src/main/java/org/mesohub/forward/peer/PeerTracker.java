@@ -451,8 +451,11 @@ public final class PeerTracker {
   public synchronized boolean recordError(String failure) {
     String text =
         peer.dial() == Dial.IN && tunnelCount.getAsInt() == 0
-            ? "it has no open reverse tunnel: it is expected to dial in"
-            : failure;
+            ? "it has no open reverse tunnel: "
+                + (peer.link() == null
+                    ? "it is expected to dial in"
+                    : "it is stopped, cannot reach this node, or has removed this cluster")
+            : identityLog.isCloned() ? PeerIdentityLog.CLONED : failure;
     endpoint = "";
     lastError = text;
     unresponsive = true;

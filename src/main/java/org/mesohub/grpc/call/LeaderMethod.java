@@ -19,12 +19,12 @@ import org.mesohub.proto.v1.StatsRequest;
  * Describes a public gRPC method that only the leader can serve. All other methods are served by
  * the node that receives the call.
  *
- * @param right the right that the caller needs
+ * @param right the right that the caller needs; null if the method authenticates it
  * @param changes whether it may change what is stored, so that its loss leaves the outcome unknown
  * @param stalenessField number of the request's staleness bound field, which may let a follower
  *     serve it; 0 for none
  */
-public record LeaderMethod(Right right, boolean changes, int stalenessField) {
+public record LeaderMethod(@Nullable Right right, boolean changes, int stalenessField) {
   private static final String V1 = "/mesohub.v1.";
   private static final String CONTRACT = "/grpcComm.CommunicationService/";
 
@@ -73,6 +73,7 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
           read(V1 + "FederationService/Give", Right.PEER),
           change(V1 + "FederationService/Take", Right.PEER),
           change(V1 + "FederationService/Policies", Right.PEER),
+          change(V1 + "LinkService/Redeem", null),
           change(V1 + "SettingsService/InvitePeer", Right.ADMIN),
           change(V1 + "SettingsService/JoinPeer", Right.ADMIN),
           change(V1 + "SettingsService/SeparatePeer", Right.ADMIN),
@@ -107,7 +108,7 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
         : new StatusException(GrpcStatus.UNAVAILABLE, cause + "; nothing was stored, try again");
   }
 
-  private static Map.Entry<String, LeaderMethod> change(String path, Right right) {
+  private static Map.Entry<String, LeaderMethod> change(String path, @Nullable Right right) {
     return Map.entry(path, new LeaderMethod(right, true, 0));
   }
 
