@@ -1,41 +1,66 @@
 package org.mesohub.forward;
 
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import org.mesohub.tls.PinnedKey;
 import org.mesohub.Internal;
-import org.mesohub.forward.peer.PeerFailure;
-import org.mesohub.forward.peer.SingleResponseCalls;
-import org.mesohub.tls.ClusterTrust;
 import org.mesohub.api.ApiException;
-import io.vertx.core.Future;
-import org.mesohub.forward.peer.PeerClient;
-import org.mesohub.proto.v1.RedeemRequest;
-import org.mesohub.proto.v1.RedeemResponse;
-import org.mesohub.proto.v1.Invitation;
-import org.mesohub.proto.v1.LinkServiceGrpcClient;
-import org.mesohub.proto.internal.v1.PartnerLink;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.forward.FederationSettings.Dial;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.FederationSettings.Peer;
-import org.mesohub.forward.FederationSettings.Dial;
+import org.mesohub.forward.peer.PeerClient;
+import org.mesohub.forward.peer.PeerFailure;
+import org.mesohub.forward.peer.SingleResponseCalls;
+import org.mesohub.proto.internal.v1.PartnerLink;
+import org.mesohub.proto.v1.Invitation;
+import org.mesohub.proto.v1.LinkServiceGrpcClient;
+import org.mesohub.proto.v1.RedeemRequest;
+import org.mesohub.proto.v1.RedeemResponse;
+import org.mesohub.tls.ClusterTrust;
+import org.mesohub.tls.PinnedKey;
 
 /** Presents an invitation to the cluster that has issued it. */
 @Internal(shared = true)
 public record InviterClient(Vertx vertx, Invitation invitation, PartnerLink link) {
-/** Calls {@code Redeem} with a key. Blocks; fails as INVALID if the inviter refuses, else as UNAVAILABLE. */
-public RedeemResponse redeem(PinnedKey key, boolean dryRun) throws InterruptedException {
-String cluster = invitation.getCluster();
-var route = new LinkRoute(link, key, () -> Future.failedFuture("this client opens no tunnel"));
-List<Endpoint> endpoints = route.addresses().stream().map(at -> new Endpoint(at.host(), at.port())).toList();
-var trust = new ClusterTrust(cluster, null, link.getFingerprint());
-var client = new PeerClient(vertx, new Peer(cluster, endpoints, Dial.OUT, null, trust, true, null, null, false, null, route), null);
-var request = RedeemRequest.newBuilder().setInvited(invitation.getInvited()).setSecret(invitation.getSecret()).setDryRun(dryRun).build();
-try {
-return SingleResponseCalls.await(new SingleResponseCalls(vertx, client).begin(LinkServiceGrpcClient.Redeem, request));
-} catch (PeerFailure e) {
-String text = "cannot join " + cluster + ": " + String.valueOf(e.getMessage()).replace("PERMISSION_DENIED: ", "");
-throw e.state() == PeerOutcome.State.REFUSED ? ApiException.invalid(text) : ApiException.unavailable(text + "; the command can be repeated, also with --address or --proxy");
-} finally { client.close(); }
-}
+  /**
+   * Calls {@code Redeem} with a key. Blocks; fails as INVALID if the inviter refuses, else as
+   * UNAVAILABLE.
+   */
+  public RedeemResponse redeem(PinnedKey key, boolean dryRun) throws InterruptedException {
+    String cluster = invitation.getCluster();
+    var client = new PeerClient(vertx, peer(key), null);
+    var request =
+        RedeemRequest.newBuilder()
+            .setInvited(invitation.getInvited())
+            .setSecret(invitation.getSecret())
+            .setDryRun(dryRun)
+            .build();
+    try {
+      return SingleResponseCalls.await(
+          new SingleResponseCalls(vertx, client).begin(LinkServiceGrpcClient.Redeem, request));
+    } catch (PeerFailure e) {
+      String text =
+          "cannot join "
+              + cluster
+              + ": "
+              + String.valueOf(e.getMessage()).replace("PERMISSION_DENIED: ", "");
+      throw e.state() == PeerOutcome.State.REFUSED
+          ? ApiException.invalid(text)
+          : ApiException.unavailable(
+              text + "; the command can be repeated, also with --address or --proxy");
+    } finally {
+      client.close();
+    }
+  }
+
+  /** The inviter as a peer that is called with a key. */
+  public Peer peer(PinnedKey key) {
+    var route = new LinkRoute(link, key, () -> Future.failedFuture("this client opens no tunnel"));
+    List<Endpoint> endpoints =
+        route.addresses().stream().map(at -> new Endpoint(at.host(), at.port())).toList();
+    var trust = new ClusterTrust(invitation.getCluster(), null, link.getFingerprint());
+    return new Peer(
+        trust.cluster(), endpoints, Dial.OUT, null, trust, true, null, null, false, null, route);
+  }
 }

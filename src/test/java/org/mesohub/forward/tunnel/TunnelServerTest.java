@@ -91,4 +91,33 @@ class TunnelServerTest {
     in.attach("one", 2, new Far("next", false, came));
     assertThat(came.poll(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("next: hello");
   }
+
+  @Test
+  void a_restart_is_no_conflict_even_if_the_clock_went_back() throws Exception {
+    Endpoint at = start();
+    in.onClones(running -> came.add("clones " + running));
+    in.attach("one", 5, new Far("first", false, came));
+    in.attach("one", 9, new Far("second", false, came));
+    in.attach("one", 2, new Far("third", false, came));
+
+    call(at, "hello");
+
+    assertThat(came.poll(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("third: hello");
+  }
+
+  @Test
+  void a_superseded_connection_that_returns_is_a_clone() throws Exception {
+    Endpoint at = start();
+    in.onClones(running -> came.add("clones " + running));
+    in.attach("one", 1, new Far("original", false, came));
+    LinkEnd clone = in.attach("one", 2, new Far("clone", false, came));
+    in.attach("one", 1, new Far("original", false, came));
+    assertThat(came.poll(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("clones true");
+
+    clone.end();
+    call(at, "hello");
+
+    assertThat(came.poll(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("clones false");
+    assertThat(came.poll(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("original: hello");
+  }
 }

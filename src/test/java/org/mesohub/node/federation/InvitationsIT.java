@@ -1,0 +1,464 @@
+package org.mesohub.node.federation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.mesohub.node.NodeFixture.eventually;
+
+import com.google.protobuf.ByteString;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.FreePorts;
+import org.mesohub.cli.Cli;
+import org.mesohub.cli.Console;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.config.HostPort;
+import org.mesohub.forward.InviterClient;
+import org.mesohub.forward.peer.PeerClient;
+import org.mesohub.forward.peer.SingleResponseCalls;
+import org.mesohub.node.AddressTranslator;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.node.federation.Organisations.Output;
+import org.mesohub.placement.Member;
+import org.mesohub.proto.internal.v1.PartnerLink;
+import org.mesohub.proto.v1.FederationServiceGrpcClient;
+import org.mesohub.proto.v1.Invitation;
+import org.mesohub.proto.v1.InvitePeerRequest;
+import org.mesohub.proto.v1.RemovePeerRequest;
+import org.mesohub.proto.v1.SettingsServiceGrpcClient;
+import org.mesohub.settings.InvitationText;
+import org.mesohub.tls.Authority;
+import org.mesohub.tls.Certified;
+import org.mesohub.tls.PinnedKey;
+
+/** Invitations and links, through the command line. */
+@Tag("long")
+class InvitationsIT {
+  private static final Path NGINX = Path.of("/usr/sbin/nginx");
+
+  @TempDir Path folder;
+  private final List<NodeFixture> nodes = new CopyOnWriteArrayList<>();
+  private final AtomicLong aheadMicros = new AtomicLong();
+  private final Vertx vertx = Vertx.vertx();
+  private final Map<NodeFixture, String> authorities = new HashMap<>();
+
+  @AfterEach
+  void close() {
+    NodeFixture.closeAll(nodes);
+    vertx.close().await();
+  }
+
+  @Test
+  void from_invitation_to_removal() throws Exception {
+    NodeFixture hub = start("hub", "cluster: {id: hub}");
+    NodeFixture lab = start("lab", "");
+    put(hub, "uni", "TOWER");
+    put(lab, "valley", "RIVER");
+    assertRefusalsChangeNothing(hub, lab);
+
+    String invitation = run(hub, "peer invite lab --share uni");
+    assertThat(invitation).hasLineCount(1);
+    assertThat(run(lab, "peer join " + invitation + " --share valley"))
+        .contains("joined hub as lab", "uni@hub", "valley")
+        .doesNotContain("warning");
+    assertBothRead(hub, lab);
+    assertThat(run(lab, "peer status")).contains("127.0.0.1:" + hub.port());
+    assertThat(run(hub, "peer status --json")).doesNotContain("127.0.0.1");
+    assertThat(refused(lab, "peer join " + invitation)).contains("already used");
+    assertThat(refused(hub, "peer invite lab")).contains("taken", "peer remove lab");
+    assertThat(refused(lab, "peer join " + run(hub, "peer invite farm")))
+        .contains("peer invite lab");
+    assertThatThrownBy(() -> client(invitation).redeem(PinnedKey.create(), false))
+        .hasMessageContaining("already used by another cluster");
+    assertKeyGrantsOnlyPeerCalls(hub);
+
+    // The state after a lost response: only the inviter has stored the partner.
+    run(lab, "peer remove hub");
+    eventually(
+        "lab has left",
+        () -> assertThat(run(hub, "peer status")).contains("no open reverse tunnel"));
+    assertThat(refused(hub, "get --network valley@lab")).contains("tunnel").doesNotContain("TLS");
+    run(lab, "peer join " + invitation + " --share valley");
+    assertBothRead(hub, lab);
+
+    assertClonesConflict(hub, lab);
+    run(hub, "peer remove lab");
+    eventually(
+        "lab knows why",
+        () -> assertThat(run(lab, "peer status")).contains("it has removed this cluster"));
+    refused(lab, "get --network uni@hub");
+  }
+
+  private void assertRefusalsChangeNothing(NodeFixture hub, NodeFixture lab) {
+    String before = run(lab, "peer status --json");
+    String replaced = run(hub, "peer invite lab");
+    String valid = run(hub, "peer invite lab --expires 1m");
+    Invitation otherKey =
+        InvitationText.PEER.read(valid).toBuilder()
+            .setFingerprint(ByteString.copyFrom(new byte[32]))
+            .build();
+    assertThat(refused(hub, "peer invite hub")).contains("taken");
+    assertThat(refused(hub, "peer invite a@b")).contains("not a cluster name");
+    assertThat(refused(hub, "peer invite lab --address nowhere")).contains("HOST:PORT");
+    assertThat(refused(hub, "peer join " + valid)).contains("has issued the invitation");
+    assertThat(refused(lab, "peer join " + valid.substring(0, 60))).contains("truncated");
+    assertThat(refused(lab, "peer join " + replaced)).contains("withdrawn or replaced");
+    assertThat(refused(lab, "peer join " + InvitationText.PEER.write(otherKey)))
+        .contains("the key that the invitation pins");
+    String closed = "127.0.0.1:" + FreePorts.one();
+    assertThat(refused(lab, "peer join " + valid + " --address " + closed))
+        .contains("cannot connect to " + closed);
+    assertThat(refused(lab, "peer join " + valid + " --address 127.0.0.1:" + lab.port()))
+        .contains("no invitation");
+    assertThat(refused(lab, "peer join " + valid + " --proxy socks5://" + closed))
+        .contains("not supported");
+    aheadMicros.set(61_000_000);
+    assertThat(refused(lab, "peer join " + valid)).contains("expired at");
+    assertThat(run(lab, "peer status --json")).isEqualTo(before);
+  }
+
+  private void assertKeyGrantsOnlyPeerCalls(NodeFixture hub) throws InterruptedException {
+    InviterClient inviter = client(run(hub, "peer invite farm"));
+    PinnedKey key = PinnedKey.create();
+    var client = new PeerClient(vertx, inviter.peer(key), null);
+    var calls = new SingleResponseCalls(vertx, client);
+    var removal = RemovePeerRequest.newBuilder().setCluster("lab").build();
+    assertThatThrownBy(() -> calls.begin(FederationServiceGrpcClient.RemovePeer, removal).await())
+        .hasMessageContaining("no invitation");
+    inviter.redeem(key, false);
+    client.reconnect(0);
+    assertThatThrownBy(() -> calls.begin(FederationServiceGrpcClient.RemovePeer, removal).await())
+        .hasMessageContaining("lacks the right");
+    assertThatThrownBy(
+            () ->
+                calls
+                    .begin(
+                        SettingsServiceGrpcClient.InvitePeer,
+                        InvitePeerRequest.getDefaultInstance())
+                    .await())
+        .hasMessageContaining("only the calls between clusters");
+    client.close();
+    run(hub, "peer remove farm");
+  }
+
+  private void assertClonesConflict(NodeFixture hub, NodeFixture lab) throws Exception {
+    lab.stop();
+    vertx
+        .fileSystem()
+        .copyRecursiveBlocking(
+            folder.resolve("lab").toString(), folder.resolve("clone").toString(), true);
+    lab.start();
+    NodeFixture clone = start("clone", "");
+    put(lab, "valley", "NEW");
+    eventually(
+        "a conflict",
+        () -> assertThat(run(hub, "peer status")).contains("conflict at cluster lab"));
+    assertThat(refused(hub, "get --network valley@lab -s NEW")).contains("INCOMPLETE");
+    clone.stop();
+    eventually("no conflict", () -> assertThat(run(hub, "peer status")).doesNotContain("clones"));
+    eventually(
+        "the new row", () -> assertThat(run(hub, "get --network valley@lab")).contains("NEW"));
+  }
+
+  @Test
+  void through_a_proxy_and_nginx() throws Exception {
+    assumeTrue(Files.isExecutable(NGINX), "no nginx: install Debian's nginx-light");
+    certificate();
+    NodeFixture hub = start("hub", "cluster: {id: hub}");
+    NodeFixture lab = start("lab", "");
+    put(hub, "uni", "TOWER");
+    put(lab, "valley", "RIVER");
+    int port = FreePorts.one();
+    var targets = new CopyOnWriteArrayList<String>();
+    String proxy = "127.0.0.1:" + proxy(targets);
+    Process nginx = nginx(port, hub.port());
+    try {
+      eventually("nginx listens", () -> assertThat(folder.resolve("nginx.pid")).exists());
+      String join =
+          "peer join "
+              + run(hub, "peer invite lab --share uni --address https://localhost:" + port)
+              + " --share valley --proxy http://";
+      assertThat(refused(lab, join + "me:hunter2@" + proxy))
+          .contains("407", proxy)
+          .doesNotContain("hunter2");
+      assertThat(run(lab, join + "me:p%40ss@" + proxy)).doesNotContain("warning");
+      assertBothRead(hub, lab);
+      assertThat(targets).containsOnly("localhost:" + port);
+
+      // More than nginx's default limit of a request body.
+      var rows = new StringBuilder("network,station,time,TMPF\n");
+      for (int i = 0; i < 150_000; i++) {
+        rows.append("valley,BIG,")
+            .append(Instant.ofEpochSecond(1_500_000_000L + i))
+            .append(',')
+            .append(i % 97)
+            .append(".12345\n");
+      }
+      lab.put(rows.toString().getBytes(UTF_8));
+      eventually(
+          "all rows",
+          () ->
+              assertThat(run(hub, "get --network valley@lab -s BIG").lines().count())
+                  .isEqualTo(150_001));
+
+      run(lab, join + "me:p%40ss@" + proxy + " --address http://127.0.0.1:" + hub.port());
+    } finally {
+      nginx.destroyForcibly().waitFor();
+    }
+    eventually("the plain port", () -> assertBothRead(hub, lab));
+    assertThat(targets).contains("127.0.0.1:" + hub.port());
+  }
+
+  @Test
+  @Tag("slow")
+  void the_inviter_restarts_with_tls_and_the_path_is_lost() throws Exception {
+    int port = FreePorts.one();
+    NodeFixture plain = start("hub", port, "cluster: {id: hub}");
+    NodeFixture lab = start("lab", "");
+    put(plain, "uni", "TOWER");
+    put(lab, "valley", "RIVER");
+    try (var router = new AddressTranslator(port)) {
+      run(
+          lab,
+          "peer join "
+              + run(plain, "peer invite lab --share uni --address 127.0.0.1:" + router.port())
+              + " --share valley");
+      plain.stop();
+      certificate();
+      NodeFixture hub =
+          start(
+              "hub",
+              port,
+              "cluster: {id: hub}\ntls: {public: {certificate: cert.pem, key: key.pem}}");
+      authorities.put(hub, folder.resolve("ca.pem").toString());
+      eventually("over TLS", () -> assertBothRead(hub, lab));
+
+      router.forget();
+      router.remember();
+      put(lab, "valley", "NEW");
+      eventually(
+          "a new path", () -> assertThat(run(hub, "get --network valley@lab")).contains("NEW"));
+      eventually("both directions", () -> assertBothRead(hub, lab));
+      assertThat(run(hub, "peer status")).doesNotContain("clones");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void both_clusters_lose_each_member_in_turn() throws Exception {
+    List<NodeFixture> hub = cluster("hub");
+    List<NodeFixture> lab = cluster("lab");
+    String invitation =
+        eventually("a leader", () -> run(hub.get(1), "peer invite lab --share uni"));
+    assertThat(InvitationText.PEER.read(invitation).getAddressesList()).hasSize(3);
+    for (String address : InvitationText.PEER.read(invitation).getAddressesList()) {
+      InviterClient all = client(invitation);
+      var one =
+          new InviterClient(
+              vertx,
+              all.invitation(),
+              all.link().toBuilder().clearAddresses().addAddresses(address).build());
+      assertThat(one.redeem(PinnedKey.create(), true).getSharesCount()).isOne();
+    }
+    eventually("a leader", () -> run(lab.get(1), "peer join " + invitation + " --share valley"));
+    put(hub.get(0), "uni", "TOWER");
+    put(lab.get(0), "valley", "RIVER");
+    for (int i = 0; i < 3; i++) {
+      int next = (i + 1) % 3;
+      hub.get(i).stop();
+      lab.get(i).stop();
+      eventually("a failover", () -> assertBothRead(hub.get(next), lab.get(next)));
+      assertThat(run(hub.get(next), "peer status")).doesNotContain("clones");
+      hub.get(i).start();
+      lab.get(i).start();
+    }
+  }
+
+  private List<NodeFixture> cluster(String name) throws IOException {
+    List<Member> members = NodeFixture.three();
+    List<String> items =
+        members.stream()
+            .map(
+                one ->
+                    "{id: %s, number: %d, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: '%s'}"
+                        .formatted(
+                            one.id(),
+                            one.number(),
+                            one.discoveryPort(),
+                            one.busPort(),
+                            one.internalPort(),
+                            one.publicAddress()))
+            .toList();
+    return NodeFixture.startAll(
+        members,
+        one ->
+            start(
+                name + one.id(),
+                HostPort.parse(one.publicAddress()).orElseThrow().port(),
+                "node: {id: %s, number: %d}\ncluster: {id: %s, members: %s}\ntls: {plaintext: true}"
+                    .formatted(one.id(), one.number(), name, items)));
+  }
+
+  private boolean assertBothRead(NodeFixture hub, NodeFixture lab) {
+    assertThat(run(hub, "get --network valley@lab -s RIVER")).contains("RIVER");
+    assertThat(run(lab, "get --network uni@hub")).contains("TOWER");
+    return true;
+  }
+
+  private InviterClient client(String text) {
+    Invitation invitation = InvitationText.PEER.read(text);
+    return new InviterClient(
+        vertx,
+        invitation,
+        PartnerLink.newBuilder()
+            .addAllAddresses(invitation.getAddressesList())
+            .setFingerprint(HexFormat.of().formatHex(invitation.getFingerprint().toByteArray()))
+            .build());
+  }
+
+  private void certificate() throws IOException {
+    var authority =
+        Authority.create("test", Instant.now(), Duration.ofDays(90), new SecureRandom());
+    Certified server =
+        authority.node("hub", List.of("127.0.0.1"), Instant.now(), Duration.ofDays(90));
+    Files.writeString(folder.resolve("ca.pem"), authority.certified().certificatePem());
+    Files.writeString(folder.resolve("cert.pem"), server.certificatePem());
+    Files.writeString(folder.resolve("key.pem"), server.keyPem());
+  }
+
+  /** Starts a CONNECT proxy to loopback ports, and returns its own. */
+  private int proxy(List<String> targets) {
+    NetClient sockets = vertx.createNetClient();
+    String login = "Basic " + Base64.getEncoder().encodeToString("me:p@ss".getBytes(UTF_8));
+    return vertx
+        .createHttpServer()
+        .requestHandler(
+            request -> {
+              if (!login.equals(request.getHeader("proxy-authorization"))) {
+                request.response().setStatusCode(407).end();
+                return;
+              }
+              targets.add(request.uri());
+              request.pause();
+              sockets
+                  .connect(HostPort.parse(request.uri()).orElseThrow().port(), "127.0.0.1")
+                  .onFailure(e -> request.response().setStatusCode(502).end())
+                  .onSuccess(
+                      far ->
+                          request
+                              .toNetSocket()
+                              .onSuccess(
+                                  near -> {
+                                    near.pipeTo(far);
+                                    far.pipeTo(near);
+                                  }));
+            })
+        .listen(0, "127.0.0.1")
+        .await()
+        .actualPort();
+  }
+
+  private Process nginx(int port, int upstream) throws IOException {
+    String paths =
+        Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
+            .map(kind -> kind + "_temp_path " + kind + ";")
+            .collect(Collectors.joining());
+    Files.writeString(
+        folder.resolve("nginx.conf"),
+"""
+daemon off; master_process off; pid nginx.pid; error_log stderr; events {}
+http { access_log off; %s
+  server { listen 127.0.0.1:%d ssl http2; ssl_certificate cert.pem; ssl_certificate_key key.pem; %s } }
+"""
+            .formatted(
+                paths,
+                port,
+                Files.readString(Path.of("conf/nginx-location.conf"))
+                    .replace(":8080", ":" + upstream)));
+    return new ProcessBuilder(
+            NGINX.toString(), "-p", folder.toString(), "-c", "nginx.conf", "-e", "stderr")
+        .redirectErrorStream(true)
+        .redirectOutput(folder.resolve("nginx.log").toFile())
+        .start();
+  }
+
+  private NodeFixture start(String data, String yaml) {
+    return start(data, FreePorts.one(), yaml);
+  }
+
+  private NodeFixture start(String data, int port, String yaml) {
+    String text =
+        "data: %s\nlisten: 127.0.0.1:%d\n%s\n".formatted(folder.resolve(data), port, yaml);
+    var node =
+        new NodeFixture(
+            assertDoesNotThrow(() -> ConfigFile.parse(data, text, folder)),
+            () -> 1_000 * System.currentTimeMillis() + aheadMicros.get());
+    nodes.add(node);
+    return node;
+  }
+
+  private static void put(NodeFixture node, String network, String station) {
+    node.put(
+        "network,station,time,TMPF\n%s,%s,2018-03-17T00:00:00Z,1\n"
+            .formatted(network, station)
+            .getBytes(UTF_8));
+  }
+
+  private String run(NodeFixture node, String command) {
+    Output output = attempt(node, command);
+    assertThat(output.code()).as("%s: %s", command, output.err()).isZero();
+    return output.out().strip();
+  }
+
+  private String refused(NodeFixture node, String command) {
+    Output output = attempt(node, command);
+    assertThat(output.code()).as("%s: %s", command, output).isNotZero();
+    return output.err();
+  }
+
+  private Output attempt(NodeFixture node, String command) {
+    var out = new ByteArrayOutputStream();
+    var err = new ByteArrayOutputStream();
+    var environment =
+        Map.of(
+            "MESOHUB_NODE",
+            "127.0.0.1:" + node.port(),
+            "MESOHUB_CA",
+            authorities.getOrDefault(node, "none"));
+    var console =
+        new Console(
+            InputStream.nullInputStream(),
+            out,
+            new PrintStream(err, true, UTF_8),
+            false,
+            false,
+            false,
+            environment);
+    return new Output(
+        Cli.run(command.split(" "), console), out.toString(UTF_8), err.toString(UTF_8));
+  }
+}
