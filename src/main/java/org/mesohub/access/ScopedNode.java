@@ -44,7 +44,11 @@ import org.mesohub.store.RejectStore.Rejected;
  * of leaking. An unlimited caller gets the underlying node.
  */
 public final class ScopedNode implements NodeApi {
-  private record Shared(FederationApi federation, KnownNetworks networks, VisibleDays days) {}
+  /**
+   * @param root has no caller, so it resolves aliases but no names of partners' networks
+   */
+  private record Shared(
+      NodeApi root, FederationApi federation, KnownNetworks networks, VisibleDays days) {}
 
   private final NodeApi node;
   private final Shared shared;
@@ -57,7 +61,7 @@ public final class ScopedNode implements NodeApi {
   public ScopedNode(NodeApi node, FederationApi federation) {
     this(
         node,
-        new Shared(federation, new KnownNetworks(federation), new VisibleDays()),
+        new Shared(node, federation, new KnownNetworks(federation), new VisibleDays()),
         null,
         false);
   }
@@ -122,8 +126,13 @@ public final class ScopedNode implements NodeApi {
   }
 
   private Future<Selection> narrow(NetworkView view, Selection asked, boolean withPeers) {
+    return narrow(view, asked, withPeers, node);
+  }
+
+  private Future<Selection> narrow(
+      NetworkView view, Selection asked, boolean withPeers, NodeApi names) {
     return Future.succeededFuture(asked)
-        .map(named -> view.resolve(named, node::canonical))
+        .map(named -> view.resolve(named, names::canonical))
         .compose(
             selection -> {
               if (view.showsAll() || !selection.namedNetworks().isEmpty()) {
@@ -204,7 +213,7 @@ public final class ScopedNode implements NodeApi {
       Selection selection, PutOptions.@Nullable Token token, boolean dryRun, String principal) {
     return selection.equals(Selection.ALL)
         ? forbidden("all networks")
-        : narrow(view(), selection, false)
+        : narrow(view(), selection, false, shared.root)
             .compose(
                 narrowed ->
                     node.delete(
@@ -218,7 +227,8 @@ public final class ScopedNode implements NodeApi {
   public Future<Erased> erase(Selection selection, boolean dryRun) {
     return selection.equals(Selection.ALL)
         ? forbidden("all networks")
-        : narrow(view(), selection, false).compose(narrowed -> node.erase(narrowed, dryRun));
+        : narrow(view(), selection, false, shared.root)
+            .compose(narrowed -> node.erase(narrowed, dryRun));
   }
 
   /** Lists are filtered afterwards: they have no limit, and include networks without rows. */

@@ -5,6 +5,7 @@ import static org.mesohub.api.NetworkScope.ALL;
 
 import java.time.ZoneId;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.ReadSettings;
@@ -27,6 +28,7 @@ import org.mesohub.format.ReadSettings;
  *     principal's
  * @param preview whether a dry run returns a {@link PutPreview}, also of input that it cannot read
  * @param series the series that the put belongs to; null for none
+ * @param ownerCheck throws for a qualified network that must not be written here; null for none
  */
 public record PutOptions(
     @Nullable Token token,
@@ -41,7 +43,8 @@ public record PutOptions(
     NetworkScope scope,
     String caller,
     @Internal(shared = true) boolean preview,
-    @Internal(shared = true) @Nullable Series series) {
+    @Internal(shared = true) @Nullable Series series,
+    @Internal(shared = true) @Nullable Consumer<String> ownerCheck) {
   @Internal
   public PutOptions {}
 
@@ -97,6 +100,7 @@ public record PutOptions(
         scope,
         "",
         false,
+        null,
         null);
   }
 
@@ -177,7 +181,8 @@ public record PutOptions(
         .scope(scope)
         .caller(caller)
         .preview(preview)
-        .series(series);
+        .series(series)
+        .ownerCheck(ownerCheck);
   }
 
   /**
@@ -206,6 +211,7 @@ public record PutOptions(
     private String caller = "";
     private boolean preview;
     private @Nullable Series series;
+    private @Nullable Consumer<String> ownerCheck;
 
     private Builder(String principal) {
       this.principal = principal;
@@ -279,6 +285,12 @@ public record PutOptions(
       return this;
     }
 
+    @Internal(shared = true)
+    public Builder ownerCheck(@Nullable Consumer<String> check) {
+      this.ownerCheck = check;
+      return this;
+    }
+
     public PutOptions build() {
       return new PutOptions(
           token,
@@ -293,7 +305,8 @@ public record PutOptions(
           scope,
           caller,
           preview,
-          series);
+          series,
+          ownerCheck);
     }
   }
 

@@ -29,7 +29,7 @@ final class NetworkReader {
 
   static NodeConfig.Networks read(Section section) {
     String defaultNetwork = section.optional("default", ValueSyntax.ID);
-    Map<String, String> aliases = section.map("aliases", NAME, ValueSyntax.ID);
+    Map<String, String> aliases = section.map("aliases", NAME, ValueSyntax.NETWORK);
     aliases.values().stream()
         .filter(aliases::containsKey)
         .distinct()
@@ -41,7 +41,7 @@ final class NetworkReader {
     Map<String, String> licences = section.map("licences", ValueSyntax.ID, NAME);
     Map<String, NetworkDescription> descriptions = new LinkedHashMap<>();
     for (Section item : section.sections("descriptions")) {
-      String network = item.value("network", "", ValueSyntax.ID);
+      String network = item.value("network", "", ValueSyntax.NETWORK);
       NetworkDescription description = description(item);
       String licence = description.licence();
       if (!item.has("network")) {

@@ -36,6 +36,10 @@ record ValueSyntax<T>(String expected, Function<String, Optional<T>> parse, bool
   static final ValueSyntax<String> ID =
       matching("1 to 64 letters, digits, or . _ - / +", "[\\p{L}\\p{N}._/+-]{1,64}");
 
+  /** The name of a network that is read, which may be a partner's: {@code valley@lab}. */
+  static final ValueSyntax<String> NETWORK =
+      matching(ID.expected + " @", "[\\p{L}\\p{N}._/+@-]{1,64}");
+
   /** The host is literal, because it becomes part of the pages' content security policy. */
   static final ValueSyntax<String> TILE_URL =
       new ValueSyntax<>(

@@ -68,7 +68,13 @@ public record LinkNames(
         return null;
       }
     }
-    return isPartner() || apart.contains(remote) ? QualifiedName.of(remote, peer) : remote;
+    return isPartner() || apart.contains(remote) ? qualified(remote) : remote;
+  }
+
+  /** An own network may have had the qualified name before the peer became a partner. */
+  private String qualified(String remote) {
+    String local = QualifiedName.of(remote, peer);
+    return own.test(local) ? qualified(local) : local;
   }
 
   public @Nullable StationKey toLocal(StationKey remote) {
@@ -86,10 +92,13 @@ public record LinkNames(
 
   /** The peer's name for a network; null if the peer cannot contribute to it. */
   public @Nullable String toRemote(String local) {
-    if (local.equals(toLocal(local))) {
-      return local;
+    String remote = local;
+    while (!local.equals(toLocal(remote))) {
+      if (!QualifiedName.owner(remote).equals(peer)) {
+        return null;
+      }
+      remote = QualifiedName.bare(remote);
     }
-    String bare = QualifiedName.bare(local);
-    return !bare.isEmpty() && local.equals(toLocal(bare)) ? bare : null;
+    return remote.isEmpty() ? null : remote;
   }
 }

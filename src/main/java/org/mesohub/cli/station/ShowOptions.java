@@ -11,6 +11,7 @@ import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ListEditsRequest;
@@ -83,7 +84,9 @@ final class ShowOptions {
         || found.stations().stream()
             .filter(
                 one ->
-                    key.network().isEmpty() || key.network().equalsIgnoreCase(one.key().network()))
+                    key.network().isEmpty()
+                        || key.network().equalsIgnoreCase(one.key().network())
+                        || key.network().equals(QualifiedName.bare(one.key().network())))
             .anyMatch(
                 one ->
                     one.key().station().equals(key.station())

@@ -189,12 +189,10 @@ public final class LinkMessages {
 
   /** A partner's selection of any network covers only those that it is known to have. */
   private @Nullable Selection bounded(Selection selection) {
-    Set<String> joint = names.joint();
-    if (joint == null || selection.getNetworksCount() > 0) {
+    if (!names.isPartner() || selection.getNetworksCount() > 0) {
       return selection;
     }
-    var networks = new TreeSet<>(joint);
-    networks.addAll(NetworkOwners.at(peer));
+    Set<String> networks = NetworkOwners.at(peer);
     return networks.isEmpty() ? null : selection.toBuilder().addAllNetworks(networks).build();
   }
 }

@@ -3,10 +3,14 @@ package org.mesohub.forward.peer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.LocalCommits;
@@ -20,6 +24,8 @@ public final class NetworkOwners {
   /** Bounds the cache, since clients choose the names. */
   private static final int CACHED_MAX = 10_000;
 
+  public static final long REFRESH_MS = 250;
+
   private record Stored(long commit, Map<String, Boolean> own) {}
 
   private final FederationSettings settings;
@@ -27,6 +33,11 @@ public final class NetworkOwners {
   private final ReplicatedDays copies;
   private final Supplier<List<PeerTracker>> peers;
   private volatile Stored stored = new Stored(-1, Map.of());
+
+  /** The networks with station records or rules here, as of {@link #recordedCommit}. */
+  private volatile Set<String> recorded = Set.of();
+
+  private long recordedCommit;
 
   public NetworkOwners(
       FederationSettings settings, LocalCommits commits, Supplier<List<PeerTracker>> peers) {
@@ -69,12 +80,76 @@ public final class NetworkOwners {
     return peer.view().behind().stream().map(one -> one.view().peer()).collect(Collectors.toSet());
   }
 
-  /** The networks that a peer and the clusters behind it are known to have. */
+  /** The networks that a peer and the clusters behind it are known to have, or hold jointly. */
   static Set<String> at(PeerTracker peer) {
-    var networks = new HashSet<String>();
+    var networks = new HashSet<>(Objects.requireNonNullElse(peer.peer().joint(), Set.<String>of()));
     peer.announced().forEach(one -> networks.add(one.network()));
     peer.view().digests().forEach(digest -> networks.addAll(digest.networks()));
     return networks;
+  }
+
+  /** Finds the own networks that have no rows yet. Blocks. */
+  public synchronized @Nullable Void refresh() {
+    long commit = commits.now().edits().commit();
+    if (commit != recordedCommit && !settings.partners().get().isEmpty()) {
+      recordedCommit = commit;
+      recorded =
+          commits.editsAfter(0).stream()
+              .map(edit -> edit.station().network())
+              .collect(Collectors.toSet());
+    }
+    return null;
+  }
+
+  /**
+   * The network that a reader means: the own or joint one of that name, else the only partner's.
+   * Fails as INVALID if several partners have it.
+   *
+   * @param visible the networks that the reader may see; no other is returned or revealed
+   */
+  public String resolve(String name, Predicate<String> visible) {
+    if (name.isEmpty() || recorded.contains(name) || isOwn(name)) {
+      return name;
+    }
+    var known = new HashSet<String>();
+    peers.get().forEach(peer -> known.addAll(at(peer)));
+    if (known.contains(name)) {
+      return name;
+    }
+    String bare = QualifiedName.bare(name);
+    if (QualifiedName.owner(name).equals(settings.cluster()) && isOwn(bare) && visible.test(bare)) {
+      return bare;
+    }
+    List<String> candidates =
+        known.stream()
+            .filter(one -> QualifiedName.bare(one).equals(name))
+            .filter(visible)
+            .sorted()
+            .toList();
+    if (candidates.size() > 1) {
+      throw ApiException.invalid(
+          "network '%s' is at several clusters; name one of %s"
+              .formatted(name, String.join(", ", candidates)));
+    }
+    return candidates.isEmpty() ? name : candidates.get(0);
+  }
+
+  /** Fails as INVALID for a qualified name that refers to another cluster's network. */
+  public void requireWritable(String network) {
+    String owner = QualifiedName.owner(network);
+    boolean foreign =
+        peers.get().stream()
+            .anyMatch(
+                peer ->
+                    peer.peer().joint() != null
+                        && (peer.cluster().equals(owner)
+                            || behind(peer).contains(owner)
+                            || at(peer).contains(network)));
+    if (foreign && !isOwn(network)) {
+      throw ApiException.invalid(
+          "nothing was stored: network '%s' belongs to cluster %s; put the rows there, or give them another network"
+              .formatted(network, owner));
+    }
   }
 
   /** Whether a network has rows here, other than as the copy of a qualified one. */

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -248,6 +249,14 @@ public record Dataset(
     return !network.isEmpty() && !StationKey.isTooLong(network) && id.equals(PREFIX + safe(network))
         ? Optional.of(of(id, network, NETWORK_TITLE + network, List.of()))
         : Optional.empty();
+  }
+
+  /** The id for the network that another id means; {@code @} need not be escaped in that one. */
+  @Internal(shared = true)
+  public static String resolveId(String id, UnaryOperator<String> networks) {
+    return ofNetworkId(id.replace("@", safe("@")))
+        .map(named -> PREFIX + safe(networks.apply(named.network)))
+        .orElse(id);
   }
 
   /** This dataset without the figures that do not hold for a subset of its rows. */

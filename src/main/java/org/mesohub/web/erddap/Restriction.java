@@ -28,7 +28,8 @@ import org.mesohub.web.table.TableColumn;
  */
 final class Restriction {
   /** Texts without meaning in regular expressions, separated by bars, perhaps in parentheses. */
-  private static final String ALTERNATIVES = "\\(?[A-Za-z0-9_ /-]++(?:\\|[A-Za-z0-9_ /-]++)*+\\)?";
+  private static final String ALTERNATIVES =
+      "\\(?[A-Za-z0-9_ /@-]++(?:\\|[A-Za-z0-9_ /@-]++)*+\\)?";
 
   /** How far a value as shown may be from the one that is stored, as a share of it. */
   private static final double ROUNDED = 1e-6;

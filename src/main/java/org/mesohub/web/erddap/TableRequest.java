@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -243,6 +244,20 @@ public record TableRequest(
           throw new InvalidQueryException(
               QUALITY + ": '" + name + "' is not one of keep, mark and remove");
     };
+  }
+
+  /** Returns a copy that compares the network column with the resolved names. */
+  @Internal(shared = true)
+  public TableRequest resolving(UnaryOperator<String> networks) {
+    var resolved = new ArrayList<>(constraints);
+    resolved.replaceAll(
+        one ->
+            one.column().source() == TableColumn.Source.NETWORK
+                    && (one.op() == Constraint.Op.EQ || one.op() == Constraint.Op.NE)
+                ? new Constraint(
+                    one.column(), one.op(), networks.apply(one.text()), Double.NaN, null)
+                : one);
+    return new TableRequest(dataset, columns, resolved, calls, quality, places, derives, raw);
   }
 
   /** The same, with what is known of places where positions are asked for. */

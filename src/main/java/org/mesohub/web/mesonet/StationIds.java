@@ -15,7 +15,7 @@ import org.mesohub.web.mesonet.StationFilter.Found;
  */
 final class StationIds {
   /** Network ids that survive in a {@code stid} list; others are written as their number. */
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_.-]+");
+  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_.@-]+");
 
   private final Choice requested;
   private final Set<String> shared = new HashSet<>();
