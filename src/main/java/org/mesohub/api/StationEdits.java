@@ -133,6 +133,10 @@ public interface StationEdits {
       boolean withdrawn,
       long asOfCommit,
       Predicate<String> networks) {
+    public Filter selecting(Selection other) {
+      return new Filter(other, kinds, withdrawn, asOfCommit, networks);
+    }
+
     public Filter withNetworks(Predicate<String> allowed) {
       return new Filter(selection, kinds, withdrawn, asOfCommit, allowed);
     }

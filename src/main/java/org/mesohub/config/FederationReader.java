@@ -85,7 +85,7 @@ record FederationReader(Function<Section, @Nullable String> secret, PublicTlsRea
           "has no default \"*\"; to share only named networks with a peer, run mesohub peer separate NAME --share NETWORK");
     }
     section
-        .map("policies", ValueSyntax.ID, POLICY)
+        .map("policies", ValueSyntax.NETWORK, POLICY)
         .forEach(
             (network, policy) -> {
               if (!policy.equals(PUBLIC)) {
@@ -165,7 +165,7 @@ record FederationReader(Function<Section, @Nullable String> secret, PublicTlsRea
       section.problem("to", "before from; expected a later day");
     }
     return new NodeConfig.Chosen(
-        Set.copyOf(section.values("networks", ValueSyntax.ID)), first, last);
+        Set.copyOf(section.values("networks", ValueSyntax.NETWORK)), first, last);
   }
 
   private static NodeConfig.Pull pull(Section section) {

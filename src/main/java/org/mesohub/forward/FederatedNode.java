@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.mesohub.api.Commits;
 import org.mesohub.api.CopyHolder;
 import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.Overviews;
@@ -47,6 +49,7 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
+import org.mesohub.routing.Ticket;
 import org.mesohub.station.Change;
 import org.mesohub.station.RecordHistory;
 import org.mesohub.store.RejectStore.Rejected;
@@ -62,12 +65,20 @@ final class FederatedNode implements NodeApi {
   private final Reach reach;
   private final boolean redirects;
 
+  /** The client's scope; null before {@link #calledBy} and for a peer, whose names are literal. */
+  private final @Nullable NetworkScope reader;
+
   FederatedNode(NodeApi local, ForwardingVerticle federation) {
-    this(local, federation, Reach.LOCAL, false);
+    this(local, federation, Reach.LOCAL, false, null);
   }
 
   private FederatedNode(
-      NodeApi local, ForwardingVerticle federation, Reach reach, boolean redirects) {
+      NodeApi local,
+      ForwardingVerticle federation,
+      Reach reach,
+      boolean redirects,
+      @Nullable NetworkScope reader) {
+    this.reader = reader;
     this.local = local;
     this.federation = federation;
     this.reach = reach;
@@ -76,22 +87,24 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public NodeApi reaching(Reach other) {
-    return federation.hasPeers() ? new FederatedNode(local, federation, other, redirects) : local;
+    return federation.hasPeers()
+        ? new FederatedNode(local, federation, other, redirects, reader)
+        : local;
   }
 
   @Override
   public NodeApi allowing(Duration staleness) {
-    return new FederatedNode(local.allowing(staleness), federation, reach, redirects);
+    return new FederatedNode(local.allowing(staleness), federation, reach, redirects, reader);
   }
 
   @Override
   public NodeApi skippingDamage() {
-    return new FederatedNode(local.skippingDamage(), federation, reach, redirects);
+    return new FederatedNode(local.skippingDamage(), federation, reach, redirects, reader);
   }
 
   @Override
   public NodeApi redirecting() {
-    return new FederatedNode(local, federation, reach, true);
+    return new FederatedNode(local, federation, reach, true, reader);
   }
 
   /** Adds to a local result the peers that the client may query directly. */
@@ -107,12 +120,17 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public NodeApi calledBy(Caller caller) {
-    return new FederatedNode(local.calledBy(caller), federation, reach, redirects);
+    return new FederatedNode(
+        local.calledBy(caller),
+        federation,
+        reach,
+        redirects,
+        reader == null ? caller.scope() : reader);
   }
 
   @Override
   public NodeApi relayed(int clusters) {
-    return new FederatedNode(local.relayed(clusters), federation, reach, redirects);
+    return new FederatedNode(local.relayed(clusters), federation, reach, redirects, null);
   }
 
   @Override
@@ -122,6 +140,10 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<AnswerStream> query(Query query) {
+    return resolved(query).compose(meant -> queryResolved(meant));
+  }
+
+  private Future<AnswerStream> queryResolved(Query query) {
     boolean historical = query.history() || query.asOfCommit() != 0;
     if (historical && reach.scope() == Scope.ALL) {
       return Future.failedFuture(historyIsLocal());
@@ -136,6 +158,10 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<AnswerStream> latest(Query query) {
+    return resolved(query).compose(meant -> latestResolved(meant));
+  }
+
+  private Future<AnswerStream> latestResolved(Query query) {
     if (query.asOfCommit() != 0) {
       return reach.scope() == Scope.ALL
           ? Future.failedFuture(historyIsLocal())
@@ -151,6 +177,10 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<PreparedRead> prepare(Query query, boolean latest) {
+    return resolved(query).compose(meant -> prepareResolved(meant, latest));
+  }
+
+  private Future<PreparedRead> prepareResolved(Query query, boolean latest) {
     boolean historical = query.history() || query.asOfCommit() != 0;
     if (historical && reach.scope() == Scope.ALL) {
       return Future.failedFuture(historyIsLocal());
@@ -170,6 +200,10 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
+    return resolved(selection).compose(meant -> countResolved(meant, asOfCommit, quality));
+  }
+
+  private Future<Counted> countResolved(Selection selection, long asOfCommit, Quality quality) {
     if (asOfCommit != 0 && reach.scope() == Scope.ALL) {
       return Future.failedFuture(historyIsLocal());
     }
@@ -210,7 +244,11 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public PutSession put(PutOptions options) {
-    PutSession put = local.put(options);
+    PutSession put =
+        local.put(
+            federation.hasPeers()
+                ? options.toBuilder().ownerCheck(federation.owners()::requireWritable).build()
+                : options);
     return federation.trackers().size() > federation.contractPeers().size()
         ? new PeerCheckedPut(put, this)
         : put;
@@ -266,14 +304,13 @@ final class FederatedNode implements NodeApi {
   public Future<Optional<SplitRead>> split(Query query) {
     return query.history() || query.asOfCommit() != 0 || redirects || reach.scope() == Scope.LOCAL
         ? Future.succeededFuture(Optional.empty())
-        : federation.split(local, query, reach);
+        : resolved(query).compose(meant -> federation.split(local, meant, reach));
   }
 
   @Override
   public Future<Boolean> asksPeers(Selection selection) {
-    return federation
-        .lister()
-        .referrals(local, selection, reach.scope())
+    return resolved(selection)
+        .compose(meant -> federation.lister().referrals(local, meant, reach.scope()))
         .map(referrals -> !referrals.isEmpty());
   }
 
@@ -301,17 +338,17 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<List<StationInfo>> stations(Selection selection) {
-    return local.stations(selection);
+    return resolved(selection).compose(local::stations);
   }
 
   @Override
   public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
-    return local.stationsAsOf(selection, commit);
+    return resolved(selection).compose(meant -> local.stationsAsOf(meant, commit));
   }
 
   @Override
   public Future<ReadableStations> readableStations(Selection selection) {
-    return local.readableStations(selection);
+    return resolved(selection).compose(local::readableStations);
   }
 
   @Override
@@ -337,7 +374,8 @@ final class FederatedNode implements NodeApi {
   @Override
   public Future<Listed<StationInfo>> listStations(Selection selection) {
     StationListing listing = federation.stationListing();
-    return list(listing, listing.withAllIds(local.canonical(selection)))
+    return resolved(selection)
+        .compose(meant -> list(listing, listing.withAllIds(meant)))
         .compose(list -> federation.corrections(this).stations(list))
         .map(this::withUnlisted);
   }
@@ -402,7 +440,28 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Selection canonical(Selection selection) {
-    return local.canonical(selection);
+    Selection stored = local.canonical(selection);
+    NetworkScope scope = reader;
+    if (scope == null || !federation.hasPeers()) {
+      return stored;
+    }
+    Predicate<String> visible =
+        network ->
+            scope.permits(network)
+                && !(scope.publicOnly()
+                    && federation.closedTo(Ticket.ANONYMOUS, false).contains(network));
+    var meant = new HashMap<String, String>();
+    return stored.mapNetworks(
+        given -> meant.computeIfAbsent(given, name -> federation.owners().resolve(name, visible)));
+  }
+
+  private Future<Selection> resolved(Selection selection) {
+    return Future.succeededFuture(selection).map(this::canonical);
+  }
+
+  private Future<Query> resolved(Query query) {
+    return resolved(query.selection())
+        .map(meant -> query.of(meant, query.limit()).hinting(query.hint()));
   }
 
   @Override
@@ -441,12 +500,12 @@ final class FederatedNode implements NodeApi {
 
       @Override
       public Future<List<Entry>> list(Filter filter) {
-        return localEdits.list(filter);
+        return resolved(filter.selection()).map(filter::selecting).compose(localEdits::list);
       }
 
       @Override
       public Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter) {
-        return localEdits.histories(filter);
+        return resolved(filter.selection()).map(filter::selecting).compose(localEdits::histories);
       }
 
       @Override

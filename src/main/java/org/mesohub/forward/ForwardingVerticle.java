@@ -67,6 +67,7 @@ import org.mesohub.forward.overflow.OverflowTargets;
 import org.mesohub.forward.peer.EditAuthority;
 import org.mesohub.forward.peer.FederationWarnings;
 import org.mesohub.forward.peer.InboundPeerGuard;
+import org.mesohub.forward.peer.NetworkOwners;
 import org.mesohub.forward.peer.OverflowLocations;
 import org.mesohub.forward.peer.PeerListClient;
 import org.mesohub.forward.peer.PeerTracker;
@@ -233,6 +234,8 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
             deletions,
             edits);
     peers.set(connections);
+    vertx.setPeriodic(
+        1, NetworkOwners.REFRESH_MS, timer -> vertx.executeBlocking(owners()::refresh));
     barrier.set(new DigestBarrier(vertx, context, settings, connections, digestTimeout));
     confirmed.set(new ConfirmedReads(vertx, workers, started(barrier)));
     vertx.setPeriodic(WARNINGS_INTERVAL_MS, timer -> updateWarnings());
@@ -700,5 +703,9 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
       throw ApiException.unavailable("this node is still starting; try again");
     }
     return value;
+  }
+
+  NetworkOwners owners() {
+    return started(peers).owners;
   }
 }

@@ -1,13 +1,11 @@
 package org.mesohub.ingest;
 
-import java.util.function.Supplier;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.query.Selection;
 
 /**
@@ -18,24 +16,37 @@ import org.mesohub.query.Selection;
  * @param licences network → licence of rows whose put names none
  * @param allAliases supplies {@code aliases} together with the former names of renamed networks
  */
-public record NetworkRules(String defaultNetwork, Map<String, String> aliases, Map<String, String> licences, @Internal(shared = true) Supplier<Map<String, String>> allAliases) {
-@Internal(shared = true)
-public NetworkRules { aliases = Map.copyOf(aliases); licences = Map.copyOf(licences); }
+public record NetworkRules(
+    String defaultNetwork,
+    Map<String, String> aliases,
+    Map<String, String> licences,
+    @Internal(shared = true) Supplier<Map<String, String>> allAliases) {
+  @Internal(shared = true)
+  public NetworkRules {
+    aliases = Map.copyOf(aliases);
+    licences = Map.copyOf(licences);
+  }
 
-/** Creates rules without former names, which apply to what other clusters send. */
-public NetworkRules(String defaultNetwork, Map<String, String> aliases, Map<String, String> licences) {
- this(defaultNetwork, aliases, licences, () -> aliases);
-}
+  /** Creates rules without former names, which apply to what other clusters send. */
+  public NetworkRules(
+      String defaultNetwork, Map<String, String> aliases, Map<String, String> licences) {
+    this(defaultNetwork, aliases, licences, () -> aliases);
+  }
 
-/** The licences by current network name. One that is configured under that name comes first. */
-Map<String, String> currentLicences() {
-  var current = new HashMap<>(licences);
-  licences.keySet().stream().filter(name -> !aliases.containsKey(name)).sorted().forEach(name -> current.putIfAbsent(network(name), licences.get(name)));
-  return current;
-}
+  /** The licences by current network name. One that is configured under that name comes first. */
+  Map<String, String> currentLicences() {
+    var current = new HashMap<>(licences);
+    licences.keySet().stream()
+        .filter(name -> !aliases.containsKey(name))
+        .sorted()
+        .forEach(name -> current.putIfAbsent(network(name), licences.get(name)));
+    return current;
+  }
 
   /** Returns a snapshot with another default network, to which the empty name also resolves. */
-NetworkRules withDefaultNetwork(String network) { var extended = new HashMap<>(allAliases.get()); extended.put("", extended.getOrDefault(network, network));
+  NetworkRules withDefaultNetwork(String network) {
+    var extended = new HashMap<>(allAliases.get());
+    extended.put("", extended.getOrDefault(network, network));
     return new NetworkRules(network, extended, licences);
   }
 
@@ -49,14 +60,7 @@ NetworkRules withDefaultNetwork(String network) { var extended = new HashMap<>(a
     if (allAliases.get().isEmpty()) {
       return selection;
     }
-    return new Selection(
-        selection.range(),
-        selection.stations().stream()
-            .map(s -> new StationSelector(network(s.network()), s.station()))
-            .toList(),
-        selection.networks().stream().map(this::network).collect(Collectors.toUnmodifiableSet()),
-        selection.bbox(),
-        selection.where());
+    return selection.mapNetworks(this::network);
   }
 
   /** Returns the rows with their network aliases resolved. */

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,19 @@ public record Selection(
     Set<String> implied =
         stations.stream().map(StationSelector::network).collect(Collectors.toSet());
     return implied.contains("") ? Set.of() : implied;
+  }
+
+  /** Returns a copy with other names for its networks and for those of its stations. */
+  @Internal(shared = true)
+  public Selection mapNetworks(UnaryOperator<String> names) {
+    return new Selection(
+        range,
+        stations.stream()
+            .map(s -> new StationSelector(names.apply(s.network()), s.station()))
+            .toList(),
+        networks.stream().map(names).collect(Collectors.toUnmodifiableSet()),
+        bbox,
+        where);
   }
 
   /** Returns a copy with other stations. */

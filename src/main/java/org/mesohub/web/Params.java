@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -17,6 +20,12 @@ import org.mesohub.query.Suggestions;
 public final class Params {
   /** Most parameters of a request. */
   private static final int COUNT_MAX = 200;
+
+  /** An item of a list, after its separator and negation. */
+  private static final Pattern NETWORK = Pattern.compile("((?:^|,) *+!?+)([^,]++)");
+
+  private static final Pattern NETWORK_OF_STATION =
+      Pattern.compile("((?:^|,) *+!?+)([^,/]++)(?=/)");
 
   private final Map<String, String> values;
 
@@ -76,6 +85,19 @@ public final class Params {
                 .formatted(name, String.join(", ", Suggestions.nearest(name, List.copyOf(known)))));
       }
     }
+  }
+
+  /** Returns a copy with other names for the networks that its parameters name. */
+  @Internal(shared = true)
+  public Params resolving(UnaryOperator<String> networks) {
+    var resolved = new LinkedHashMap<>(values);
+    for (String name : given(List.of("network", "station", "stid", "radius", "q"))) {
+      Matcher found = (name.equals("network") ? NETWORK : NETWORK_OF_STATION).matcher(get(name));
+      resolved.put(
+          name,
+          found.replaceAll(one -> "$1" + Matcher.quoteReplacement(networks.apply(one.group(2)))));
+    }
+    return new Params(resolved);
   }
 
   /** Whether a parameter is there with a value. */

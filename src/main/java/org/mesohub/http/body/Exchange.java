@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -160,6 +161,7 @@ public final class Exchange {
           caller = web.access().reader(token, host(), rc.request());
           view = NetworkView.of(caller.scope(), web.federation());
           node = source.calledBy(caller.profiled(profile));
+          params = params == null ? null : params.resolving(this::network);
           completeness = completeness(PartialPolicy.allows(rc.request(), web.partialAllowed()));
           route.run();
         });
@@ -198,6 +200,12 @@ public final class Exchange {
       params = syntax.parse(rc.request().query());
     }
     return params;
+  }
+
+  /** The network that the caller means by a name; the name itself if that network is hidden. */
+  public String network(String name) {
+    var named = new Selection(TimeRange.ALL, List.of(), Set.of(name), null, List.of());
+    return node.canonical(named).networks().stream().filter(view::shows).findAny().orElse(name);
   }
 
   public FormulaGuard formulaGuard() {

@@ -198,16 +198,27 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
   /** The rows of the requested collection in a range. */
   private static Selection selection(Exchange exchange, TimeRange range) {
     Set<String> networks =
-        EdrCollection.networks(exchange.pathParam("collectionId"))
+        EdrCollection.networks(collectionId(exchange))
             .orElseThrow(() -> unknownCollection(exchange));
     return new Selection(range, List.of(), networks, null, List.of());
   }
 
   private static Dataset dataset(Exchange exchange, List<Dataset> all) {
+    String id = collectionId(exchange);
     return all.stream()
-        .filter(one -> EdrCollection.id(one).equals(exchange.pathParam("collectionId")))
+        .filter(one -> EdrCollection.id(one).equals(id))
         .findFirst()
         .orElseThrow(() -> unknownCollection(exchange));
+  }
+
+  private static String collectionId(Exchange exchange) {
+    return EdrCollection.resolveId(exchange.pathParam("collectionId"), exchange::network);
+  }
+
+  private static String locationId(Exchange exchange) {
+    String id = exchange.pathParam("locationId");
+    int colon = id.indexOf(':');
+    return colon < 1 ? id : exchange.network(id.substring(0, colon)) + id.substring(colon);
   }
 
   private static ApiException unknownCollection(Exchange exchange) {
@@ -257,7 +268,7 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
 
   private void query(Exchange exchange, Kind kind) {
     var request = new EdrRequest(kind, exchange.params());
-    String id = kind == Kind.LOCATION ? exchange.pathParam("locationId") : "";
+    String id = kind == Kind.LOCATION ? locationId(exchange) : "";
     exchange.then(
         stations(exchange, request.range())
             .compose(known -> queried(exchange, known, request.range())),

@@ -90,7 +90,7 @@ final class TableCall {
     this.caches = caches;
     this.columns = caches.columns(exchange);
     this.descriptions = descriptions;
-    this.id = id;
+    this.id = Dataset.resolveId(id, exchange::network);
     this.query = exchange.request().query();
     this.scope = exchange.scope();
   }
@@ -203,7 +203,9 @@ final class TableCall {
   private void serve(Schema schema, TableType format, FormulaGuard guard) {
     requireTimeBounds(schema);
     long nowMicros = exchange.nowMicros();
-    TableRequest request = TableRequest.parse(schema.dataset, schema.columns(), query, nowMicros);
+    TableRequest request =
+        TableRequest.parse(schema.dataset, schema.columns(), query, nowMicros)
+            .resolving(exchange::network);
     if (format.header() != null) {
       exchange.reply(
           HeaderText.mediaType(format.header()),
@@ -358,6 +360,7 @@ final class TableCall {
                       dataset.columns(TableColumns.union(schema.stored, read)),
                       query,
                       nowMicros)
+                  .resolving(exchange::network)
                   .at(request.places());
         };
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -34,6 +35,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ConcatSize;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TextLengths;
 import org.mesohub.observation.WholeReports;
@@ -104,6 +106,8 @@ public final class PutCollector implements RowSink {
   private boolean replacesSource;
   private @Nullable PreviewCollector preview;
   private NetworkScope scope = NetworkScope.ALL;
+  private @Nullable Consumer<String> ownerCheck;
+  private String lastChecked = "";
   private List<ObservationBatch> batches = new ArrayList<>();
   private boolean staysInMemory;
   private boolean spilled;
@@ -192,7 +196,15 @@ public final class PutCollector implements RowSink {
 
   /** Fails the put at the first row or station of a network outside the scope. */
   public void limitTo(NetworkScope permitted) {
-    scope = new NetworkScope(permitted.networks().stream().map(networks::network).collect(Collectors.toSet()), permitted.publicOnly());
+    scope =
+        new NetworkScope(
+            permitted.networks().stream().map(networks::network).collect(Collectors.toSet()),
+            permitted.publicOnly());
+  }
+
+  /** See {@link org.mesohub.api.PutOptions#ownerCheck}. */
+  public void checkOwners(@Nullable Consumer<String> check) {
+    ownerCheck = check;
   }
 
   /** Sets the caller whose share of the memory the put uses; call it before any input. */
@@ -212,8 +224,10 @@ public final class PutCollector implements RowSink {
 
   private void requireInScope(ObservationBatch batch) {
     // By row: a pooled dictionary may hold the stations of earlier puts.
-    for (int row = 0; !scope.isAll() && row < batch.rows(); row++) {
-      requireInScope(batch.stationAt(row).network());
+    for (int row = 0; (!scope.isAll() || ownerCheck != null) && row < batch.rows(); row++) {
+      if (row == 0 || batch.station()[row] != batch.station()[row - 1]) {
+        requireInScope(batch.stationAt(row).network());
+      }
     }
   }
 
@@ -228,6 +242,12 @@ public final class PutCollector implements RowSink {
           ApiException.Reason.FORBIDDEN,
           "nothing was stored: the input has network '%s', and this token is limited to the networks %s; remove those rows, or give --network if the input names none"
               .formatted(given.isEmpty() ? network : given, scope.networks()));
+    }
+    if (ownerCheck != null
+        && !network.equals(lastChecked)
+        && !QualifiedName.owner(network).isEmpty()) {
+      ownerCheck.accept(network);
+      lastChecked = network;
     }
   }
 

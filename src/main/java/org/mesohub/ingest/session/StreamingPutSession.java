@@ -120,6 +120,7 @@ public final class StreamingPutSession implements PutSession {
     this.guard = new ParseGuard(collector);
     collector.chargeTo(caller);
     collector.limitTo(options.scope());
+    collector.checkOwners(options.ownerCheck());
     if (replaces()) {
       collector.replaceSource();
     }

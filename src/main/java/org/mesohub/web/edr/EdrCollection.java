@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -41,6 +42,14 @@ public record EdrCollection(
     return id.startsWith(NETWORK)
         ? Dataset.ofNetworkId(id.replaceFirst(NETWORK, DATASET)).map(Dataset::networks)
         : Optional.of(Set.<String>of()).filter(none -> id.equals(ALL));
+  }
+
+  /** See {@link Dataset#resolveId}. */
+  public static String resolveId(String id, UnaryOperator<String> networks) {
+    return id.startsWith(NETWORK)
+        ? Dataset.resolveId(id.replaceFirst(NETWORK, DATASET), networks)
+            .replaceFirst(DATASET, NETWORK)
+        : id;
   }
 
   List<Parameter> parameters() {

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
@@ -296,8 +297,13 @@ public record StationFilter(
     if (radius.station.isEmpty()) {
       return radius;
     }
-    return all.stream()
-        .filter(site -> isNamed(site, radius.station))
+    List<Site> named = all.stream().filter(site -> isNamed(site, radius.station)).toList();
+    Products.refuse(
+        named.stream().map(site -> QualifiedName.owner(site.key().network())).distinct().count()
+            > 1,
+        "radius: several clusters have station '%s'; name one of %s"
+            .formatted(radius.station, named.stream().map(Site::key).toList()));
+    return named.stream()
         .<@Nullable Found>map(
             site ->
                 Sitings.select(

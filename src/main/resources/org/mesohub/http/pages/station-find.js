@@ -24,6 +24,7 @@ export async function stationsNamed(text, get) {
   return [
     stations.filter(({ key }) => key === text),
     stations.filter(({ id }) => id === text),
+    stations.filter(({ key }) => key.replace(/@[^@/]*\//, "/") === text),
     stations.filter((station) => former(station).includes(text)),
     stations.filter((station) => [...current(station), ...former(station)].some((name) => name.toUpperCase() === text.toUpperCase())),
   ].find((found) => found.length) ?? [];
