@@ -33,6 +33,9 @@ public record LinkNames(
     Set<String> behindPartners,
     Predicate<String> own) {
 
+  /** Longer than any name with its qualifiers; bounds the work for an invalid one. */
+  private static final int LENGTH_MAX = 4 * StationKey.ID_BYTES_MAX;
+
   /** The names of a link, without regard to other clusters. */
   public static LinkNames of(String peer, @Nullable Set<String> joint) {
     return new LinkNames(peer, joint, Set.of(), null, Set.of(), Set.of(), network -> false);
@@ -53,6 +56,9 @@ public record LinkNames(
 
   /** This cluster's name for a network of the peer; null if it is not accepted from the peer. */
   public @Nullable String toLocal(String remote) {
+    if (remote.length() > LENGTH_MAX) {
+      return null;
+    }
     if (joint != null && joint.contains(remote)) {
       return remote;
     }
@@ -68,13 +74,26 @@ public record LinkNames(
         return null;
       }
     }
-    return isPartner() || apart.contains(remote) ? qualified(remote) : remote;
+    return qualified(remote);
   }
 
-  /** An own network may have had the qualified name before the peer became a partner. */
+  /**
+   * The peer's {@code x}, {@code x@peer}, … get in turn the longer ones that no own network has.
+   */
   private String qualified(String remote) {
-    String local = QualifiedName.of(remote, peer);
-    return own.test(local) ? qualified(local) : local;
+    String local = remote;
+    int rank = 0;
+    for (; QualifiedName.owner(local).equals(peer); rank++) {
+      local = QualifiedName.bare(local);
+    }
+    if (!isPartner() && !apart.contains(local)) {
+      return remote;
+    }
+    while (rank >= 0) {
+      local = QualifiedName.of(local, peer);
+      rank -= own.test(local) ? 0 : 1;
+    }
+    return local;
   }
 
   public @Nullable StationKey toLocal(StationKey remote) {
@@ -92,6 +111,9 @@ public record LinkNames(
 
   /** The peer's name for a network; null if the peer cannot contribute to it. */
   public @Nullable String toRemote(String local) {
+    if (local.length() > LENGTH_MAX) {
+      return null;
+    }
     String remote = local;
     while (!local.equals(toLocal(remote))) {
       if (!QualifiedName.owner(remote).equals(peer)) {

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.KnownHoldings;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.LocalCommits;
@@ -85,6 +86,9 @@ public final class NetworkOwners {
     var networks = new HashSet<>(Objects.requireNonNullElse(peer.peer().joint(), Set.<String>of()));
     peer.announced().forEach(one -> networks.add(one.network()));
     peer.view().digests().forEach(digest -> networks.addAll(digest.networks()));
+    for (KnownHoldings held : peer.holdings()) {
+      networks.addAll(Objects.requireNonNullElse(held.networks(), Set.of()));
+    }
     return networks;
   }
 
@@ -108,7 +112,7 @@ public final class NetworkOwners {
    * @param visible the networks that the reader may see; no other is returned or revealed
    */
   public String resolve(String name, Predicate<String> visible) {
-    if (name.isEmpty() || recorded.contains(name) || isOwn(name)) {
+    if (name.isEmpty() || recorded.contains(name) || isInDigest(name) || isOwn(name)) {
       return name;
     }
     var known = new HashSet<String>();
@@ -132,6 +136,13 @@ public final class NetworkOwners {
               .formatted(name, String.join(", ", candidates)));
     }
     return candidates.isEmpty() ? name : candidates.get(0);
+  }
+
+  /** A fast path for selections that list all networks. */
+  private boolean isInDigest(String network) {
+    return peers.get().stream()
+        .flatMap(peer -> peer.view().digests().stream())
+        .anyMatch(digest -> digest.networks().contains(network));
   }
 
   /** Fails as INVALID for a qualified name that refers to another cluster's network. */
