@@ -1,5 +1,7 @@
 package org.mesohub.access;
 
+import org.mesohub.Internal;
+import org.mesohub.routing.NetworkAccess;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Collection;
@@ -36,30 +38,30 @@ import org.mesohub.station.Stamp;
  * responses, so caches use it in their keys.
  *
  * @param restricted what policies hide from this caller
- */
-public record NetworkView(NetworkScope scope, SortedSet<String> restricted) {
+ * @param access what policies and the grants of other owners leave to this caller
+*/ public record NetworkView(NetworkScope scope, SortedSet<String> restricted, @Internal(shared = true) NetworkAccess access) {
   public static final NetworkView ALL =
       new NetworkView(NetworkScope.ALL, Collections.emptySortedSet());
 
-  /** Stands for "no network", since an empty set selects all. No policy can restrict this name. */
-  static final Set<String> NO_NETWORK = Set.of("(none)");
+  static final Set<String> NO_NETWORK = Set.of(NetworkAccess.NO_NETWORK);
+
+@Internal(shared = true) public NetworkView {}
+
+/** For a cluster without partners. */
+public NetworkView(NetworkScope scope, SortedSet<String> restricted) { this(scope, restricted, NetworkAccess.allBut(restricted)); }
 
   /** The view of a scope now. */
   public static NetworkView of(NetworkScope scope, @Nullable FederationApi federation) {
-    return new NetworkView(
-        scope,
-        scope.publicOnly() && federation != null
-            ? federation.closedTo(Ticket.ANONYMOUS, false)
-            : Collections.emptySortedSet());
+    NetworkAccess access = scope.publicOnly() && federation != null ? federation.accessOf(Ticket.ANONYMOUS, false) : NetworkAccess.ALL; return new NetworkView(scope, access.denied(), access);
   }
 
   public boolean shows(String network) {
-    return scope.permits(network) && !restricted.contains(network);
+    return scope.permits(network) && access.allows(network);
   }
 
   /** Whether no network of this cluster is hidden. */
   boolean showsAll() {
-    return scope.networks().isEmpty() && restricted.isEmpty();
+    return scope.networks().isEmpty() && access.allowsAll();
   }
 
   /** A short text for cache keys; empty for an unlimited caller. */
@@ -72,7 +74,7 @@ public record NetworkView(NetworkScope scope, SortedSet<String> restricted) {
             + "\n"
             + String.join("\t", scope.networks())
             + "\n"
-            + String.join("\t", restricted);
+            + String.join("\t", restricted) + (access.owners().isEmpty() ? "" : "\n" + access.owners() + access.granted());
     return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(UTF_8)), 0, 16);
   }
 

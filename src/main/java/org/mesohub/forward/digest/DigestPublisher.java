@@ -1,5 +1,13 @@
 package org.mesohub.forward.digest;
 
+import java.util.stream.Collectors;
+import org.mesohub.routing.RenamedFilter;
+import java.util.Set;
+import org.mesohub.routing.NetworkAccess;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import org.mesohub.routing.AccessRules;
+import java.util.HashSet;
+import org.mesohub.api.AnnouncedNetwork;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -44,12 +52,14 @@ public final class DigestPublisher {
   private final Supplier<Future<CatalogueState>> confirmed;
   private final LongSupplier clockMicros;
   private long firstGeneration;
-  private final Supplier<Sharing> sharing;
+  private final Supplier<AccessRules> sharing;
 
-  /** The digests by their hidden networks. The empty key has the full one, also used locally. */
-  private final Map<SortedSet<String>, LocalDigest> holdings = new HashMap<>();
+  /** The digests by what their readers may read. The full one is also used locally. */ private final Map<NetworkAccess, LocalDigest> holdings = new HashMap<>();
 
-  private final List<Listener> listeners = new ArrayList<>();
+  /** Downstream digests as subscribers get them, by the instance of the original filter. */
+private final Map<DayFilter, Map<NetworkAccess, Digest>> narrowed = Caffeine.newBuilder().weakKeys().executor(Runnable::run).<DayFilter, Map<NetworkAccess, Digest>>build().asMap();
+
+private final List<Listener> listeners = new ArrayList<>();
   private final Downstream downstream;
   private boolean confirming;
   private long downstreamFilters;
@@ -59,7 +69,7 @@ public final class DigestPublisher {
 
   private long timer = -1;
   private volatile boolean hasListeners;
-  private Sharing appliedPolicy;
+  private AccessRules appliedPolicy;
   private volatile @Nullable Digest last;
 
   /** The clusters to which this one forwards queries. */
@@ -67,7 +77,13 @@ public final class DigestPublisher {
     /** The routes to advertise to a subscriber, with their digests where known. */
     List<Reachable> at(String subscriber, long nowNanos);
 
-    /** A number that changes when the filter of a downstream cluster does. */
+    /** The networks to announce to a subscriber, from those that are held here and its routes. */
+default List<AnnouncedNetwork> offered(String subscriber, Set<String> held, List<Reachable> routes) { return List.of(); }
+
+/** Whether a subscriber pulls without naming networks. */
+default boolean mirrorsAll(String subscriber) { return false; }
+
+/** A number that changes when the filter of a downstream cluster does. */
     default long filters() {
       return 0;
     }
@@ -82,8 +98,7 @@ public final class DigestPublisher {
     final Consumer<Told> onUpdate;
     final Consumer<Throwable> onEnd;
     final String subscriber;
-    final SortedSet<String> hidden;
-    final SortedSet<String> hiddenFromThirdParties;
+    NetworkAccess access; NetworkAccess ofThirdParties;
 
     long version = -1;
     Map<String, Long> downstreamVersions = Map.of();
@@ -91,10 +106,9 @@ public final class DigestPublisher {
     boolean cancelled;
 
     Listener(
-        String subscriber, Sharing sharing, Consumer<Told> onUpdate, Consumer<Throwable> onEnd) {
+        String subscriber, AccessRules shares, Consumer<Told> onUpdate, Consumer<Throwable> onEnd) {
       this.subscriber = subscriber;
-      this.hidden = sharing.denied(List.of(subscriber));
-      this.hiddenFromThirdParties = sharing.deniedBeyond(subscriber);
+      this.access = shares.to(subscriber); this.ofThirdParties = shares.beyond(subscriber);
       this.onUpdate = onUpdate;
       this.onEnd = onEnd;
     }
@@ -119,7 +133,7 @@ public final class DigestPublisher {
       Supplier<Future<CatalogueState>> confirmed,
       LongSupplier clockMicros,
       long firstGeneration,
-      Supplier<Sharing> sharing,
+      Supplier<AccessRules> sharing,
       Downstream downstream) {
     this.downstream = downstream;
     this.vertx = vertx;
@@ -144,7 +158,7 @@ public final class DigestPublisher {
   }
 
   Subscription listen(String subscriber, Consumer<Told> onUpdate, Consumer<Throwable> onEnd) {
-    var listener = new Listener(subscriber, sharing.get(), onUpdate, onEnd);
+    var listener = new Listener(subscriber, applyShares(), onUpdate, onEnd);
     listeners.add(listener);
     poll();
     return listener;
@@ -204,19 +218,30 @@ public final class DigestPublisher {
     return hasListeners;
   }
 
-  private void poll() {
-    if (!cluster.equals(name.get())) {
-      cluster = name.get();
-      holdings.clear();
-      firstGeneration = clockMicros.getAsLong();
-      end(ApiException.unavailable("this cluster is now named " + cluster));
-    }
-    Sharing allowed = sharing.get();
-    if (!allowed.equals(appliedPolicy)) {
-      appliedPolicy = allowed;
-      // A subscription fixes its hidden networks when it begins, so all must resubscribe.
-      end(ApiException.unavailable("policies have changed"));
-    }
+  /** Brings the subscriptions up to date with the current shares, and returns those. */
+private AccessRules applyShares() {
+ AccessRules shares = sharing.get();
+ AccessRules before = appliedPolicy;
+ appliedPolicy = shares;
+ if (shares.equals(before)) { return shares; }
+ var used = new HashSet<>(Set.of(NetworkAccess.ALL));
+ for (Listener listener : listeners) {
+  NetworkAccess access = shares.to(listener.subscriber);
+  // Only a new stream makes a subscriber distrust its mirror.
+  if (!listener.cancelled && (!access.denied().equals(listener.access.denied()) || (!access.equals(listener.access) && downstream.mirrorsAll(listener.subscriber)))) {
+   listener.cancel();
+   listener.onEnd.accept(ApiException.unavailable("policies have changed"));
+  }
+  listener.access = access;
+  listener.ofThirdParties = shares.beyond(listener.subscriber);
+  listener.version = -1;
+  used.addAll(List.of(access, listener.ofThirdParties));
+ }
+ holdings.keySet().retainAll(used);
+ return shares;
+}
+
+private void poll() { applyShares();
     listeners.removeIf(listener -> listener.cancelled);
     hasListeners = !listeners.isEmpty();
     if (listeners.isEmpty() || confirming) {
@@ -262,49 +287,43 @@ public final class DigestPublisher {
    * @param sinceNanos when the confirmation was requested
    */
   private void publish(CatalogueState state, long completeToMicros, long sinceNanos) {
-    last = digest(Collections.emptySortedSet(), state, completeToMicros);
+    applyShares(); last = digest(NetworkAccess.ALL, state, completeToMicros);
     long nanos = System.nanoTime();
     long age = (nanos - sinceNanos) / 1_000_000;
     for (Listener listener : List.copyOf(listeners)) {
       if (!listener.cancelled && isDue(listener, state.commit(), nanos)) {
         listener.version = state.commit();
         listener.lastSentNanos = nanos;
-        boolean restricted = !listener.hidden.equals(listener.hiddenFromThirdParties);
-        listener.onUpdate.accept(
-            new Told(
-                state.commit(),
-                age,
-                digest(listener.hidden, state, completeToMicros),
-                restricted
-                    ? digest(listener.hiddenFromThirdParties, state, completeToMicros)
-                    : null,
-                downstream.at(listener.subscriber, nanos).stream()
-                    .map(
-                        other ->
-                            new Reachable(
-                                other.cluster(),
-                                other.hops(),
-                                other.version(),
-                                other.ageMillis(),
-                                visible(other.digest(), listener.hidden),
-                                other.about()))
-                    .toList(),
-                downstream.copied(listener.subscriber)));
+        Digest own = digest(listener.access, state, completeToMicros);
+List<Reachable> routes = downstream.at(listener.subscriber, nanos).stream().map(other -> new Reachable(other.cluster(), other.hops(), other.version(), other.ageMillis(), visible(other.digest(), listener.access), other.about())).toList();
+listener.onUpdate.accept(new Told(state.commit(), age, own, listener.access.equals(listener.ofThirdParties) ? null : digest(listener.ofThirdParties, state, completeToMicros), routes, downstream.copied(listener.subscriber), downstream.offered(listener.subscriber, own.networks(), routes)));
       }
     }
   }
 
-  private static @Nullable Digest visible(@Nullable Digest digest, SortedSet<String> hidden) {
-    return digest == null ? null : digest.without(hidden);
-  }
+  /** A downstream digest for a subscriber. A partner gets no filter bits of other networks. */
+private @Nullable Digest visible(@Nullable Digest digest, NetworkAccess access) {
+ if (digest == null) { return null; }
+ Digest permitted = digest.without(access.denied());
+ if (access.only() == null && permitted.networks().stream().allMatch(access::allows)) { return permitted; }
+ return narrowed.computeIfAbsent(digest.filter(), filter -> new HashMap<>()).computeIfAbsent(access, key -> narrow(digest, access)).at(digest.version());
+}
 
-  private static boolean isDue(Listener listener, long commit, long nanos) {
+  private static Digest narrow(Digest all, NetworkAccess access) {
+ SortedSet<String> networks = access.among(all.networks());
+ var names = networks.stream().collect(Collectors.toMap(name -> name, name -> name));
+ boolean objects = all.objects() && access.only() == null && access.allows(Digest.OBJECTS);
+ DayFilter filter = new RenamedFilter(all.filter(), all.firstDay(), all.lastDay(), objects, names).build();
+ return new Digest(all.cluster(), all.generation(), all.version(), all.completeToMicros(), all.firstDay(), all.lastDay(), networks, filter, objects);
+}
+
+private static boolean isDue(Listener listener, long commit, long nanos) {
     return listener.version != commit || nanos - listener.lastSentNanos >= HEARTBEAT_NANOS;
   }
 
-  private Digest digest(SortedSet<String> hidden, CatalogueState state, long completeToMicros) {
+  private Digest digest(NetworkAccess access, CatalogueState state, long completeToMicros) {
     return holdings
-        .computeIfAbsent(hidden, networks -> new LocalDigest(cluster, networks, firstGeneration))
+        .computeIfAbsent(access, networks -> new LocalDigest(cluster, networks, firstGeneration))
         .at(state, completeToMicros);
   }
 

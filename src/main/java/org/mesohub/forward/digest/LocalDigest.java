@@ -1,5 +1,6 @@
 package org.mesohub.forward.digest;
 
+import org.mesohub.routing.NetworkAccess;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -27,7 +28,7 @@ import org.mesohub.segment.Tombstone;
  */
 public final class LocalDigest {
   private final String cluster;
-  private final SortedSet<String> hidden;
+  private final NetworkAccess access;
   private final FilterKeeper keeper;
   private final Map<Day, DayEntry> appliedDays = new HashMap<>();
   private @Nullable Digest last;
@@ -37,12 +38,12 @@ public final class LocalDigest {
   private SortedMap<Integer, SortedSet<String>> deleted = Collections.emptySortedMap();
 
   /**
-   * @param hidden networks that are left out
+   * @param access the networks that are included
    * @param firstGeneration must exceed every generation that this cluster has published
    */
-  LocalDigest(String cluster, SortedSet<String> hidden, long firstGeneration) {
+  LocalDigest(String cluster, NetworkAccess access, long firstGeneration) {
     this.cluster = cluster;
-    this.hidden = hidden;
+    this.access = access;
     this.keeper = new FilterKeeper(firstGeneration);
   }
 
@@ -97,7 +98,7 @@ public final class LocalDigest {
 
   private SortedSet<Integer> objectDays(CatalogueState state) {
     var days = new TreeSet<Integer>();
-    if (!hidden.contains(Digest.OBJECTS)) {
+    if (access.allows(Digest.OBJECTS)) {
       state.objects().days().keySet().forEach(day -> days.add(day.epochDay()));
     }
     return days;
@@ -116,13 +117,12 @@ public final class LocalDigest {
   private SortedSet<String> networks(int epochDay, @Nullable DayEntry day) {
     SortedSet<String> present =
         day == null || day.rows() == 0 ? Collections.emptySortedSet() : day.present();
-    if (hidden.isEmpty() && !deleted.containsKey(epochDay)) {
+    if (access.allowsAll() && !deleted.containsKey(epochDay)) {
       return present;
     }
     var listed = new TreeSet<>(present);
     listed.addAll(deleted.getOrDefault(epochDay, Collections.emptySortedSet()));
-    listed.removeAll(hidden);
-    return listed;
+    return access.among(listed);
   }
 
   /** The wanted days and networks that have rows in a state. */

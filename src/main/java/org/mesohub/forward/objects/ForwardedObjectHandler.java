@@ -1,5 +1,7 @@
 package org.mesohub.forward.objects;
 
+import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.routing.NetworkAccess;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.SortedSet;
@@ -31,7 +33,7 @@ public record ForwardedObjectHandler(
   public Future<FoundObject> object(
       RelayedObject request, @Nullable String caller, long deadlineNanos, ObjectLocator peers) {
     Requester requester = admit(request.ticket(), caller, request.patienceMillis(), deadlineNanos);
-    if (Sharing.hides(denied(requester), request.id())) {
+    if (!access(requester).allowsObject(request.id())) {
       return Future.succeededFuture(NOT_FOUND);
     }
     return local
@@ -42,8 +44,8 @@ public record ForwardedObjectHandler(
             e ->
                 !FederatedObjects.isMissing(e)
                     ? Future.failedFuture(e)
-                    : settings.transit()
-                        ? findDownstream(request, requester, peers)
+                    : forwards(requester)
+                        ? findDownstream(request, requester, withoutPartners(peers))
                         : Future.succeededFuture(NOT_FOUND));
   }
 
@@ -65,14 +67,14 @@ public record ForwardedObjectHandler(
   public Future<Listing> list(
       RelayedObjects request, @Nullable String caller, long deadlineNanos, ObjectLocator peers) {
     Requester requester = admit(request.ticket(), caller, request.patienceMillis(), deadlineNanos);
-    SortedSet<String> denied = denied(requester);
+    NetworkAccess access = access(requester);
     return local
         .objects()
         .list(request.filter())
         .map(
             localList ->
-                settings.transit() ? peers.list(requester, request.filter(), localList) : localList)
-        .map(all -> denied.isEmpty() ? all : new FilteredListing(all, denied));
+                forwards(requester) ? withoutPartners(peers).list(requester, request.filter(), localList) : localList)
+        .map(all -> access.allowsAll() ? all : new FilteredListing(all, access));
   }
 
   private Requester admit(
@@ -82,12 +84,18 @@ public record ForwardedObjectHandler(
     return new Requester(ticket, settings.patience(timeoutMillis), deadlineNanos);
   }
 
-  /** The networks that at least one cluster on the request's path may not read. */
-  private SortedSet<String> denied(Requester requester) {
-    return policies.now().denied(requester.ticket().path());
-  }
+  private NetworkAccess access(Requester requester) { return policies.now().along(requester.ticket().path()); }
 
-  private record FilteredListing(Listing all, SortedSet<String> denied) implements Listing {
+/** Objects are not passed on to partners. */
+private boolean forwards(Requester requester) { return settings.transit() && access(requester).only() == null; }
+
+/** Objects of partners are not passed on. */
+private static ObjectLocator withoutPartners(ObjectLocator all) {
+ List<PeerTracker> peers = all.trackers().stream().filter(one -> one.peer().joint() == null).toList();
+ return new ObjectLocator(all.vertx(), all.settings(), all.workers(), peers, all.lists());
+}
+
+  private record FilteredListing(Listing all, NetworkAccess access) implements Listing {
     @Override
     public Future<@Nullable List<Item>> next() {
       return all.next()
@@ -95,7 +103,7 @@ public record ForwardedObjectHandler(
               page ->
                   page == null
                       ? null
-                      : page.stream().filter(item -> !Sharing.hides(denied, item.id())).toList());
+                      : page.stream().filter(item -> access.allowsObject( item.id())).toList());
     }
 
     @Override

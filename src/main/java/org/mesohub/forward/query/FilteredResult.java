@@ -1,5 +1,6 @@
 package org.mesohub.forward.query;
 
+import org.mesohub.routing.NetworkAccess;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -28,8 +29,8 @@ final class FilteredResult extends ForwardingResult {
   private final AnswerHeader header;
   private final AnswerSources sources = new AnswerSources();
 
-  /** Empty {@code parts} select everything; {@code denied} networks are removed. */
-  FilteredResult(AnswerStream result, Order order, List<DaysPart> parts, Set<String> denied) {
+  /** Empty {@code parts} select everything. */
+  FilteredResult(AnswerStream result, Order order, List<DaysPart> parts, NetworkAccess access) {
     super(result);
     AnswerHeader unfiltered = result.header();
     VersionRead.Context context = unfiltered.context();
@@ -37,13 +38,13 @@ final class FilteredResult extends ForwardingResult {
         new AnswerHeader(
             unfiltered.commit(),
             unfiltered.columns(),
-            context == null ? null : context.without(denied));
+            context == null ? null : context.filtered(access::allows));
     this.check =
         new AnswerCheck(
             order,
             TimeRange.ALL,
             (day, station) ->
-                !denied.contains(station.network()) && covers(parts, day, station.network()),
+                access.allows(station.network()) && covers(parts, day, station.network()),
             context != null);
   }
 

@@ -1,5 +1,7 @@
 package org.mesohub.forward.query;
 
+import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.routing.NetworkAccess;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +62,7 @@ public record ForwardedQueryHandler(
     if (!parts.isEmpty()) {
       query = query.of(within(query.selection(), parts), query.limit());
     }
-    SortedSet<String> denied = policies.now().denied(ticket.path());
+    NetworkAccess access = policies.now().along(ticket.path()); List<PeerTracker> sources = policies.sources(ticket.path());
     // Without a queue per hop count, saturated clusters that query each other could deadlock.
     NodeApi node =
         local
@@ -68,7 +70,7 @@ public record ForwardedQueryHandler(
             .relayed(ticket.clusters());
     SumGrid sums = relayed.sums();
     // The query covers what the caller wants from this cluster and from those behind it.
-    boolean forwards = settings.transit() && verdict == Visits.Verdict.FIRST;
+    boolean forwards = (settings.transit() || !sources.isEmpty()) && verdict == Visits.Verdict.FIRST;
     Duration timeout = settings.patience(relayed.patienceMillis());
     // Rows without stamps are cheaper and can come from tiles. Older callers credit the stamps.
     if (order == Order.KEYS
@@ -79,20 +81,20 @@ public record ForwardedQueryHandler(
     Function<Query, Future<AnswerStream>> read =
         subquery ->
             forwards
-                ? forwarder.execute(
+                ? forwarder.among(sources).execute(
                     new Request(node, subquery, order, Scope.ALL, ticket, timeout, reach), filter)
                 : order == Order.KEYS ? node.query(subquery) : node.latest(subquery);
     Future<AnswerStream> result =
-        denied.isEmpty() || (forwards && query.selection().namedNetworks().isEmpty())
+        access.allowsAll() || (forwards && access.only() == null && query.selection().namedNetworks().isEmpty())
             ? read.apply(query)
-            : narrowed(node, query, denied, forwards).compose(read);
+            : narrowed(node, query, access, forwards).compose(read);
     boolean allParts = parts.isEmpty() || order == Order.STATIONS;
-    if (!allParts || !denied.isEmpty()) {
+    if (!allParts || !access.allowsAll()) {
       result =
-          result.map(rows -> new FilteredResult(rows, order, allParts ? List.of() : parts, denied));
+          result.map(rows -> new FilteredResult(rows, order, allParts ? List.of() : parts, access));
     }
     result =
-        withEdits(result, query.of(during(query.selection(), days), 0), denied, relayed, forwarder);
+        withEdits(result, query.of(during(query.selection(), days), 0), access, relayed, forwarder);
     TimeRange range = query.selection().range();
     Future<AnswerStream> opened = result;
     return sums == null
@@ -112,8 +114,7 @@ public record ForwardedQueryHandler(
     Ticket ticket = guard.admit(relayed.ticket(), caller);
     guard.deduplicate(ticket, List.of(), reach.deadlineNanos());
     Selection requested = local.canonical(relayed.query().selection());
-    var networks = new TreeSet<>(requested.networks());
-    networks.removeAll(policies.now().denied(ticket.path()));
+    SortedSet<String> networks = policies.now().along(ticket.path()).among(requested.networks()); List<PeerTracker> sources = policies.sources(ticket.path());
     if (networks.isEmpty()) {
       throw SplitRead.declined("the query names no network that the caller may read");
     }
@@ -127,12 +128,11 @@ public record ForwardedQueryHandler(
                 .relayed(ticket.clusters()),
             relayed.query().of(permitted, 0),
             Order.KEYS,
-            settings.transit() ? Scope.ALL : Scope.LOCAL,
+            sources.isEmpty() ? Scope.LOCAL : Scope.ALL,
             ticket,
             settings.patience(relayed.patienceMillis()),
             reach);
-    return forwarder
-        .split(request, filter)
+    return forwarder.among(sources).split(request, filter)
         .map(
             split ->
                 split.orElseThrow(
@@ -148,7 +148,7 @@ public record ForwardedQueryHandler(
   private Future<AnswerStream> withEdits(
       Future<AnswerStream> result,
       Query query,
-      Set<String> denied,
+      NetworkAccess access,
       RelayedQuery relayed,
       Forwarder forwarder) {
     return result.compose(
@@ -158,7 +158,7 @@ public record ForwardedQueryHandler(
                 .map(
                     all ->
                         all.stream()
-                            .filter(edit -> !denied.contains(edit.station().network()))
+                            .filter(edit -> access.allows(edit.station().network()))
                             .toList())
                 .map(
                     own ->
@@ -174,16 +174,15 @@ public record ForwardedQueryHandler(
 
   /** Filtering the rows is not enough: the header would list the columns of denied networks. */
   private Future<Query> narrowed(
-      NodeApi node, Query query, SortedSet<String> denied, boolean forwards) {
+      NodeApi node, Query query, NetworkAccess access, boolean forwards) {
     Selection requested = query.selection();
-    // A forwarded query must not name other networks of this cluster.
-    return (forwards
-            ? Future.succeededFuture(requested.namedNetworks())
-            : candidates(node, requested))
+    Set<String> named = requested.namedNetworks();
+Set<String> only = access.only();
+// A forwarded query must not name other networks of this cluster.
+return (forwards || only != null ? Future.succeededFuture(only != null && named.isEmpty() ? only : named) : candidates(node, requested))
         .map(
             all -> {
-              var networks = new TreeSet<>(all);
-              networks.removeAll(denied);
+              SortedSet<String> networks = access.among(all);
               TimeRange range = networks.isEmpty() ? new TimeRange(0, 0) : requested.range();
               return query.of(
                   new Selection(

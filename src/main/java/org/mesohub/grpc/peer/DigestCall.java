@@ -1,5 +1,9 @@
 package org.mesohub.grpc.peer;
 
+import java.util.SortedSet;
+import org.mesohub.grpc.AnnouncementCodec;
+import org.mesohub.api.AnnouncedNetwork;
+import java.util.List;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -38,10 +42,10 @@ final class DigestCall {
   private final Call call;
   private final PeerScope scope;
   private final FederationApi federation;
-  private final int protocol;
+  private final String subscriber; private final int protocol;
   private final DigestBacklog backlog;
   private final Map<String, About> sentIdentities = new HashMap<>();
-  private @Nullable Told latest;
+  private @Nullable List<AnnouncedNetwork> sentNetworks; private @Nullable Told latest;
   private long latestNanos;
   private long lastResyncNanos = System.nanoTime();
 
@@ -55,7 +59,7 @@ final class DigestCall {
   private boolean full;
 
   private DigestCall(
-      Call call, FederationApi federation, int protocol, Map<Subject, Integer> known) {
+      Call call, FederationApi federation, String subscriber, int protocol, Map<Subject, Integer> known) { this.subscriber = subscriber;
     this.call = call;
     this.scope = new PeerScope(call);
     this.federation = federation;
@@ -71,17 +75,14 @@ final class DigestCall {
     for (KnownDigest digest : request.getKnownList()) {
       known.put(new Subject(digest.getCluster(), digest.getBeyond()), digest.getSum());
     }
-    var handler = new DigestCall(call, federation, protocol, known);
+    var handler = new DigestCall(call, federation, request.getCluster(), protocol, known);
     FederationApi.Subscription subscription =
         federation.digests(request.getCluster(), handler::onUpdate, call::fail);
     call.cleanup(subscription::cancel);
   }
 
   private void onUpdate(Told state) {
-    if (call.caller().revoked().getAsBoolean()) {
-      call.fail(Caller.revocation());
-      return;
-    }
+    
     latest = state;
     latestNanos = System.nanoTime();
     heartbeatDue = true;
@@ -158,7 +159,11 @@ final class DigestCall {
     if (copied != null) {
       heartbeat.setCopied(FederationCodec.write(copied));
     }
-    About about = ifChanged(federation.about());
+    if (!state.networks().equals(sentNetworks)) {
+ sentNetworks = state.networks();
+ heartbeat.setAnnouncement(AnnouncementCodec.write(scope.announced(state.networks())));
+}
+About about = ifChanged(federation.about());
     if (about != null) {
       heartbeat.setAbout(FederationCodec.write(about));
     }
@@ -215,7 +220,9 @@ final class DigestCall {
   }
 
   /** Records a cluster's identity as sent and returns it; null if it was already sent. */
-  private @Nullable About ifChanged(About about) {
+  private @Nullable About ifChanged(About all) {
+SortedSet<String> owned = all.owned().isEmpty() ? all.owned() : federation.shares().to(subscriber).among(all.owned());
+var about = new About(all.cluster(), all.identity(), owned);
     return about.equals(sentIdentities.put(about.cluster(), about)) ? null : about;
   }
 }

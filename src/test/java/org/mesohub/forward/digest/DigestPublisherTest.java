@@ -1,5 +1,6 @@
 package org.mesohub.forward.digest;
 
+import org.mesohub.routing.AccessRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -46,7 +47,7 @@ class DigestPublisherTest {
                   () -> Future.succeededFuture(NOTHING),
                   () -> 0,
                   1,
-                  () -> sharing,
+                  () -> AccessRules.of(sharing),
                   (asker, nanos) -> List.of(new Reachable("spoke", 1, 1, 0, spoke, null)));
           feed.start();
           feed.listen("asker", told::add, failure -> {});
