@@ -14,9 +14,11 @@ import org.mesohub.observation.Day;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.About;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.Digest;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.Sharing;
@@ -47,6 +49,30 @@ public interface FederationApi {
    * @param client whether the caller claims not to be a cluster; ignored if it has a peer's name
    */
   SortedSet<String> closedTo(String name, boolean client);
+
+  /** What such a caller may read, by policies and shares. */
+  @Internal(shared = true)
+  default NetworkAccess accessOf(String name, boolean client) {
+    return NetworkAccess.allBut(closedTo(name, client));
+  }
+
+  /** Who may read what now. */
+  @Internal(shared = true)
+  default AccessRules shares() {
+    return AccessRules.of(Sharing.OPEN);
+  }
+
+  /** What a peer may read here, unless its token is limited further. */
+  @Internal(shared = true)
+  default List<AnnouncedNetwork> offeredTo(String peer) {
+    return List.of();
+  }
+
+  /** Sentences about invitations and shares for the peer status, which are not warnings. */
+  @Internal(shared = true)
+  default List<String> remarks() {
+    return List.of();
+  }
 
   /**
    * Completes, on any thread, once no query of exactly this selection is in flight to a legacy peer
@@ -147,6 +173,12 @@ public interface FederationApi {
     /** Returns the policies to send along with rows that are replicated to a peer. */
     Sharing toldTo(String peer);
 
+    /** The networks that policies withhold from a current or future peer. */
+    @Internal(shared = true)
+    default SortedSet<String> forbiddenTo(String peer) {
+      return toldTo(peer).denied(List.of(peer));
+    }
+
     /**
      * Records the policies of rows that a peer has already replicated here. Blocks; fails as
      * FORBIDDEN.
@@ -230,6 +262,7 @@ public interface FederationApi {
    *     restricted; otherwise null
    * @param reachable the clusters to which this one forwards queries, except the subscriber
    * @param copied the rows replicated to the subscriber; null for none
+   * @param networks the networks to announce to the subscriber
    */
   record Told(
       long version,
@@ -237,7 +270,22 @@ public interface FederationApi {
       @Nullable Digest digest,
       @Nullable Digest beyond,
       List<Reachable> reachable,
-      @Nullable Copied copied) {}
+      @Nullable Copied copied,
+      @Internal(shared = true) List<AnnouncedNetwork> networks) {
+    @Internal(shared = true)
+    public Told {}
+
+    /** Without an announcement. */
+    public Told(
+        long version,
+        long ageMillis,
+        @Nullable Digest digest,
+        @Nullable Digest beyond,
+        List<Reachable> reachable,
+        @Nullable Copied copied) {
+      this(version, ageMillis, digest, beyond, reachable, copied, List.of());
+    }
+  }
 
   /**
    * The rows of one cluster that are replicated to another.

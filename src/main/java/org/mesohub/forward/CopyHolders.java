@@ -71,7 +71,7 @@ record CopyHolders(
   }
 
   private boolean includes(String peer, Choice choice, NotedDays stored) {
-    Choice allowed = choice.without(policies.closedTo(peer));
+    Choice allowed = policies.replicable(peer, choice);
     return stored.days().entrySet().stream()
         .anyMatch(day -> allowed.has(day.getKey(), day.getValue()));
   }

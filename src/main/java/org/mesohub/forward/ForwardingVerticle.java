@@ -92,13 +92,16 @@ import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.About;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Choice;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.PeerView;
 import org.mesohub.routing.Sharing;
 import org.mesohub.routing.Ticket;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.station.Edit;
+import org.mesohub.station.NetworkDescription;
 
 /**
  * The federation service: subscribes to peers' digests, publishes this cluster's digest, forwards
@@ -131,6 +134,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private final ReplicatedDays replicatedDays;
   private final Supplier<About> about;
   private final SharingPolicies policies;
+  private final TransitRoutes routes;
   private final ForwardedQueryHandler queryHandler;
   private final ForwardedObjectHandler objectHandler;
   private final AtomicReference<@Nullable DigestPublisher> publisher = new AtomicReference<>();
@@ -183,6 +187,15 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     this.commits = commits;
     this.deletions = new DeletionExchange(settings, commits, policies);
     this.edits = new EditExchange(settings, commits, policies, deletions);
+    this.routes =
+        new TransitRoutes(
+            settings,
+            this::trackers,
+            policies,
+            peer ->
+                deletions.pullers().stream()
+                    .anyMatch(
+                        one -> one.cluster().equals(peer) && one.choice().networks().isEmpty()));
     this.overflowLocations = new OverflowLocations(commits, System.nanoTime());
     this.replicatedDays = new ReplicatedDays(commits);
     this.workers = workers;
@@ -213,7 +226,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
             clockMicros,
             catalogue.generation().getAsLong(),
             policies::now,
-            new TransitRoutes(settings, this::trackers));
+            routes);
     digestPublisher.start();
     publisher.set(digestPublisher);
     var replicationSink =
@@ -340,7 +353,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     for (PeerTracker peer : trackers()) {
       Choice pushed = peer.peer().push();
       if (pushed != null && peer.lacksEdits()) {
-        older.put(peer.cluster(), pushed.without(policies.closedTo(peer.cluster())));
+        older.put(peer.cluster(), policies.replicable(peer.cluster(), pushed));
       }
     }
     return older.entrySet().stream()
@@ -372,7 +385,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   public Future<Map<String, Long>> confirm(RelayedList request) {
     Future<CatalogueState> own = catalogue.confirmed().get();
     return started(barrier)
-        .relay(request)
+        .relay(request, policies.sources(request.ticket().path()))
         .compose(
             downstream ->
                 own.map(
@@ -381,6 +394,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
                           .runOnContext(
                               v -> started(publisher).flush(request.ticket().caller(), downstream));
                       var versions = new HashMap<>(downstream);
+                      routes.retainKnown(request.ticket().caller(), versions.keySet());
                       versions.put(settings.cluster(), state.commit());
                       return versions;
                     }));
@@ -395,12 +409,14 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   String peerVersions() {
     long now = System.nanoTime();
     return trackers().stream()
-        .map(PeerTracker::view)
-        .flatMap(
-            view ->
-                Stream.concat(Stream.of(view), view.behind().stream().map(PeerView.Behind::view)))
-        .map(view -> view.peer() + "=" + view.version() + (view.isCurrent(now) ? "" : "?"))
-        .collect(Collectors.joining(" "));
+            .map(PeerTracker::view)
+            .flatMap(
+                view ->
+                    Stream.concat(
+                        Stream.of(view), view.behind().stream().map(PeerView.Behind::view)))
+            .map(view -> view.peer() + "=" + view.version() + (view.isCurrent(now) ? "" : "?"))
+            .collect(Collectors.joining(" "))
+        + policies.receivedVersion();
   }
 
   @Override
@@ -424,14 +440,17 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
       return Future.failedFuture(
           new ApiException(Reason.FORBIDDEN, caller + " cannot pull rows on behalf of " + to));
     }
-    Choice allowed = choice.without(policies.now().denied(List.of(to)));
+
     return catalogue
         .confirmed()
         .get()
         .compose(
             state ->
                 workers.executeBlocking(
-                    () -> openPullRound(to, cursor, allowed, state.commit(), editsAfter), false));
+                    () ->
+                        openPullRound(
+                            to, cursor, policies.pullable(to, choice), state.commit(), editsAfter),
+                    false));
   }
 
   /** Opens the round that a pulling cluster has requested. Blocks. */
@@ -443,7 +462,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
       withheld.clear();
     }
     boolean valid =
-        policies.isCursorValid(to, cursor, allowed.closed())
+        policies.isCursorValid(to, cursor, allowed)
             && !withheld.areDue(allowed, editsAfter.isPresent());
     var curation =
         editsAfter.isPresent()
@@ -574,7 +593,37 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   @Override
   public SortedSet<String> closedTo(String name, boolean client) {
-    return policies.closedTo(name, client);
+    return accessOf(name, client).denied();
+  }
+
+  @Override
+  @Internal(shared = true)
+  public NetworkAccess accessOf(String name, boolean client) {
+    return policies.accessOf(name, client);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public AccessRules shares() {
+    return policies.now();
+  }
+
+  @Override
+  @Internal(shared = true)
+  public List<AnnouncedNetwork> offeredTo(String peer) {
+    return routes.offered(peer, commits.now());
+  }
+
+  @Override
+  @Internal(shared = true)
+  public List<String> remarks() {
+    return policies.remarks(timeMicros());
+  }
+
+  /** Sets the source of the descriptions that are announced with own networks. */
+  @Internal(shared = true)
+  public void describeNetworks(Supplier<Map<String, NetworkDescription>> descriptions) {
+    routes.describe(descriptions);
   }
 
   @Override

@@ -337,7 +337,7 @@ final class PeerConnections implements PeerDirectory {
               : new NativePushTarget(
                   settings.cluster(), call, () -> policies.toldTo(peer.cluster()));
       long pollMs = legacy ? LegacyPushTarget.POLL_MS : PeerPush.POLL_MS;
-      Supplier<Choice> allowed = () -> pushed.without(policies.closedTo(peer.cluster()));
+      Supplier<Choice> allowed = () -> policies.replicable(peer.cluster(), pushed);
       DeletionPush deletionPush =
           legacy ? null : new DeletionPush(settings.cluster(), peer.cluster(), call);
       var editPush =

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.mesohub.Internal;
 import org.mesohub.api.Listed;
@@ -18,6 +17,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.contract.DateResponse;
 import org.mesohub.proto.contract.Dates;
 import org.mesohub.proto.v1.Scope;
+import org.mesohub.routing.NetworkAccess;
 
 /**
  * Serves {@code getUniqueDateIds} of the legacy (2018) protocol: the days of all clusters, or a
@@ -62,7 +62,7 @@ public final class ContractDays {
   }
 
   private Future<Listed<Day>> days(Call call, Scope scope) {
-    SortedSet<String> hidden = policy.hiddenNetworks(call.principal(), "", true);
+    NetworkAccess access = policy.access(call.principal(), "", true);
     return node.calledBy(call.caller())
         .reaching(ReadCalls.reach(call, scope))
         .countDays(TimeRange.ALL)
@@ -71,7 +71,9 @@ public final class ContractDays {
               List<Day> visible =
                   listed.items().stream()
                       .filter(
-                          day -> hidden.isEmpty() || !hidden.containsAll(day.getValue().networks()))
+                          day ->
+                              access.allowsAll()
+                                  || day.getValue().networks().stream().anyMatch(access::allows))
                       .map(Map.Entry::getKey)
                       .toList();
               return new Listed<>(visible, listed.peers());

@@ -156,7 +156,15 @@ final class FederationModule {
             commits.workers());
     verticle.setDigestTimeout(environment.timeouts().digest());
     verticle.setHoldingsFolder(config.data().resolve("peers"));
-    this.shares = new PeerShares(settings, local, verticle);
+    this.shares = new PeerShares(settings, registry, local, verticle);
+    verticle.describeNetworks(
+        () ->
+            config.networks().descriptions().entrySet().stream()
+                .collect(
+                    Collectors.toMap(
+                        one -> names.get().network(one.getKey()),
+                        Map.Entry::getValue,
+                        (first, second) -> first)));
     shares.addTo(settingsCalls);
     links.serve(
         settingsCalls,

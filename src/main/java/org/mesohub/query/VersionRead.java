@@ -94,7 +94,8 @@ public record VersionRead(List<Days> unfiltered) {
       return networks.isEmpty() ? this : filtered(networks::contains);
     }
 
-    private Context filtered(Predicate<String> networks) {
+    @Internal(shared = true)
+    public Context filtered(Predicate<String> networks) {
       InsideStations inside = inside().ofNetworks(networks);
       return new Context(
           deletions.stream().flatMap(t -> t.ofNetworks(networks).stream()).toList(),

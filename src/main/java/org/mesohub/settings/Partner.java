@@ -2,8 +2,11 @@ package org.mesohub.settings;
 
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.PartnerSetting;
@@ -66,5 +69,23 @@ public record Partner(Map<String, Set<Grant>> shares, Set<String> copies) {
         .filter(share -> share.getValue().contains(grant))
         .map(Map.Entry::getKey)
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Lists networks for an operator, grouped by their grants: {@code a, b; c (forward, copy)}. */
+  public static String describe(List<NetworkShare> shares) {
+    var groups = new TreeMap<String, String>();
+    for (NetworkShare share : shares) {
+      String grants =
+          grants(share).stream()
+              .map(grant -> grant.name().toLowerCase(Locale.ROOT))
+              .collect(Collectors.joining(", "));
+      groups.merge(
+          grants.isEmpty() ? "" : " (" + grants + ")", share.getNetwork(), (a, b) -> a + ", " + b);
+    }
+    return groups.isEmpty()
+        ? "nothing"
+        : groups.entrySet().stream()
+            .map(group -> group.getValue() + group.getKey())
+            .collect(Collectors.joining("; "));
   }
 }

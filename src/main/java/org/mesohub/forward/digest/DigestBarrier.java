@@ -91,7 +91,7 @@ public final class DigestBarrier {
     waiting.clear();
     Ticket ticket = Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops());
     Future.succeededFuture()
-        .compose(now -> round(ticket, roundTimeout))
+        .compose(now -> round(peers.trackers(), ticket, roundTimeout))
         .onComplete(
             done -> {
               running = false;
@@ -101,16 +101,17 @@ public final class DigestBarrier {
   }
 
   /** Serves another cluster's barrier: returns the confirmed versions of downstream clusters. */
-  public Future<Map<String, Long>> relay(RelayedList request) {
-    return settings.transit()
-        ? round(
-            request.ticket().within(settings.hops()), settings.patience(request.patienceMillis()))
-        : Future.succeededFuture(Map.of());
+  public Future<Map<String, Long>> relay(RelayedList request, List<PeerTracker> sources) {
+    return round(
+        sources,
+        request.ticket().within(settings.hops()),
+        settings.patience(request.patienceMillis()));
   }
 
-  private Future<Map<String, Long>> round(Ticket ticket, Duration timeout) {
+  private Future<Map<String, Long>> round(
+      List<PeerTracker> candidates, Ticket ticket, Duration timeout) {
     List<PeerTracker> trackers =
-        peers.trackers().stream().filter(tracker -> ticket.mayAsk(tracker.cluster())).toList();
+        candidates.stream().filter(tracker -> ticket.mayAsk(tracker.cluster())).toList();
     List<String> direct =
         trackers.stream()
             .filter(tracker -> !tracker.breaker().isOpen())

@@ -5,9 +5,11 @@ import io.vertx.core.Vertx;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import java.util.HashSet;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Told;
@@ -20,6 +22,7 @@ import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.PeerProbe;
 import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.HeardDigests;
 import org.mesohub.proto.v1.Announcement;
@@ -216,6 +219,11 @@ public final class DigestSubscription {
     }
     if (update.getTimeUs() != 0) {
       tracker.identityLog().recordClockOffset(update.getTimeUs() - clockMicros.getAsLong());
+    }
+    List<AnnouncedNetwork> networks =
+        AnnouncementCodec.read(tracker.cluster(), update.getAnnouncement());
+    if (!networks.equals(tracker.announced())) {
+      tracker.onAnnouncement(networks);
     }
     tracker.onDigest(announcement, now - transitNanos - 1_000_000 * announcement.ageMillis(), now);
     PeerProbe.probeIfDue(vertx, about.get().cluster(), tracker, queryClient);

@@ -21,6 +21,7 @@ import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.RelayedList;
 import org.mesohub.query.Selection;
+import org.mesohub.routing.NetworkAccess;
 import org.pcollections.TreePVector;
 
 /** Lists and merges the days of several clusters. */
@@ -65,7 +66,7 @@ public final class DayListing implements FederatedListing<Entry<Day, DayEntry>, 
   private static DayEntry combine(DayEntry one, DayEntry other) {
     var networks = new TreeSet<>(one.present());
     networks.addAll(other.present());
-    // 0 stands for an unknown number; see without().
+    // 0 stands for an unknown number; see visible().
     long rows = one.rows() == 0 || other.rows() == 0 ? 0 : one.rows() + other.rows();
     return of(one.version(), rows, networks);
   }
@@ -77,13 +78,13 @@ public final class DayListing implements FederatedListing<Entry<Day, DayEntry>, 
 
   /** Rows and version cover all networks of a day, so both are 0 if some are left out. */
   @Override
-  public List<Entry<Day, DayEntry>> without(
-      List<Entry<Day, DayEntry>> items, SortedSet<String> networks) {
+  public List<Entry<Day, DayEntry>> visible(
+      List<Entry<Day, DayEntry>> items, NetworkAccess access) {
     var filtered = new ArrayList<Entry<Day, DayEntry>>();
     for (Entry<Day, DayEntry> day : items) {
       DayEntry entry = day.getValue();
       var visible = new TreeSet<>(entry.present());
-      if (!visible.removeAll(networks)) {
+      if (!visible.removeIf(network -> !access.allows(network))) {
         filtered.add(day);
       } else if (!visible.isEmpty()) {
         filtered.add(Map.entry(day.getKey(), of(0, 0, visible)));

@@ -5,11 +5,11 @@ import io.vertx.core.Future;
 import io.vertx.grpc.common.ServiceMethod;
 import java.util.Collection;
 import java.util.List;
-import java.util.SortedSet;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.proto.v1.RelayedList;
 import org.mesohub.query.Selection;
+import org.mesohub.routing.NetworkAccess;
 
 /**
  * A kind of list that clusters can request from each other, and how the lists of several are
@@ -35,5 +35,5 @@ public interface FederatedListing<T, R extends Message> {
   List<T> merge(List<? extends Collection<T>> lists);
 
   /** Removes from a list the networks that the caller may not read. */
-  List<T> without(List<T> items, SortedSet<String> networks);
+  List<T> visible(List<T> items, NetworkAccess access);
 }

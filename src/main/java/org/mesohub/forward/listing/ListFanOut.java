@@ -34,6 +34,7 @@ import org.mesohub.grpc.FederationCodec;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StoredStations;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PeerView;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Share;
@@ -160,20 +161,35 @@ public record ListFanOut(
       Reach reach) {
     Ticket ticket = guard.admit(relayed.ticket(), caller);
     guard.deduplicate(ticket, List.of(), reach.deadlineNanos());
-    return scatterGather(
+    List<PeerTracker> sources = policies.sources(ticket.path());
+    Selection selection = local.canonical(relayed.selection());
+    NetworkAccess access = policies.now().along(ticket.path());
+    if (access.only() != null) {
+      Set<String> networks =
+          access.among(selection.networks().isEmpty() ? access.only() : selection.networks());
+      if (networks.isEmpty()) {
+        return Future.succeededFuture(Listed.own(List.of()));
+      }
+      selection =
+          new Selection(
+              selection.range(),
+              selection.stations(),
+              networks,
+              selection.bbox(),
+              selection.where());
+    }
+    return new ListFanOut(vertx, settings, workers, guard, planner, policies, sources, peers)
+        .scatterGather(
             listing,
             local,
-            local.canonical(relayed.selection()),
+            selection,
             ticket,
             settings.patience(relayed.patienceMillis()),
-            new Reach(
-                settings.transit() ? Scope.ALL : Scope.LOCAL,
-                reach.deadlineNanos(),
-                reach.whenGone()))
+            new Reach(Scope.ALL, reach.deadlineNanos(), reach.whenGone()))
         .map(
             all ->
                 new Listed<>(
-                    listing.without(all.items(), policies.now().denied(ticket.path())),
+                    listing.visible(all.items(), policies.now().along(ticket.path())),
                     all.peers()));
   }
 

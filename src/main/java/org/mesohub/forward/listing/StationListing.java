@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -25,6 +24,7 @@ import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
 import org.mesohub.query.StationPositions;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
@@ -222,9 +222,9 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
   }
 
   @Override
-  public List<StationInfo> without(List<StationInfo> items, SortedSet<String> networks) {
+  public List<StationInfo> visible(List<StationInfo> items, NetworkAccess access) {
     return items.stream()
-        .filter(one -> !networks.contains(one.key().network()))
+        .filter(one -> access.allows(one.key().network()))
         .map(StationListing::withoutAuthors)
         .toList();
   }

@@ -27,6 +27,7 @@ import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
+import org.mesohub.routing.Choice;
 
 /**
  * Redirects puts to one peer while this cluster is full. The peer receives them as ordinary client
@@ -91,11 +92,16 @@ public final class PeerOverflow implements OverflowTarget {
   }
 
   private PutOutcome store(Surplus put) throws InterruptedException {
-    SortedSet<String> denied = policies.closedTo(tracker.cluster());
+    Choice allowed = policies.replicable(tracker.cluster(), Choice.ALL);
     for (String network : put.networks()) {
-      if (denied.contains(network)) {
+      if (!allowed.has(network)) {
         throw new PeerFailure(
-            State.REFUSED, "it has no access to network " + network + " (federation.policies)");
+            State.REFUSED,
+            "it has no access to network "
+                + network
+                + (tracker.peer().joint() == null
+                    ? " (federation.policies)"
+                    : " (peer share --joint --allow copy)"));
       }
     }
     if (tracker.breaker().isOpen()) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
@@ -65,6 +66,20 @@ public final class Forwarder {
             this::client,
             request -> execute(request, commit -> null));
     this.splitter = new ReadSplitter(vertx, planner, this::peer, this::client);
+  }
+
+  private Forwarder(Forwarder all, List<PeerTracker> peers) {
+    this.planner = all.planner;
+    this.peers = peers;
+    this.fanOut = all.fanOut;
+    this.splitter = all.splitter;
+  }
+
+  /** A forwarder that queries only some of the peers. */
+  Forwarder among(List<PeerTracker> some) {
+    Set<String> names = some.stream().map(PeerTracker::cluster).collect(Collectors.toSet());
+    return new Forwarder(
+        this, peers.stream().filter(peer -> names.contains(peer.cluster())).toList());
   }
 
   /** Supplies the Bloom filter of this cluster's days as of a commit or later; null if none. */

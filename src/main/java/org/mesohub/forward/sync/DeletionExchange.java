@@ -67,7 +67,7 @@ public final class DeletionExchange implements PeerDeletions {
   @Override
   public List<Tombstone> pull(String by, Choice choice, long after, boolean accepts) {
     recordPuller(new Puller(by, choice, accepts));
-    Choice allowed = choice.without(policies.now().denied(List.of(by)));
+    Choice allowed = policies.pullable(by, choice);
     return outgoing(commits.now().tombstones(), by, allowed)
         .filter(deletion -> deletion.commit() > after)
         .map(deletion -> deletion.exported(settings.cluster()))
@@ -130,7 +130,7 @@ public final class DeletionExchange implements PeerDeletions {
         .toList();
   }
 
-  private static Puller puller(Registers.Value value) {
+  public static Puller puller(Registers.Value value) {
     try {
       GiveRequest request = GiveRequest.parseFrom(value.bytes());
       var choice =

@@ -138,7 +138,7 @@ public final class EditExchange {
     Registers registers = commits.now().registers();
     for (DeletionExchange.Puller puller : deletions.pullers()) {
       if (registers.get(PULLED_BY + puller.cluster()) == null) {
-        older.put(puller.cluster(), puller.choice().without(policies.closedTo(puller.cluster())));
+        older.put(puller.cluster(), policies.replicable(puller.cluster(), puller.choice()));
       }
     }
     return older;

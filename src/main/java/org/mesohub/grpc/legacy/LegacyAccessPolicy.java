@@ -2,12 +2,10 @@ package org.mesohub.grpc.legacy;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.FederationApi;
@@ -18,6 +16,7 @@ import org.mesohub.grpc.Principal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
+import org.mesohub.routing.NetworkAccess;
 
 /**
  * Decides what legacy (2018) callers may read and whose queries are forwarded. That protocol has no
@@ -42,23 +41,23 @@ public final class LegacyAccessPolicy {
   }
 
   /**
-   * Returns the networks that sharing policies hide from a caller.
+   * Returns what policies and shares let a caller read.
    *
    * @param claimedName the sender's claimed name, trusted only if no tokens are configured
    * @param client whether the sender claims to be an end user
    */
-  public SortedSet<String> hiddenNetworks(Principal caller, String claimedName, boolean client) {
+  public NetworkAccess access(Principal caller, String claimedName, boolean client) {
     FederationApi api = federation;
     String authenticated = caller.authenticatedName();
     return api == null
-        ? Collections.emptySortedSet()
-        : api.closedTo(authenticated == null ? claimedName : authenticated, client);
+        ? NetworkAccess.ALL
+        : api.accessOf(authenticated == null ? claimedName : authenticated, client);
   }
 
   /** Removes hidden networks from a selection; yields null if no network remains. */
   static Future<@Nullable Selection> without(
-      SortedSet<String> hidden, NodeApi node, Selection selection) {
-    if (hidden.isEmpty()) {
+      NetworkAccess access, NodeApi node, Selection selection) {
+    if (access.allowsAll()) {
       return Future.succeededFuture(selection);
     }
     Selection canonical = node.canonical(selection);
@@ -69,7 +68,7 @@ public final class LegacyAccessPolicy {
               for (Map.Entry<Day, DayEntry> day : days) {
                 visible.addAll(day.getValue().networks());
               }
-              visible.removeAll(hidden);
+              visible.removeIf(network -> !access.allows(network));
               if (!canonical.networks().isEmpty()) {
                 visible.retainAll(canonical.networks());
               }

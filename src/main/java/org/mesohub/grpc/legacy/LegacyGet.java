@@ -38,7 +38,6 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
-import org.mesohub.routing.Sharing;
 
 /** Serves {@code getHandler} of the legacy (2018) protocol. */
 final class LegacyGet {
@@ -94,7 +93,7 @@ final class LegacyGet {
     }
     boolean endUser = request.getFromSender().equals(END_USER);
     LegacyAccessPolicy.without(
-            policy.hiddenNetworks(call.principal(), request.getFromSender(), endUser),
+            policy.access(call.principal(), request.getFromSender(), endUser),
             node.calledBy(call.caller()),
             selection)
         .onComplete(
@@ -159,8 +158,7 @@ final class LegacyGet {
    */
   private void object(Call call, Request request, String uuid) {
     boolean endUser = request.getFromSender().equals(END_USER);
-    if (Sharing.hides(
-        policy.hiddenNetworks(call.principal(), request.getFromSender(), endUser), uuid)) {
+    if (!policy.access(call.principal(), request.getFromSender(), endUser).allowsObject(uuid)) {
       call.end();
       return;
     }

@@ -206,6 +206,11 @@ public final class FederationService {
 
   private void query(Call call, org.mesohub.proto.v1.RelayedQuery message) {
     RelayedQuery query = new PeerScope(call).query(FederationCodec.read(message), node::canonical);
+    PeerScope.endOnRevocation(
+        call,
+        federation,
+        query.ticket().path(),
+        node.canonical(query.query().selection()).namedNetworks());
     if (message.hasStatistics()) {
       statistics(call, query, PeerStatisticsCodec.read(message.getStatistics()));
       return;
@@ -306,6 +311,9 @@ public final class FederationService {
   private PeersResponse peers(Principal principal, String nodeId) {
     var response = PeersResponse.newBuilder().setCluster(federation.cluster()).setNode(nodeId);
     federation.peers().forEach(peer -> response.addPeers(peer(peer)));
+    if (principal.scope().isAll()) {
+      PeerScope.addShares(federation, response);
+    }
     // Notices may name networks.
     return response
         .addAllNotices(principal.scope().isAll() ? federation.notices() : List.of())

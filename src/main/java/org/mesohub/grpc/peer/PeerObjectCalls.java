@@ -2,6 +2,7 @@ package org.mesohub.grpc.peer;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.FoundObject;
@@ -13,12 +14,14 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.service.ObjectResponses;
 import org.mesohub.proto.v1.RelayedObject;
 import org.mesohub.proto.v1.RelayedObjects;
+import org.mesohub.routing.Digest;
 
 /** Serves other clusters' requests for objects and object lists. */
 record PeerObjectCalls(FederationApi federation, ObjectReadLimiter limiter) {
   void object(Call call, RelayedObject request) {
     new PeerScope(call).requireAll("objects");
     org.mesohub.api.RelayedObject decoded = ObjectCodec.read(request);
+    PeerScope.endOnRevocation(call, federation, decoded.ticket().path(), List.of(Digest.OBJECTS));
     Supplier<Future<FoundObject>> find =
         () ->
             federation.object(

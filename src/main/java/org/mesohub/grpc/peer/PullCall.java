@@ -57,6 +57,7 @@ final class PullCall {
             new TreeSet<>(),
             request.getFirstDay(),
             request.getLastDay());
+    PeerScope.requireCopy(call, federation, request.getCluster(), choice.networks());
     var cursor = new PassCursor(after, round, request.getNextDay(), 0, UNNAMED);
     String caller = call.principal().authenticatedName();
     Future<Given> pulled =
@@ -110,7 +111,9 @@ final class PullCall {
     call.write(GivenRows.newBuilder().setRound(changes.round()).build());
     Sharing sharing = federation.policies().toldTo(request.getCluster());
     if (request.getGivenCount() > 0) {
-      var policies = PassedCodec.policies(federation.cluster(), request.getGivenList(), sharing);
+      var policies =
+          PassedCodec.policies(
+              federation.cluster(), PeerScope.withPolicies(federation, request), sharing);
       call.write(GivenRows.newBuilder().setPolicies(policies).build());
     }
     var ready = new ArrayDeque<>(first);

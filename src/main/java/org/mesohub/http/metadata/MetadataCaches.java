@@ -136,7 +136,7 @@ public final class MetadataCaches {
 
   private StationCache within(NetworkView view, Set<String> networks) {
     var scope = new NetworkScope(networks, view.scope().publicOnly());
-    return of(new NetworkView(scope, view.restricted())).stations;
+    return of(new NetworkView(scope, view.restricted(), view.access())).stations;
   }
 
   private static Selection keys(Selection named, Set<String> networks) {
