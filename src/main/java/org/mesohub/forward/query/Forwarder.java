@@ -69,6 +69,7 @@ public final class Forwarder {
   }
 
   private Forwarder(Forwarder all, List<PeerTracker> peers) {
+    this.vertx = all.vertx;
     this.planner = all.planner;
     this.peers = peers;
     this.fanOut = all.fanOut;
