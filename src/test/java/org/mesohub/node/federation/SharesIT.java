@@ -1,21 +1,281 @@
 package org.mesohub.node.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mesohub.node.NodeFixture.await;
+import static org.mesohub.node.NodeFixture.eventually;
+import static org.mesohub.node.federation.FederationIT.put;
 
+import com.google.protobuf.ByteString;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.grpc.client.GrpcClient;
+import io.vertx.grpc.common.GrpcStatus;
+import io.vertx.grpc.common.ServiceMethod;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.FreePorts;
+import org.mesohub.grpc.PassedCodec;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.DigestsRequest;
+import org.mesohub.proto.v1.FederationServiceGrpcClient;
+import org.mesohub.proto.v1.GiveRequest;
+import org.mesohub.proto.v1.GivenRows;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.RelayedList;
+import org.mesohub.proto.v1.RelayedQuery;
+import org.mesohub.proto.v1.Scope;
+import org.mesohub.proto.v1.Ticket;
 
+/** A hub with the partners lab and farm. Each test restores the shares that it changes. */
 @Tag("long")
 class SharesIT {
+  private static final QueryRequest ALL = FederationIT.query(Scope.SCOPE_AUTO);
+  private static final String UNI = "uni@hub/U 0: 1.0";
+  private static final String VALLEY = "valley@lab/V 0: 3.0";
+  private static Organisations all;
+  private static NodeFixture hub;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    all = new Organisations(folder);
+    hub =
+        all.start(
+            "hub",
+            "networks: {aliases: {campus: uni}, licences: {uni: CC0-1.0}}",
+            "federation: {policies: {sealed: private}}",
+            "peers: [{cluster: old, endpoints: ['127.0.0.1:%d'], push: {networks: [uni]}}]"
+                .formatted(FreePorts.one()));
+    all.start("lab", "networks: {licences: {valley: CC-BY-4.0}}");
+    all.start("farm");
+    put(hub, "uni", "U", 0, "1.0");
+    all.put("hub", "network,station,time,RELH,secret_gauge", "secret,S,2020-01-01T00:00Z,50,1");
+    put(all.node("lab"), "valley", "V", 0, "3.0");
+    put(all.node("lab"), "soil", "W", 0, "4.0");
+    all.partners("hub", "", "lab", "--share valley,soil");
+    all.partners("hub", "--share campus", "farm", "");
+  }
+
+  @AfterAll
+  static void stop() {
+    all.close();
+  }
+
+  private static void farmReads(String... rows) throws InterruptedException {
+    eventually(
+        "rows at farm",
+        15,
+        () -> assertThat(FederationIT.rows(all.node("farm"), ALL)).containsExactly(rows));
+  }
+
+  private static Ticket ticket(String... path) {
+    return Ticket.newBuilder()
+        .setRequestId(ByteString.copyFromUtf8(UUID.randomUUID().toString().substring(0, 16)))
+        .setOrigin(path[0])
+        .addAllPath(List.of(path))
+        .setHopsLeft(3)
+        .setCallsLeft(10)
+        .build();
+  }
+
+  private static RelayedList list(String... path) {
+    return RelayedList.newBuilder().setTicket(ticket(path)).build();
+  }
+
+  private static <Q> String response(ServiceMethod<?, Q> method, Q request) {
+    return await(hub.call(method, List.of(request))).toString();
+  }
+
+  /** The hub's digests and first heartbeat for farm. */
+  private static String announcement() {
+    var call = hub.talk(FederationServiceGrpcClient.Digests);
+    call.send(
+        DigestsRequest.newBuilder().setCluster("farm").setProtocolMin(1).setProtocolMax(1).build());
+    call.end();
+    String first = call.next().toString();
+    call.cancel();
+    return first;
+  }
+
   @Test
-  void commands_say_what_a_partner_can_read(@TempDir Path folder) throws Exception {
-    try (var all = new Organisations(folder)) {
-      all.start("hub");
-      all.start("lab");
-      all.partners("hub", "--share uni", "lab", "");
-      assertThat(all.run("hub", "peer share lab a b --allow copy")).contains("a, b, uni");
+  void no_call_reveals_what_is_not_shared() {
+    var query =
+        RelayedQuery.newBuilder()
+            .setTicket(ticket("farm"))
+            .setQuery(QueryRequest.getDefaultInstance())
+            .build();
+    assertThat(
+            List.of(
+                announcement(),
+                response(FederationServiceGrpcClient.Query, query),
+                response(FederationServiceGrpcClient.Stations, list("farm")),
+                response(FederationServiceGrpcClient.Days, list("farm"))))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("\"uni\"")
+                    .doesNotContain("secret", "humidity", "lab\"", "\"old\""));
+    assertThat(response(FederationServiceGrpcClient.Confirm, list("farm")))
+        .contains("hub")
+        .doesNotContain("lab");
+    assertThat(response(FederationServiceGrpcClient.Stations, list("(anonymous)", "farm")))
+        .doesNotContain("\"uni\"");
+    assertThat(response(FederationServiceGrpcClient.Stations, list("farm", "third")))
+        .contains("\"uni\"")
+        .doesNotContain("secret");
+    assertThat(all.refused("farm", "get --var secret_gauge")).contains("secret_gauge");
+    assertThat(all.refused("farm", "get --var secret_gaug")).doesNotContain("secret_gauge");
+  }
+
+  @Test
+  void a_new_network_is_private_until_it_is_shared() throws Exception {
+    put(hub, "fresh", "FRESH", 0, "2.0");
+    farmReads(UNI);
+    String stations = "/erddap/tabledap/allDatasets.csv";
+    assertThat(all.node("farm").page(stations)).doesNotContain("fresh");
+    assertThat(all.run("hub", "peer share farm fresh")).isEqualTo("farm can read fresh, uni\n");
+    farmReads("fresh@hub/FRESH 0: 2.0", UNI);
+    eventually("listed", 15, () -> assertThat(all.node("farm").page(stations)).contains("fresh"));
+    assertThat(all.run("hub", "peer unshare farm fresh")).contains("farm can read uni\n");
+    assertThat(FederationIT.rows(all.node("farm"), ALL)).containsExactly(UNI);
+    eventually(
+        "not listed",
+        15,
+        () -> assertThat(all.node("farm").page(stations)).doesNotContain("fresh"));
+  }
+
+  @Test
+  void a_hub_passes_a_network_on_while_its_owner_allows_it() throws Exception {
+    assertThat(all.refused("hub", "peer share farm valley")).contains("ask lab", "--allow forward");
+    all.run("lab", "peer share hub valley soil --allow forward");
+    eventually("granted", () -> all.run("hub", "peer share farm valley"));
+    assertThat(all.refused("hub", "peer share farm valley --allow anonymous"))
+        .contains("forward,anonymous");
+    farmReads(UNI, VALLEY);
+    assertThat(all.run("farm", "stations")).contains("valley@lab").doesNotContain("soil");
+    assertThat(announcement())
+        .contains("valley@lab", "CC-BY-4.0", "CC0-1.0")
+        .doesNotContain("soil");
+    assertThat(all.run("hub", "peer status"))
+        .contains(
+            "can read here: uni, valley@lab", "shares with us: soil@lab, valley@lab (forward)");
+
+    all.node("lab").stop();
+    try {
+      assertThat(all.refused("farm", "get --network valley@lab")).contains("lab");
+      all.run("farm", "get --network uni@hub");
+    } finally {
+      all.node("lab").start();
     }
+    all.awaitCurrent("hub", "lab");
+
+    all.run("lab", "peer share hub valley soil");
+    farmReads(UNI);
+    eventually("withdrawn", 15, () -> assertThat(announcement()).doesNotContain("lab\""));
+    all.run("hub", "peer unshare farm valley");
+  }
+
+  @Test
+  void a_copy_needs_its_grant_and_is_reported_on_revocation() {
+    var pull = GiveRequest.newBuilder().setCluster("lab").setLastDay(100_000).build();
+    all.run("hub", "peer share lab uni");
+    assertThatThrownBy(() -> response(FederationServiceGrpcClient.Give, pull))
+        .hasMessageContaining("peer share lab uni --allow copy");
+    all.run("hub", "peer share lab uni --allow copy");
+    assertThat(await(hub.call(FederationServiceGrpcClient.Give, List.of(pull))))
+        .filteredOn(GivenRows::hasRows)
+        .extracting(part -> PassedCodec.read(part.getRows()).rows().stations().toString())
+        .containsExactly("[uni/U]");
+    assertThat(all.run("hub", "peer unshare lab uni"))
+        .contains("lab can read nothing", "lab keeps the rows");
+  }
+
+  @Test
+  void an_open_stream_fails_when_its_network_is_unshared() throws Exception {
+    var random = new Random(5);
+    var file = new StringBuilder("network,station,time,TMPF,DWPF,RELH,SKNT,DRCT");
+    for (int row = 0; row < 60_000; row++) {
+      file.append("\nbulk,s")
+          .append(row % 100)
+          .append(",2010-03-10T")
+          .append(LocalTime.ofSecondOfDay(row / 100))
+          .append('Z');
+      random.ints(5, 0, 1_000_000).forEach(value -> file.append(',').append(value));
+    }
+    all.put("hub", file.toString());
+    all.run("hub", "peer share farm bulk");
+    var query =
+        RelayedQuery.newBuilder()
+            .setTicket(ticket("farm"))
+            .setQuery(QueryRequest.getDefaultInstance())
+            .build();
+    Vertx vertx = Vertx.vertx();
+    try {
+      var client = GrpcClient.client(vertx);
+      var stream =
+          await(
+              client
+                  .request(
+                      SocketAddress.inetSocketAddress(hub.port(), "127.0.0.1"),
+                      FederationServiceGrpcClient.Query)
+                  .compose(
+                      call -> {
+                        call.end(query);
+                        return call.response().andThen(opened -> opened.result().pause());
+                      }));
+      all.run("hub", "peer unshare farm bulk");
+      Thread.sleep(2_000); // open calls are checked once a second
+      stream.handler(part -> {}).resume();
+      await(stream.end().otherwiseEmpty());
+      assertThat(stream.status()).isEqualTo(GrpcStatus.PERMISSION_DENIED);
+      await(client.close());
+    } finally {
+      await(vertx.close());
+    }
+  }
+
+  @Test
+  void a_configured_peer_keeps_pushed_networks_joint_and_is_not_reopened_by_removal() {
+    assertThat(all.refused("hub", "peer share old uni")).contains("peer separate old");
+    assertThat(all.run("hub", "peer separate old --share later"))
+        .contains("later; uni (copy, joint)", "later has no rows", "push, pull or overflow: uni");
+    assertThat(all.run("hub", "peer share old uni --allow forward"))
+        .contains("uni (forward, joint)", "copying ends");
+    assertThat(all.run("hub", "peer remove old")).contains("old can read nothing");
+    assertThat(response(FederationServiceGrpcClient.Stations, list("old")))
+        .doesNotContain("network");
+  }
+
+  @Test
+  void impossible_shares_are_refused_with_the_next_step() {
+    assertThat(all.refused("hub", "peer share farm sealed")).contains("federation.policies");
+    assertThat(all.refused("hub", "peer share farm " + "n".repeat(61))).contains("64 bytes");
+    assertThat(all.refused("hub", "peer share nobody uni")).contains("peer invite nobody");
+    assertThat(all.refused("hub", "peer share lab valley@lab")).contains("belongs to lab");
+    assertThat(all.refused("hub", "peer unshare farm uni typo")).contains("nothing was changed");
+    assertThat(all.refused("hub", "peer separate farm")).contains("already a partner");
+  }
+
+  @Test
+  void both_sides_report_a_joint_network_that_only_one_has_declared() throws Exception {
+    all.run("farm", "peer share hub both --joint");
+    eventually(
+        "reported",
+        15,
+        () -> assertThat(all.run("hub", "peer status")).contains("only farm merges network both"));
+    eventually(
+        "reported",
+        15,
+        () -> assertThat(all.run("farm", "peer status")).contains("both is joint here"));
+    assertThat(all.run("farm", "peer unshare hub both")).contains("no longer joint");
+    all.awaitCurrent("farm", "hub");
   }
 }
