@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.node.NodeFixture.await;
 import static org.mesohub.node.NodeFixture.eventually;
-import static org.mesohub.node.federation.FederationIT.put;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
@@ -13,6 +12,7 @@ import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Random;
@@ -56,10 +56,10 @@ class SharesIT {
                 .formatted(FreePorts.one()));
     all.start("lab", "networks: {licences: {valley: CC-BY-4.0}}");
     all.start("farm");
-    put(hub, "uni", "U", 0, "1.0");
+    put("hub", "uni", "U", "1.0");
     all.put("hub", "network,station,time,RELH,secret_gauge", "secret,S,2020-01-01T00:00Z,50,1");
-    put(all.node("lab"), "valley", "V", 0, "3.0");
-    put(all.node("lab"), "soil", "W", 0, "4.0");
+    put("lab", "valley", "V", "3.0");
+    put("lab", "soil", "W", "4.0");
     all.partners("hub", "", "lab", "--share valley,soil");
     all.partners("hub", "--share campus", "farm", "");
   }
@@ -67,6 +67,18 @@ class SharesIT {
   @AfterAll
   static void stop() {
     all.close();
+  }
+
+  private static void put(String at, String network, String station, String value) {
+    all.put(
+        at,
+        "network,station,time,TMPF",
+        String.join(
+            ",",
+            network,
+            station,
+            Instant.ofEpochMilli(ALL.getSelection().getFromUs() / 1_000).toString(),
+            value));
   }
 
   private static void farmReads(String... rows) throws InterruptedException {
@@ -137,7 +149,7 @@ class SharesIT {
 
   @Test
   void a_new_network_is_private_until_it_is_shared() throws Exception {
-    put(hub, "fresh", "FRESH", 0, "2.0");
+    put("hub", "fresh", "FRESH", "2.0");
     farmReads(UNI);
     String stations = "/erddap/tabledap/allDatasets.csv";
     assertThat(all.node("farm").page(stations)).doesNotContain("fresh");
