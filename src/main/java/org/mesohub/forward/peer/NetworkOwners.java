@@ -145,21 +145,26 @@ public final class NetworkOwners {
         .anyMatch(digest -> digest.networks().contains(network));
   }
 
-  /** Fails as INVALID for a qualified name that refers to another cluster's network. */
-  public void requireWritable(String network) {
+  /** Whether a name refers to the network of a partner, or of a cluster behind one. */
+  public boolean isForeign(String network) {
     String owner = QualifiedName.owner(network);
-    boolean foreign =
-        peers.get().stream()
+    return !owner.isEmpty()
+        && !isOwn(network)
+        && peers.get().stream()
             .anyMatch(
                 peer ->
                     peer.peer().joint() != null
                         && (peer.cluster().equals(owner)
                             || behind(peer).contains(owner)
                             || at(peer).contains(network)));
-    if (foreign && !isOwn(network)) {
+  }
+
+  /** Fails as INVALID for a network that {@link #isForeign}. */
+  public void requireWritable(String network) {
+    if (isForeign(network)) {
       throw ApiException.invalid(
           "nothing was stored: network '%s' belongs to cluster %s; put the rows there, or give them another network"
-              .formatted(network, owner));
+              .formatted(network, QualifiedName.owner(network)));
     }
   }
 

@@ -123,7 +123,7 @@ class QualifiedNamesIT {
     assertThat(all.run("hub", "stations -s default/SHED -f csv")).doesNotContain(",41");
     all.run("farm", "station rename default/SHED BARN");
     assertShed("default@farm/BARN=25");
-    all.run("farm", "flag default/BARN --bad -v air_temperature --from 2024-01-01 --reason sun");
+    all.run("farm", "flag default/BARN --as bad -v air_temperature --from 2024-01-01 --reason sun");
     assertShed("default@farm/BARN=");
     all.run("farm", "delete -s BARN --yes");
     assertShed();
@@ -185,7 +185,7 @@ class QualifiedNamesIT {
     assertThat(all.run("hub", "station show valley/ROBL")).contains("valley@lab");
     assertThat(networks("stations --network planned")).containsExactly("planned");
     assertThat(all.refused("hub", "get --network soil")).contains("soil@farm, soil@lab");
-    assertThat(all.refused("hub", "flag ROOF --bad --from 2024-01-01 --reason x"))
+    assertThat(all.refused("hub", "flag ROOF --as bad --from 2024-01-01 --reason x"))
         .contains("default/ROOF, default@farm/ROOF");
   }
 
