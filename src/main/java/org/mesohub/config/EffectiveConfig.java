@@ -140,6 +140,7 @@ public final class EffectiveConfig {
     line(out, 1, "transit", federation.transit());
     line(out, 1, "queriesPerSecond", federation.queriesPerSecond());
     line(out, 1, "acceptDeletionsFrom", new TreeSet<>(federation.acceptDeletionsFrom()));
+    line(out, 1, "maxCopyAge", Units.formatDuration(federation.maxCopyAge()));
     Map<String, String> policies = new TreeMap<>();
     federation
         .closed()

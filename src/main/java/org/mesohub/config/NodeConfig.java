@@ -548,13 +548,37 @@ public record NodeConfig(
       boolean transit,
       int queriesPerSecond,
       Map<String, Set<String>> closed,
-      Set<String> acceptDeletionsFrom) {
+      Set<String> acceptDeletionsFrom,
+      @Internal(shared = true) Duration maxCopyAge) {
     public static final Duration PATIENCE = Duration.ofSeconds(10);
     public static final int HOPS = 4;
     public static final int QUERIES_PER_SECOND = 1_000;
 
     /** Stands for all peers, where clusters are named that are told something. */
     public static final String MEMBERS = "members";
+
+    @Internal(shared = true)
+    public Federation {}
+
+    /** No copy stands in for a peer that is down. */
+    public Federation(
+        List<Peer> peers,
+        Duration patience,
+        int hops,
+        boolean transit,
+        int queriesPerSecond,
+        Map<String, Set<String>> closed,
+        Set<String> acceptDeletionsFrom) {
+      this(
+          peers,
+          patience,
+          hops,
+          transit,
+          queriesPerSecond,
+          closed,
+          acceptDeletionsFrom,
+          Duration.ZERO);
+    }
 
     /** Accepts no deletions. */
     public Federation(

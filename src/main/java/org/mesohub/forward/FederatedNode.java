@@ -87,7 +87,7 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public NodeApi reaching(Reach other) {
-    return federation.hasPeers()
+    return federation.hasPeers() || federation.resultWarnings().exist()
         ? new FederatedNode(local, federation, other, redirects, reader)
         : local;
   }
@@ -138,12 +138,17 @@ final class FederatedNode implements NodeApi {
     local.checkAccess(selection);
   }
 
+  private ReadWarnings warnings(Selection selection) {
+    return federation.resultWarnings().of(local.canonical(selection), reach);
+  }
+
   @Override
   public Future<AnswerStream> query(Query query) {
     return resolved(query).compose(meant -> queryResolved(meant));
   }
 
   private Future<AnswerStream> queryResolved(Query query) {
+    ReadWarnings warnings = warnings(query.selection());
     boolean historical = query.history() || query.asOfCommit() != 0;
     if (historical && reach.scope() == Scope.ALL) {
       return Future.failedFuture(historyIsLocal());
@@ -152,8 +157,8 @@ final class FederatedNode implements NodeApi {
       return redirected(local.query(query), query, reach.scope());
     }
     return historical || reach.scope() == Scope.LOCAL
-        ? local.query(query)
-        : federation.execute(local, query, Order.KEYS, reach);
+        ? local.query(query).map(warnings::result)
+        : federation.execute(local, query, Order.KEYS, reach).map(warnings::result);
   }
 
   @Override
@@ -170,9 +175,10 @@ final class FederatedNode implements NodeApi {
     if (redirects && reach.scope() != Scope.LOCAL) {
       return redirected(local.latest(query), query, reach.scope());
     }
+    ReadWarnings warnings = warnings(query.selection());
     return reach.scope() == Scope.LOCAL
-        ? local.latest(query)
-        : federation.execute(local, query, Order.STATIONS, reach);
+        ? local.latest(query).map(warnings::result)
+        : federation.execute(local, query, Order.STATIONS, reach).map(warnings::result);
   }
 
   @Override
@@ -188,9 +194,12 @@ final class FederatedNode implements NodeApi {
     if (redirects && !historical) {
       return NodeApi.super.prepare(query, latest);
     }
+    ReadWarnings warnings = warnings(query.selection());
     return historical || reach.scope() == Scope.LOCAL
-        ? local.prepare(query, latest)
-        : federation.prepare(local, query, latest ? Order.STATIONS : Order.KEYS, reach);
+        ? local.prepare(query, latest).map(warnings::read)
+        : federation
+            .prepare(local, query, latest ? Order.STATIONS : Order.KEYS, reach)
+            .map(warnings::read);
   }
 
   @Override
@@ -200,7 +209,12 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
-    return resolved(selection).compose(meant -> countResolved(meant, asOfCommit, quality));
+    return resolved(selection)
+        .compose(
+            meant -> {
+              ReadWarnings warnings = warnings(meant);
+              return countResolved(meant, asOfCommit, quality).map(warnings::count);
+            });
   }
 
   private Future<Counted> countResolved(Selection selection, long asOfCommit, Quality quality) {
@@ -247,7 +261,8 @@ final class FederatedNode implements NodeApi {
     PutSession put =
         local.put(
             federation.hasPeers()
-                ? options.toBuilder().ownerCheck(federation.owners()::requireWritable).build()
+                ? (options.passedOn() ? federation.withinJoint(options) : options)
+                    .toBuilder().ownerCheck(federation.owners()::requireWritable).build()
                 : options);
     return federation.trackers().size() > federation.contractPeers().size()
         ? new PeerCheckedPut(put, this)
@@ -304,7 +319,12 @@ final class FederatedNode implements NodeApi {
   public Future<Optional<SplitRead>> split(Query query) {
     return query.history() || query.asOfCommit() != 0 || redirects || reach.scope() == Scope.LOCAL
         ? Future.succeededFuture(Optional.empty())
-        : resolved(query).compose(meant -> federation.split(local, meant, reach));
+        : resolved(query)
+            .compose(
+                meant ->
+                    warnings(meant.selection()).needRows()
+                        ? Future.succeededFuture(Optional.empty())
+                        : federation.split(local, meant, reach));
   }
 
   @Override
@@ -409,6 +429,7 @@ final class FederatedNode implements NodeApi {
 
   private <T, R extends Message> Future<Listed<T>> list(
       FederatedListing<T, R> listing, Selection selection) {
+    ReadWarnings warnings = warnings(selection);
     return confirmedLister(selection)
         .compose(
             lister ->
@@ -420,7 +441,7 @@ final class FederatedNode implements NodeApi {
                                 listing
                                     .listLocal(local, selection)
                                     .map(items -> new Listed<>(items, referrals)))
-                    : lister.list(listing, local, selection, reach));
+                    : lister.list(listing, local, selection, reach).map(warnings::list));
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,11 +38,13 @@ import org.mesohub.api.FederationApi.Told;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.api.Listed;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.Overflow;
 import org.mesohub.api.PeerDeletions;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.PutOptions;
 import org.mesohub.api.Reach;
 import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedObject;
@@ -81,12 +84,14 @@ import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.query.RoutePlanner;
 import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.forward.sync.EditExchange;
+import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.ReplicationSink;
 import org.mesohub.forward.sync.ReplicationSource;
 import org.mesohub.forward.sync.ReplicationSource.Curation;
 import org.mesohub.forward.sync.SentAheadTracker;
 import org.mesohub.forward.sync.WithheldRows;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.PassedPolicies;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.Query;
@@ -94,12 +99,14 @@ import org.mesohub.query.Selection;
 import org.mesohub.routing.About;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Choice;
+import org.mesohub.routing.Grant;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.PeerView;
 import org.mesohub.routing.Sharing;
 import org.mesohub.routing.Ticket;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.settings.Partner;
 import org.mesohub.station.Edit;
 import org.mesohub.station.NetworkDescription;
 
@@ -145,6 +152,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private final LocalCommits commits;
   private final DeletionExchange deletions;
   private final EditExchange edits;
+  private final ResultWarnings resultWarnings;
   private final AtomicReference<@Nullable DigestBarrier> barrier = new AtomicReference<>();
   private final AtomicReference<@Nullable ConfirmedReads> confirmed = new AtomicReference<>();
   private final SentAheadTracker sentAhead = new SentAheadTracker();
@@ -198,6 +206,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
                         one -> one.cluster().equals(peer) && one.choice().networks().isEmpty()));
     this.overflowLocations = new OverflowLocations(commits, System.nanoTime());
     this.replicatedDays = new ReplicatedDays(commits);
+    this.resultWarnings = new ResultWarnings(this, new PartnerCopies(settings, commits));
     this.workers = workers;
   }
 
@@ -211,6 +220,16 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Internal(shared = true)
   public void setHoldingsFolder(Path folder) {
     holdingsFolder = folder;
+  }
+
+  /** Sets the age up to which a copy stands in for a peer, for readers who state none. */
+  @Internal(shared = true)
+  public void setMaxCopyAge(Duration age) {
+    resultWarnings.setMaxCopyAge(age);
+  }
+
+  ResultWarnings resultWarnings() {
+    return resultWarnings;
   }
 
   @Override
@@ -254,7 +273,8 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     vertx.setPeriodic(WARNINGS_INTERVAL_MS, timer -> updateWarnings());
     vertx.setPeriodic(
         PRUNE_INTERVAL_MS, timer -> workers.executeBlocking(this::pruneOverflowLocations));
-    return applyPeers(connections, settings.peers());
+    return applyPeers(connections, settings.peers())
+        .andThen(applied -> resultWarnings.start(vertx, local));
   }
 
   private void updateWarnings() {
@@ -264,6 +284,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         overflowLocations.removedPeerWarnings(
             current.stream().map(PeerTracker::cluster).collect(Collectors.toSet())));
     edits.notices().forEach(localWarnings::add);
+    resultWarnings.notices().forEach(localWarnings::add);
     warnings.update(about.get(), current, localWarnings);
   }
 
@@ -276,6 +297,20 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   public boolean owes(Day day, DayEntry rows) {
     return forwarder.get() == null
         || trackers().stream().anyMatch(tracker -> tracker.hasUnpushedRows(day, rows));
+  }
+
+  /** Limits a put that has overflowed from a partner to the joint networks. */
+  PutOptions withinJoint(PutOptions put) {
+    Partner partner = settings.partners().get().get(put.principal());
+    if (partner == null) {
+      return put;
+    }
+    Set<String> joint =
+        partner.granted(Grant.JOINT).stream()
+            .filter(put.scope()::permits)
+            .collect(Collectors.toSet());
+    PartnerCopies.requireJoint(settings, put.principal(), joint);
+    return put.toBuilder().scope(NetworkScope.of(joint)).build();
   }
 
   /** The peers that store puts while this cluster is full. */
@@ -336,11 +371,15 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<Taken> take(
       String from, VersionBatch rows, Sharing sharing, @Nullable String caller) {
+    PartnerCopies.requireJoint(
+        settings, from, rows.rows().stations().stream().map(StationKey::network).toList());
     return started(sink).take(from, rows, sharing, caller);
   }
 
   @Override
   public boolean takeEdits(String from, List<Edit> passed, Sharing sharing) {
+    passed.forEach(
+        edit -> PartnerCopies.requireJoint(settings, from, List.of(edit.station().network())));
     return edits.take(from, passed, sharing);
   }
 

@@ -37,6 +37,7 @@ import org.mesohub.forward.sync.DeletionPush;
 import org.mesohub.forward.sync.EditExchange;
 import org.mesohub.forward.sync.EditPush;
 import org.mesohub.forward.sync.NativePushTarget;
+import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.PeerPull;
 import org.mesohub.forward.sync.PeerPush;
 import org.mesohub.forward.sync.ReplicationSink;
@@ -363,7 +364,7 @@ final class PeerConnections implements PeerDirectory {
       cleanups.add(push::close);
       cleanups.add(client::close);
     }
-    Pull pulled = peer.pull();
+    Pull pulled = peer.pull() == null && peer.joint() != null ? PartnerCopies.PULL : peer.pull();
     if (pulled != null) {
       var client = new PeerClient(vertx, dialled, settings.identity());
       var pull =
@@ -377,6 +378,7 @@ final class PeerConnections implements PeerDirectory {
               policies,
               deletions,
               edits,
+              new PartnerCopies(settings, commits),
               pulled);
       tracker.registerPull(pull::state, pull::mirrored);
       pull.start();

@@ -36,6 +36,7 @@ import org.mesohub.forward.LinkRoute;
 import org.mesohub.grpc.PartnerPort;
 import org.mesohub.grpc.Principals;
 import org.mesohub.observation.Day;
+import org.mesohub.proto.v1.CopyRequest;
 import org.mesohub.proto.v1.NameClusterRequest;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.routing.Choice;
@@ -44,6 +45,7 @@ import org.mesohub.service.ClusterName;
 import org.mesohub.service.Inviter;
 import org.mesohub.service.Joiner;
 import org.mesohub.service.LocalCommitsAdapter;
+import org.mesohub.service.PeerCopies;
 import org.mesohub.service.PeerCredentials;
 import org.mesohub.service.PeerRegistry;
 import org.mesohub.service.PeerShares;
@@ -178,6 +180,15 @@ final class FederationModule {
             () -> LinkModule.addresses(cluster),
             clockMicros),
         new Joiner(vertx, settings, registry, shares, clusterName, verticle));
+    verticle.setMaxCopyAge(federation.maxCopyAge());
+    var copies =
+        new PeerCopies(
+            settings,
+            verticle,
+            name ->
+                configuredPeers.stream()
+                    .anyMatch(peer -> peer.cluster().equals(name) && peer.pull() != null));
+    settingsCalls.addChange("Copy", CopyRequest.parser(), copies::change);
   }
 
   /** Returns the configured peers and those added at run time, and trusts their certificates. */
@@ -285,6 +296,7 @@ final class FederationModule {
   private Peer peer(
       NodeConfig.Peer peer, boolean added, Map<String, String> aliases, @Nullable LinkRoute link) {
     Partner partner = appliedPartners.get(peer.cluster());
+    Choice push = peer.push() == null ? null : choice(peer.push(), aliases);
     return new Peer(
         peer.cluster(),
         peer.endpoints().stream().map(a -> new Endpoint(a.host(), a.port())).toList(),
@@ -297,7 +309,7 @@ final class FederationModule {
         peer.token(),
         peer.tls(),
         added,
-        peer.push() == null ? null : choice(peer.push(), aliases),
+        push == null || partner == null ? push : push.within(partner.granted(Grant.JOINT)),
         peer.pull() == null
             ? null
             : new Pull(choice(peer.pull().chosen(), aliases), peer.pull().every()),

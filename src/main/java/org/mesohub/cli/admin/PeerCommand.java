@@ -15,6 +15,7 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.grpc.MessageJson;
 import org.mesohub.proto.v1.AddPeerRequest;
+import org.mesohub.proto.v1.CopyRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerNetworks;
 import org.mesohub.proto.v1.PeerSettings;
@@ -216,6 +217,25 @@ public final class PeerCommand implements Runnable {
           List<String> networks) {
     var request = PeerNetworks.newBuilder().setCluster(name).addAllNetworks(networks);
     return change(connection, SettingsServiceGrpcClient.Unshare, request.build());
+  }
+
+  @Command(
+      name = "copy",
+      mixinStandardHelpOptions = true,
+      description = "Keep a copy of a partner's networks, which needs its grant 'copy'.")
+  int copy(
+      @Mixin ConnectionOptions connection,
+      @Parameters(paramLabel = "NAME", description = "Name of the partner.") String name,
+      @Parameters(
+              paramLabel = "NETWORK",
+              arity = "1..*",
+              split = ",",
+              description = "One of its networks.")
+          List<String> networks,
+      @Option(names = "--stop", description = "Stop updating the copy, which stays stored.")
+          boolean stop) {
+    var request = CopyRequest.newBuilder().setCluster(name).addAllNetworks(networks).setStop(stop);
+    return change(connection, SettingsServiceGrpcClient.Copy, request.build());
   }
 
   private <Q> int change(

@@ -8,6 +8,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -34,6 +35,7 @@ import org.mesohub.analysis.ResultSummary;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
+import org.mesohub.api.FederationApi;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
@@ -83,8 +85,8 @@ public final class Exchange {
 
   /** Headers and trailers that cross-origin scripts may read. */
   private static final String EXPOSED =
-      "etag, %s, %s, accept-ranges, content-range, server-timing"
-          .formatted(ResponseMetadata.COMMIT, ResponseMetadata.TRAILERS);
+      "etag, %s, %s, %s, accept-ranges, content-range, server-timing"
+          .formatted(ResponseMetadata.COMMIT, ResponseMetadata.TRAILERS, Completeness.WARNING);
 
   private static final Pattern TOKEN = Pattern.compile("(?i)([?&])(token|apikey)=[^&]*");
 
@@ -107,6 +109,7 @@ public final class Exchange {
   private @Nullable String token;
   private @Nullable Params params;
   private @Nullable Scope scope;
+  private @Nullable Duration maxCopyAge;
   private @Nullable Reservation reservation;
   private @Nullable Consumer<Throwable> onNotFound;
 
@@ -163,6 +166,7 @@ public final class Exchange {
           node = source.calledBy(caller.profiled(profile));
           params = params == null ? null : params.resolving(this::network);
           completeness = completeness(PartialPolicy.allows(rc.request(), web.partialAllowed()));
+          maxCopyAge = PartialPolicy.maxCopyAge(rc.request());
           route.run();
         });
   }
@@ -313,7 +317,7 @@ public final class Exchange {
 
   /** Unchecked, so not for routes: the caller must pass the peers' outcomes to {@link #require}. */
   public NodeApi node(Scope reach) {
-    return node.reaching(new Reach(reach, Reach.NO_DEADLINE));
+    return node.reaching(new Reach(reach, Reach.NO_DEADLINE, action -> {}, false, maxCopyAge));
   }
 
   /**
@@ -321,7 +325,9 @@ public final class Exchange {
    * this throws UNAVAILABLE, or marks the response as partial when the client accepts that.
    */
   public void require(List<PeerOutcome> peers) {
-    completeness.check(peers);
+    // Cached lists are shared by readers who accept different ages.
+    completeness.check(
+        peers.stream().map(peer -> peer.acceptingCopy(maxCopyAge, Instant.now())).toList());
   }
 
   /** The failures that {@link #require} has accepted. */
@@ -408,6 +414,7 @@ public final class Exchange {
   }
 
   private void serve(String mediaType, String key, boolean tagByName, Content content) {
+    completeness = completeness.copy(); // drops the warnings about other stations of a list
     PreparedReads reads = content.reads;
     AnswerName name = reads.name();
     if (tagByName && name != null && name.lasting() && sentNotModified(tag(name.text(), key))) {
@@ -469,7 +476,10 @@ public final class Exchange {
   }
 
   private String tag(String version, String key) {
-    String hash = TextHash.of(Stream.of(tagSeed.toString(), requestKey(), version, key));
+    // A copy that is no longer updated gets a notice and a warning, but no new version.
+    FederationApi federation = web.federation();
+    String notices = federation == null ? "" : federation.notices().toString();
+    String hash = TextHash.of(Stream.of(tagSeed.toString(), requestKey(), version, key, notices));
     return "W/\"" + hash.substring(0, 32) + "\"";
   }
 
@@ -477,7 +487,11 @@ public final class Exchange {
   private boolean sentNotModified(String tag) {
     rc.response().putHeader("etag", tag);
     String held = rc.request().getHeader("if-none-match");
-    boolean matches = held != null && held.contains(tag) && missing().isEmpty();
+    boolean matches =
+        held != null
+            && held.contains(tag)
+            && missing().isEmpty()
+            && completeness.warning().isEmpty();
     if (matches) {
       rc.response().setStatusCode(304).end();
     }
@@ -563,6 +577,7 @@ public final class Exchange {
           response.putHeader("content-type", mediaType).putHeader("vary", "accept-encoding");
           response.putHeader("trailer", ResponseMetadata.TRAILERS);
           markIncomplete(body.incomplete());
+          markWarning(body.warning());
           if (gzip) {
             response.putHeader("content-encoding", "gzip");
           }
@@ -571,7 +586,7 @@ public final class Exchange {
 
   private void download(String mediaType, String contentKey, BodySource body) {
     String agent = String.valueOf(rc.request().getHeader("user-agent"));
-    String partial = Boolean.toString(completeness.isPartialAllowed());
+    String partial = completeness.isPartialAllowed() + " " + maxCopyAge;
     String reader = TextHash.of(Stream.of(caller.name(), host(), agent, partial, requestKey()));
     var keys = new SpooledBody.Keys(caller.name(), reader, contentKey);
     var download = new SpooledBody(context, rc.request(), web.guard().spool(), keys, body);
@@ -581,6 +596,7 @@ public final class Exchange {
           rc.response().putHeader("content-type", mediaType);
           download.head();
           markIncomplete(download.incomplete());
+          markWarning(download.warning());
         });
   }
 
@@ -601,6 +617,13 @@ public final class Exchange {
         };
     new BodyPump(vertx(), allowedMillis, account, request, releasing, timedHead, this::refuse)
         .start(vertx(), caller);
+  }
+
+  private void markWarning(String ofBody) {
+    String warning = ofBody.isEmpty() ? completeness.warning() : ofBody;
+    if (!warning.isEmpty()) {
+      rc.response().putHeader(Completeness.WARNING, warning).putHeader("cache-control", "no-store");
+    }
   }
 
   /** A partial response is neither stored nor validated. */
