@@ -246,7 +246,7 @@ public final class PeerTracker {
   public synchronized void onDigest(Told update, long confirmedNanos, long nowNanos) {
     transitDigest = update.beyond();
 
-    copied = update.copied();
+    copied = accepted(update.copied());
     var downstream = new ArrayList<Behind>();
     var identities = new HashMap<String, About>();
     for (Reachable other : update.reachable()) {
@@ -274,6 +274,20 @@ public final class PeerTracker {
     identityLog.downstream(
         update.reachable().stream().map(Reachable::cluster).toList(), identities);
     markHealthy(nowNanos);
+  }
+
+  /**
+   * Of what a partner reports as pushed, only joint networks are stored under their local names.
+   */
+  private @Nullable Copied accepted(@Nullable Copied pushed) {
+    Set<String> joint = peer.joint();
+    if (pushed == null || joint == null) {
+      return pushed;
+    }
+    Choice choice = pushed.choice().within(joint);
+    return choice == null
+        ? null
+        : new Copied(pushed.commit(), choice, pushed.taker(), pushed.gaps());
   }
 
   private synchronized void markHealthy(long nowNanos) {
