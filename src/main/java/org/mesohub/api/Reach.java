@@ -1,6 +1,9 @@
 package org.mesohub.api;
 
+import java.time.Duration;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.routing.Scope;
 
 /**
@@ -10,13 +13,27 @@ import org.mesohub.routing.Scope;
  * @param whenGone registers an action to run on the read's context when the client disconnects or
  *     the call ends; all registered actions run
  * @param anonymous whether peers must withhold the networks that their policies restrict
+ * @param maxCopyAge of a copy that may stand in for a peer that is down; null for the configured
+ *     one
  */
 public record Reach(
-    Scope scope, long deadlineNanos, Consumer<Runnable> whenGone, boolean anonymous) {
+    Scope scope,
+    long deadlineNanos,
+    Consumer<Runnable> whenGone,
+    boolean anonymous,
+    @Internal(shared = true) @Nullable Duration maxCopyAge) {
   public static final long NO_DEADLINE = Long.MAX_VALUE;
 
   /** Queries no peer and has no deadline. */
   public static final Reach LOCAL = new Reach(Scope.LOCAL, NO_DEADLINE);
+
+  @Internal(shared = true)
+  public Reach {}
+
+  /** With the configured maximum age of copies. */
+  public Reach(Scope scope, long deadlineNanos, Consumer<Runnable> whenGone, boolean anonymous) {
+    this(scope, deadlineNanos, whenGone, anonymous, null);
+  }
 
   /** Without cancellation. */
   public Reach(Scope scope, long deadlineNanos) {
@@ -30,11 +47,11 @@ public record Reach(
 
   /** Returns a copy with another cancellation hook. */
   public Reach cancelledBy(Consumer<Runnable> other) {
-    return new Reach(scope, deadlineNanos, other, anonymous);
+    return new Reach(scope, deadlineNanos, other, anonymous, maxCopyAge);
   }
 
   /** Returns a copy for an anonymous reader. */
   public Reach anonymously() {
-    return new Reach(scope, deadlineNanos, whenGone, true);
+    return new Reach(scope, deadlineNanos, whenGone, true, maxCopyAge);
   }
 }

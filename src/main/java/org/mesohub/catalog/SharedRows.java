@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.Entry;
@@ -86,7 +87,9 @@ public final class SharedRows {
         ByteString.copyFromUtf8(Integer.toString(last.epochDay())));
   }
 
-  private static int recordedExpiry(CatalogueState state) {
+  /** The last epoch day from which retention is known to have dropped rows. */
+  @Internal(shared = true)
+  public static int recordedExpiry(CatalogueState state) {
     Registers.Value value = state.registers().get(EXPIRED);
     return value == null ? Integer.MIN_VALUE : Integer.parseInt(value.bytes().toStringUtf8());
   }

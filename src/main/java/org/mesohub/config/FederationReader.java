@@ -201,7 +201,11 @@ record FederationReader(Function<Section, @Nullable String> secret, PublicTlsRea
             section.value(
                 "queriesPerSecond", NodeConfig.Federation.QUERIES_PER_SECOND, QUERIES_PER_SECOND),
             closed(section),
-            Set.copyOf(section.values("acceptDeletionsFrom", ValueSyntax.ID)));
+            Set.copyOf(section.values("acceptDeletionsFrom", ValueSyntax.ID)),
+            section.value(
+                "maxCopyAge",
+                Duration.ZERO,
+                ValueSyntax.duration(Duration.ZERO, Duration.ofDays(3_650))));
     section.end();
     return federation;
   }

@@ -415,7 +415,11 @@ public final class FederationCodec {
 
   @Internal
   public static org.mesohub.proto.v1.PeerOutcome write(PeerOutcome outcome) {
-    return org.mesohub.proto.v1.PeerOutcome.newBuilder()
+    var message = org.mesohub.proto.v1.PeerOutcome.newBuilder();
+    if (outcome.copyMicros() != 0) {
+      message.setCopyCompleteUs(outcome.copyMicros());
+    }
+    return message
         .setCluster(outcome.cluster())
         .setState(org.mesohub.proto.v1.PeerOutcome.State.valueOf(outcome.state().name()))
         .setRows(outcome.rows())

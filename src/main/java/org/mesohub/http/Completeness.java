@@ -24,12 +24,17 @@ public final class Completeness {
   /** Header and trailer that name those clusters. */
   public static final String HEADER = ResponseMetadata.INCOMPLETE;
 
+  /** Header and trailer with the warnings of peers' outcomes, such as the age of a copy. */
+  @Internal(shared = true)
+  public static final String WARNING = "mesohub-warning";
+
   /** Leaves room for the remedies within the length of a {@link Refusal}. */
   private static final int CAUSES_LENGTH_MAX = 600;
 
   private final boolean partialAllowed;
   private final String remedies;
   private final Map<String, PeerOutcome> missing = new ConcurrentSkipListMap<>();
+  private final Map<String, String> warnings = new ConcurrentSkipListMap<>();
 
   /** The cause of a failure; carries the header to all clients that share the response. */
   private static final class Missing extends RuntimeException {
@@ -76,6 +81,9 @@ public final class Completeness {
    */
   public void check(List<PeerOutcome> peers) {
     peers.stream()
+        .filter(peer -> !peer.warning().isEmpty())
+        .forEach(peer -> warnings.put(peer.cluster(), peer.warning()));
+    peers.stream()
         .filter(PeerOutcome::isIncomplete)
         .forEach(peer -> missing.put(peer.cluster(), peer));
     if (!partialAllowed && !missing.isEmpty()) {
@@ -86,6 +94,13 @@ public final class Completeness {
       missing.values().removeIf(peer -> HeapPlan.refusesList(peer.text()));
       throw failure;
     }
+  }
+
+  /** The value of {@link #WARNING}; empty for none. */
+  @Internal(shared = true)
+  public String warning() {
+    return ResponseMetadata.headerValue(
+        ResponseMetadata.fieldValue(String.join("; ", warnings.values())));
   }
 
   /** The failures so far, by cluster name. */
@@ -148,6 +163,11 @@ public final class Completeness {
       }
 
       @Override
+      public String warning() {
+        return Completeness.this.warning();
+      }
+
+      @Override
       public String incomplete() {
         return header();
       }
@@ -157,6 +177,9 @@ public final class Completeness {
         var trailers = new LinkedHashMap<>(body.trailers());
         if (!missing.isEmpty()) {
           trailers.put(HEADER, header());
+        }
+        if (!warnings.isEmpty()) {
+          trailers.put(WARNING, warning());
         }
         return trailers;
       }

@@ -2,17 +2,25 @@ package org.mesohub.http;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.erddap.DapText;
 
 /** Decides whether a client accepts a response that may lack rows of other clusters. */
 public final class PartialPolicy {
-  private static final Pattern OPTION = Pattern.compile("(?i)\\.?partial=\"?(.*?)\"?");
+  /** The request header with the maximum age of a copy that may stand in for a peer. */
+  @Internal(shared = true)
+  public static final String MAX_COPY_AGE = "mesohub-max-copy-age";
+
+  private static final Pattern OPTION = Pattern.compile("\\.?([\\w-]+)=\"?(.*?)\"?");
 
   private PartialPolicy() {}
 
@@ -23,7 +31,7 @@ public final class PartialPolicy {
    * @throws InvalidQueryException for a value other than allow and deny
    */
   public static boolean allows(HttpServerRequest request, boolean configured) {
-    String value = option(request.query());
+    String value = option(request.query(), "partial");
     return switch (value.toLowerCase(Locale.ROOT)) {
       case "allow" -> true;
       case "deny" -> false;
@@ -45,15 +53,36 @@ public final class PartialPolicy {
             .anyMatch(coding -> coding.strip().equalsIgnoreCase("trailers"));
   }
 
-  private static String option(@Nullable String query) {
-    if (query == null || !query.toLowerCase(Locale.ROOT).contains("partial")) {
+  /**
+   * The URL's {@code max-copy-age} or {@code .max-copy-age}, else the header's; null for neither.
+   */
+  @Internal(shared = true)
+  public static @Nullable Duration maxCopyAge(HttpServerRequest request) {
+    String value = option(request.query(), "max-copy-age");
+    return maxCopyAge(value.isEmpty() ? request.getHeader(MAX_COPY_AGE) : value);
+  }
+
+  /** Parses a value of {@link #MAX_COPY_AGE}. Fails as INVALID. */
+  @Internal(shared = true)
+  public static @Nullable Duration maxCopyAge(@Nullable String value) {
+    return value == null
+        ? null
+        : TimeExpression.duration(value)
+            .orElseThrow(
+                () ->
+                    ApiException.invalid(
+                        "max-copy-age: '" + value + "' is not a duration such as 30m or 2d"));
+  }
+
+  private static String option(@Nullable String query, String name) {
+    if (query == null || !query.toLowerCase(Locale.ROOT).contains(name)) {
       return "";
     }
     String value = "";
     for (String part : DapText.parts(query)) {
       Matcher option = OPTION.matcher(part.strip());
-      if (option.matches()) {
-        value = option.group(1);
+      if (option.matches() && option.group(1).equalsIgnoreCase(name)) {
+        value = option.group(2);
       }
     }
     return value;

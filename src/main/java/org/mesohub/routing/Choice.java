@@ -1,8 +1,11 @@
 package org.mesohub.routing;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * A replication filter: the networks and days whose rows one cluster replicates to another.
@@ -43,5 +46,12 @@ public record Choice(
   /** Whether the filter matches at least one of the given networks on a day. */
   public boolean has(int epochDay, SortedSet<String> dayNetworks) {
     return firstDay <= epochDay && epochDay <= lastDay && dayNetworks.stream().anyMatch(this::has);
+  }
+
+  /** This filter for some networks only; null if it has none of them. */
+  @Internal(shared = true)
+  public @Nullable Choice within(Collection<String> candidates) {
+    var both = new TreeSet<>(candidates.stream().filter(this::has).toList());
+    return both.isEmpty() ? null : new Choice(both, closed, firstDay, lastDay);
   }
 }

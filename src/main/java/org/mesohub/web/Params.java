@@ -79,7 +79,8 @@ public final class Params {
   /** Throws {@link InvalidQueryException} for a name that is none of these, with the nearest. */
   public void allow(Set<String> known) {
     for (String name : values.keySet()) {
-      if (!known.contains(name)) {
+      // Whatever can be partial can also be served from a copy.
+      if (!known.contains(name.equals("max-copy-age") ? "partial" : name)) {
         throw new InvalidQueryException(
             "%s: no such parameter; the closest matches are %s"
                 .formatted(name, String.join(", ", Suggestions.nearest(name, List.copyOf(known)))));

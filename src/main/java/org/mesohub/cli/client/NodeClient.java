@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.config.HostPort;
 import org.mesohub.grpc.StatusText;
+import org.mesohub.http.PartialPolicy;
 import org.mesohub.tls.ClusterTrust;
 import org.mesohub.tls.TlsDiagnosis;
 
@@ -70,6 +71,7 @@ public final class NodeClient implements AutoCloseable {
 
   private final AtomicInteger calls = new AtomicInteger();
   private volatile boolean fresh;
+  private volatile @Nullable String maxCopyAge;
 
   public NodeClient(HostPort node, @Nullable String token, Duration silenceMax) {
     this(List.of(node), token, null, silenceMax, 1);
@@ -141,6 +143,12 @@ public final class NodeClient implements AutoCloseable {
     fresh = true;
   }
 
+  /** Lets copies up to an age stand in for peers that are down; null leaves that to the node. */
+  public NodeClient acceptingCopies(@Nullable String maxAge) {
+    maxCopyAge = maxAge;
+    return this;
+  }
+
   public Vertx vertx() {
     return vertx;
   }
@@ -168,6 +176,9 @@ public final class NodeClient implements AutoCloseable {
             request -> {
               if (token != null) {
                 request.headers().set("authorization", "Bearer " + token);
+              }
+              if (maxCopyAge != null) {
+                request.headers().set(PartialPolicy.MAX_COPY_AGE, maxCopyAge);
               }
               if (fresh) {
                 request.headers().set("cache-control", "no-cache");

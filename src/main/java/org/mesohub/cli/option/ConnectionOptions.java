@@ -13,7 +13,9 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.Units;
 import org.mesohub.tls.ClusterTrust;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** How to reach the node; mixed into every client command. */
 public final class ConnectionOptions {
@@ -47,6 +49,9 @@ public final class ConnectionOptions {
           "Maximum time to wait for data from the node or a URL, such as 500ms or 2m (default: 60s).")
   public String timeout = "60s";
 
+  @Spec(Spec.Target.MIXEE)
+  @Nullable CommandSpec command;
+
   /** Connects lazily: nothing is sent before the first call. */
   public NodeClient connect(Console console) {
     return connect(console, 1);
@@ -63,7 +68,9 @@ public final class ConnectionOptions {
     String address = named != null ? named : "127.0.0.1:8080";
     List<HostPort> nodes =
         Arrays.stream(address.split(",", -1)).map(ConnectionOptions::node).toList();
-    return new NodeClient(nodes, secret(console), trust(console), silence(), connections);
+    var maxCopyAge = command == null ? null : command.findOption(ScopeOption.MAX_COPY_AGE);
+    return new NodeClient(nodes, secret(console), trust(console), silence(), connections)
+        .acceptingCopies(maxCopyAge == null ? null : maxCopyAge.getValue());
   }
 
   /** Connects to one node, whatever the options say of others. */

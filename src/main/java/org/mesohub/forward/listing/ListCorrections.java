@@ -234,7 +234,7 @@ public record ListCorrections(
             list.peers().stream()
                 .map(
                     peer ->
-                        note.isEmpty()
+                        note.isEmpty() || !peer.warning().isEmpty()
                             ? peer
                             : new PeerOutcome(peer.cluster(), peer.state(), peer.rows(), note)),
             readOutcomes.stream().filter(PeerOutcome::isIncomplete))

@@ -16,6 +16,7 @@ import org.mesohub.api.PeerOutcome;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.ListCodec;
 import org.mesohub.grpc.PeerEditCodec;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
@@ -210,7 +211,10 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
                 ? one.firstMicros()
                 : Math.min(one.firstMicros(), other.firstMicros()),
         later.lastMicros(),
-        one.rows() + other.rows(),
+        // A partner's network has one source, so one of the two is a copy.
+        QualifiedName.owner(one.key().network()).isEmpty()
+            ? one.rows() + other.rows()
+            : Math.max(one.rows(), other.rows()),
         primary.source(),
         Stream.concat(one.variables().stream(), other.variables().stream())
             .distinct()

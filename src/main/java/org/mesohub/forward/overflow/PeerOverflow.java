@@ -2,6 +2,7 @@ package org.mesohub.forward.overflow;
 
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -94,7 +95,8 @@ public final class PeerOverflow implements OverflowTarget {
   private PutOutcome store(Surplus put) throws InterruptedException {
     Choice allowed = policies.replicable(tracker.cluster(), Choice.ALL);
     for (String network : put.networks()) {
-      if (!allowed.has(network)) {
+      Set<String> joint = tracker.peer().joint();
+      if (!allowed.has(network) || (joint != null && !joint.contains(network))) {
         throw new PeerFailure(
             State.REFUSED,
             "it has no access to network "

@@ -3,6 +3,7 @@ package org.mesohub.forward.sync;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
@@ -12,6 +13,7 @@ import org.mesohub.catalog.SharedRows;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.peer.SharingPolicies;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.routing.Choice;
@@ -56,12 +58,30 @@ public final class DeletionExchange implements PeerDeletions {
   @Override
   public boolean take(String from, List<Tombstone> deletions) {
     if (accepts(from)) {
+      deletions.forEach(
+          deletion -> PartnerCopies.requireJoint(settings, from, deletion.networks()));
       deletions.stream()
           .filter(
               deletion -> deletion.isReplicable() && !deletion.cluster().equals(settings.cluster()))
           .forEach(commits::deleteCopies);
     }
     return accepts(from);
+  }
+
+  /**
+   * Applies a pulled deletion; false if a part is declined. A partner always deletes in its own
+   * networks.
+   */
+  boolean takePulled(String from, Tombstone deletion) {
+    if (!settings.partners().get().containsKey(from)) {
+      return take(from, List.of(deletion));
+    }
+    Optional<Tombstone> part =
+        deletion
+            .ofNetworks(network -> accepts(from) || QualifiedName.owner(network).equals(from))
+            .filter(one -> !one.networks().isEmpty() && !one.cluster().equals(settings.cluster()));
+    part.ifPresent(commits::deleteCopies);
+    return part.equals(Optional.of(deletion));
   }
 
   @Override

@@ -2,7 +2,9 @@ package org.mesohub.forward.sync;
 
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -11,6 +13,7 @@ import org.mesohub.api.FederationApi.Passed;
 import org.mesohub.api.FederationApi.Taken;
 import org.mesohub.forward.FederationSettings.Pull;
 import org.mesohub.forward.LocalCommits;
+import org.mesohub.forward.peer.LinkMessages;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.SharingPolicies;
@@ -18,14 +21,20 @@ import org.mesohub.forward.peer.SingleResponseCalls;
 import org.mesohub.grpc.PassedCodec;
 import org.mesohub.grpc.PeerEditCodec;
 import org.mesohub.grpc.VersionCodec;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.proto.v1.GivenRows;
 import org.mesohub.proto.v1.PassedPolicies;
 import org.mesohub.proto.v1.PassedRows;
+import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.PassCursor.ChoiceId;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.segment.VersionBatch;
 import org.mesohub.station.Edit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,8 +69,12 @@ public final class PeerPull implements AutoCloseable {
   /** {@link PeerTracker#connects} at the start of the last completed round. */
   private volatile long connectsBefore;
 
-  private final Pull pull;
-  private final ReplicationCheckpoint checkpoint;
+  private final PartnerCopies copies;
+
+  /** The filter of the checkpoint. That of a partner changes with its grants. */
+  private Choice choice;
+
+  private volatile ReplicationCheckpoint checkpoint;
   private final ReplicationLoop loop;
   private final AtomicLong rows = new AtomicLong();
   private final AtomicLong newRows = new AtomicLong();
@@ -76,6 +89,7 @@ public final class PeerPull implements AutoCloseable {
       SharingPolicies policies,
       DeletionExchange deletions,
       EditExchange edits,
+      PartnerCopies copies,
       Pull pull) {
     this.vertx = vertx;
     this.commits = commits;
@@ -85,7 +99,8 @@ public final class PeerPull implements AutoCloseable {
     this.client = client;
     this.sink = sink;
     this.policies = policies;
-    this.pull = pull;
+    this.copies = copies;
+    this.choice = pull.choice();
     this.deletions = deletions;
     this.edits = edits;
     this.checkpoint =
@@ -98,8 +113,11 @@ public final class PeerPull implements AutoCloseable {
     loop.start();
   }
 
-  /** The progress, lag and last error of the pull. Callable from any thread. */
-  public Passed state() {
+  /** The progress, lag and last error; null while nothing is pulled. Callable from any thread. */
+  public @Nullable Passed state() {
+    if (copies.choice(tracker) == null) {
+      return null;
+    }
     long reached = checkpoint.reached(commits.now(), Long.MAX_VALUE, commits.leads());
     long commit = identity.hasChanged(reached > 0) ? 0 : reached;
     long lag = Math.max(0, tracker.view().version() - commit);
@@ -107,12 +125,18 @@ public final class PeerPull implements AutoCloseable {
   }
 
   private void fetch() throws InterruptedException {
-    if (!commits.leads()) {
-      mirrored = null;
-      deletionsAfter = 0;
-      editsAfter = 0;
+    Choice current = copies.choice(tracker);
+    if (current != null && !current.equals(choice)) {
+      forget();
+      choice = current;
+      checkpoint =
+          new ReplicationCheckpoint(commits, "pull/" + tracker.cluster(), ChoiceId.of(choice));
+    }
+    if (current == null || !commits.leads()) {
+      forget();
       return;
     }
+    copies.refill(tracker.cluster(), choice, this::startOver);
     PassCursor cursor = checkpoint.current(commits.now(), Long.MAX_VALUE);
     if (!cursor.isBegun()) {
       identity.await();
@@ -131,7 +155,11 @@ public final class PeerPull implements AutoCloseable {
     boolean failed = false;
     long connects = tracker.connects();
     try (var stream = new PullStream(vertx, client, request(cursor, storesEdits))) {
-      for (GivenRows part = stream.next(); part != null; part = stream.next()) {
+      for (GivenRows sent = stream.next(); sent != null; sent = stream.next()) {
+        GivenRows part = isPartner() ? LinkMessages.toLocal(tracker, sent) : sent;
+        if (part == null) {
+          continue;
+        }
         switch (part.getPartCase()) {
           case ROUND -> {
             if (part.getRound() < cursor.round()) {
@@ -157,14 +185,14 @@ public final class PeerPull implements AutoCloseable {
     }
     deletionsAfter = failed ? 0 : cursor.round();
     editsAfter = storesEdits ? cursor.round() : 0;
-    mirrored = new Copied(cursor.round(), pull.choice(), "", DaysPart.covering(gaps));
+    mirrored = new Copied(cursor.round(), choice, "", DaysPart.covering(gaps));
     connectsBefore = connects;
   }
 
   /** Applies a deletion or adds its days to the gaps; false if it is to be tried again. */
   private boolean delete(Tombstone deletion, List<DaysPart> gaps) {
     try {
-      if (!deletion.isReplicable() || !deletions.take(tracker.cluster(), List.of(deletion))) {
+      if (!deletion.isReplicable() || !deletions.takePulled(tracker.cluster(), deletion)) {
         gaps.add(DeletionExchange.days(deletion));
       }
       return true;
@@ -191,14 +219,50 @@ public final class PeerPull implements AutoCloseable {
             .setCluster(cluster)
             .setAfterCommit(cursor.commit())
             .setDeletionsAfter(deletionsAfter)
-            .setAcceptsDeletions(deletions.accepts(tracker.cluster()))
+            .setAcceptsDeletions(
+                deletions.accepts(tracker.cluster())
+                    || (isPartner()
+                        && choice.networks().stream()
+                            .noneMatch(network -> QualifiedName.owner(network).isEmpty())))
             .setUpToCommit(cursor.isBetweenRounds() ? 0 : cursor.round())
             .setNextDay(cursor.nextDay())
-            .addAllNetworks(pull.choice().networks())
-            .setFirstDay(pull.choice().firstDay())
-            .setLastDay(pull.choice().lastDay())
-            .addAllGiven(policies.replicatedNetworks(tracker.cluster()));
+            .addAllNetworks(toRemote(choice.networks()))
+            .setFirstDay(choice.firstDay())
+            .setLastDay(choice.lastDay())
+            .addAllGiven(toRemote(policies.replicatedNetworks(tracker.cluster())));
     return (storesEdits ? request.setEditsAfter(editsAfter) : request).build();
+  }
+
+  private boolean isPartner() {
+    return tracker.peer().joint() != null;
+  }
+
+  private Collection<String> toRemote(Collection<String> networks) {
+    return isPartner()
+        ? networks.stream().map(tracker.names()::toRemote).filter(Objects::nonNull).toList()
+        : networks;
+  }
+
+  private VersionBatch toLocal(VersionBatch batch) {
+    if (!isPartner()) {
+      return batch;
+    }
+    ObservationBatch sent = batch.rows();
+    LinkNames names = tracker.names();
+    var stations = new ArrayList<StationKey>();
+    for (StationKey station : sent.stations()) {
+      StationKey local = names.toLocal(station);
+      if (local == null || !choice.has(local.network())) {
+        throw ApiException.invalid(
+            "it sent rows of network " + station.network() + ", which was not requested");
+      }
+      stations.add(local);
+    }
+    return new VersionBatch(
+        new ObservationBatch(
+            sent.rows(), stations, sent.station(), sent.timeMicros(), sent.columns()),
+        batch.origins(),
+        batch.origin());
   }
 
   private void storePolicies(PassedPolicies message) {
@@ -217,7 +281,10 @@ public final class PeerPull implements AutoCloseable {
     Taken result =
         SingleResponseCalls.await(
             sink.take(
-                tracker.cluster(), PassedCodec.read(message), PassedCodec.sharing(message), null));
+                tracker.cluster(),
+                toLocal(PassedCodec.read(message)),
+                PassedCodec.sharing(message),
+                null));
     rows.addAndGet(result.stored() + result.unchanged() + result.corrected());
     newRows.addAndGet(result.stored() + result.corrected());
   }
@@ -226,12 +293,20 @@ public final class PeerPull implements AutoCloseable {
     LOG.warn(
         "peer {} may have lost commits, changed its policies or released withheld rows since the last pull: pulling everything again",
         tracker.cluster());
-    PassCursor start = PassCursor.start(ChoiceId.of(pull.choice()));
+    return startOver();
+  }
+
+  private PassCursor startOver() {
+    PassCursor start = PassCursor.start(ChoiceId.of(choice));
+    forget();
+    checkpoint.advance(start, true);
+    return start;
+  }
+
+  private void forget() {
     mirrored = null;
     deletionsAfter = 0;
     editsAfter = 0;
-    checkpoint.advance(start, true);
-    return start;
   }
 
   @Override

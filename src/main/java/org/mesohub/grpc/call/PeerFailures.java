@@ -23,20 +23,22 @@ public final class PeerFailures {
 
   private PeerFailures() {}
 
-  /** Encodes the failures among some peer outcomes. */
+  /** Encodes the failures and warnings among some peer outcomes. */
   public static List<org.mesohub.proto.v1.PeerOutcome> among(List<PeerOutcome> peers) {
-    return peers.stream().filter(PeerFailures::isFailure).map(FederationCodec::write).toList();
+    return peers.stream().filter(PeerFailures::isReported).map(FederationCodec::write).toList();
   }
 
   /**
-   * Whether an outcome is a failure; a cluster that the client will query itself has not failed.
+   * Whether an outcome is a failure or has a warning; a cluster that the client will query itself
+   * has not failed.
    */
-  private static boolean isFailure(PeerOutcome peer) {
-    return peer.isIncomplete() && peer.state() != PeerOutcome.State.NOT_ASKED;
+  private static boolean isReported(PeerOutcome peer) {
+    return (peer.isIncomplete() && peer.state() != PeerOutcome.State.NOT_ASKED)
+        || !peer.warning().isEmpty();
   }
 
   /**
-   * Extracts the peer failures from a response message. Messages with rows or items have no
+   * Extracts the failures and warnings from a response message. Messages with rows or items have no
    * outcomes, and are not parsed.
    */
   public static List<PeerOutcome> in(MethodDescriptor method, byte[] message)
@@ -71,6 +73,6 @@ public final class PeerFailures {
                   : List.of();
           default -> List.of();
         };
-    return FederationCodec.outcomes(peers).stream().filter(PeerFailures::isFailure).toList();
+    return FederationCodec.outcomes(peers).stream().filter(PeerFailures::isReported).toList();
   }
 }

@@ -9,6 +9,7 @@ import org.mesohub.api.Reach;
 import org.mesohub.cache.Form;
 import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
+import org.mesohub.http.PartialPolicy;
 import org.mesohub.proto.v1.Scope;
 
 /** Applies a call's read options: its scope, its deadline and {@code cache-control: no-cache}. */
@@ -31,7 +32,9 @@ public final class ReadCalls {
               throw invalid("scope: expected one of SCOPE_LOCAL, SCOPE_AUTO and SCOPE_ALL");
         },
         Call.deadlineNanos(call.request().timeout()),
-        call::cleanup);
+        call::cleanup,
+        false,
+        PartialPolicy.maxCopyAge(call.request().headers().get(PartialPolicy.MAX_COPY_AGE)));
   }
 
   /** Opens the response of a read through the result cache, unless the client bypasses it. */

@@ -75,7 +75,7 @@ public record HttpLeaderProxy(
               String lower = name.toLowerCase(java.util.Locale.ROOT);
               if (!HOP_BY_HOP.contains(lower)
                   && !DROPPED_HEADERS.contains(lower)
-                  && !lower.startsWith("mesohub-")
+                  && (!lower.startsWith("mesohub-") || lower.equals(PartialPolicy.MAX_COPY_AGE))
                   && !name.startsWith(":")) {
                 out.putHeader(name, value);
               }

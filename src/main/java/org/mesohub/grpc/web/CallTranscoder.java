@@ -15,6 +15,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.grpc.server.Service;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,11 @@ public final class CallTranscoder {
     boolean partial;
     try {
       partial = PartialPolicy.allows(request, guard.isPartialAllowed());
-    } catch (InvalidQueryException e) {
+      Duration maxCopyAge = PartialPolicy.maxCopyAge(request);
+      if (maxCopyAge != null) {
+        request.headers().set(PartialPolicy.MAX_COPY_AGE, maxCopyAge.toSeconds() + "s");
+      }
+    } catch (InvalidQueryException | ApiException e) {
       refuse(request, 400, String.valueOf(e.getMessage()));
       return;
     }

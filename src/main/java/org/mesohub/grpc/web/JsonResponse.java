@@ -156,6 +156,9 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
   }
 
   private HttpServerResponse marked(HttpServerResponse response) {
+    if (!completeness.warning().isEmpty()) {
+      response.putHeader(Completeness.WARNING, completeness.warning());
+    }
     String missing = completeness.header();
     return missing.isEmpty() ? response : response.putHeader(Completeness.HEADER, missing);
   }

@@ -11,8 +11,8 @@ import org.mesohub.cache.Pages;
 /**
  * Adapts a response body to {@code Pages}, so that it can be coalesced and cached. The number of
  * messages in a page gives its kind: none at the start of the body, one for body bytes, two
- * (trailers and an empty one) at the end, three (the header value and two empty ones) before the
- * first bytes that may lack rows.
+ * (trailers and an empty one) at the end, three (two header values and an empty one) before the
+ * first bytes that may lack rows or have a warning.
  */
 final class BodyPages implements Pages {
   /** Longer buffers are split, since the cache limits the size of a page. */
@@ -21,6 +21,7 @@ final class BodyPages implements Pages {
   private final BodySource body;
   private @Nullable Buffer remainder;
   private String incomplete = "";
+  private String warning = "";
   private boolean begun;
   private boolean ended;
 
@@ -41,10 +42,13 @@ final class BodyPages implements Pages {
   }
 
   private Page page(@Nullable Buffer bytes) {
-    if (bytes != null && !incomplete.equals(body.incomplete())) {
+    if (bytes != null
+        && !(incomplete.equals(body.incomplete()) && warning.equals(body.warning()))) {
+      warning = body.warning();
       incomplete = body.incomplete();
       remainder = bytes;
-      return new Page(List.of(Buffer.buffer(incomplete), Buffer.buffer(), Buffer.buffer()), 0);
+      return new Page(
+          List.of(Buffer.buffer(incomplete), Buffer.buffer(warning), Buffer.buffer()), 0);
     }
     if (bytes != null) {
       return split(bytes);

@@ -38,6 +38,11 @@ public interface BodySource {
     return "";
   }
 
+  /** The warnings about the body so far, as a header value; empty for none. */
+  default String warning() {
+    return "";
+  }
+
   /** Releases all resources; idempotent. */
   void close();
 

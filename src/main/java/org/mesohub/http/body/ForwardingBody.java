@@ -19,6 +19,11 @@ public abstract class ForwardingBody implements BodySource {
   }
 
   @Override
+  public String warning() {
+    return delegate.warning();
+  }
+
+  @Override
   public String incomplete() {
     return delegate.incomplete();
   }

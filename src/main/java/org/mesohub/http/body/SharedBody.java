@@ -24,6 +24,7 @@ final class SharedBody implements BodySource {
   private final CRC32C skipped = new CRC32C();
   private final Map<String, String> trailers = new TreeMap<>();
   private String incomplete = "";
+  private String warning = "";
   private long sentBytes;
   private long skipBytes;
 
@@ -48,7 +49,10 @@ final class SharedBody implements BodySource {
         sentBytes += unsent.length();
         return unsent;
       }
-      case 3 -> incomplete = page.messages().get(0).toString();
+      case 3 -> {
+        incomplete = page.messages().get(0).toString();
+        warning = page.messages().get(1).toString();
+      }
       default -> {
         if (skipBytes > 0) {
           throw differs();
@@ -80,6 +84,11 @@ final class SharedBody implements BodySource {
 
   private static void update(CRC32C checksum, Buffer bytes) {
     checksum.update(((BufferInternal) bytes).getByteBuf().nioBuffer());
+  }
+
+  @Override
+  public String warning() {
+    return warning;
   }
 
   @Override

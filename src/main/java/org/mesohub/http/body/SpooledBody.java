@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.http.Completeness;
 import org.mesohub.http.PartialPolicy;
 import org.mesohub.http.Responses;
 import org.mesohub.http.spool.ByteRange;
@@ -261,6 +262,13 @@ final class SpooledBody implements BodySource {
   /** Sets the status and headers. Call it after the first bytes or the end of the body. */
   void head() {
     headers.forEach(request.response().setStatusCode(status)::putHeader);
+  }
+
+  @Override
+  public String warning() {
+    return state == State.SENDING
+        ? headers.getOrDefault(Completeness.WARNING, "")
+        : source.warning();
   }
 
   @Override

@@ -118,12 +118,16 @@ export const askPartial = (path, params, signal) => ask(path, { ...params, parti
 /** @type {Map<string, string[]>} The clusters that are missing from each view. */
 const missing = new Map();
 
+/** @type {Map<string, string[]>} The warnings about each view, such as the age of a copy. */
+const warnings = new Map();
+
 /**
- * Records which clusters are missing from a view, and updates the banner.
+ * Records which clusters are missing from a view and their warnings, and updates the banner.
  * @param {string} view id of the element that shows the data
- * @param {{cluster: string, state: string}[]} peers
+ * @param {{cluster: string, state: string, text?: string}[]} peers
  */
 export function showPartial(view, peers = []) {
+  warnings.set(view, peers.flatMap(({ text = "" }) => (text.startsWith("warning: ") ? [sentence(text)] : [])));
   missing.set(view, peers.filter((peer) => !["OK", "DUPLICATE"].includes(peer.state)).map((peer) => peer.cluster));
   updateBanner();
 }
@@ -132,7 +136,8 @@ export function showPartial(view, peers = []) {
 export function updateBanner() {
   const visible = [...missing].filter(([view]) => !element(view).closest("[hidden]"));
   const clusters = [...new Set(visible.flatMap(([, names]) => names))];
-  const text = clusters.length ? `Incomplete data: ${clusters.length > 1 ? "clusters" : "cluster"} ${clusters.join(", ")} did not return a complete response. Stations and observations may be missing.` : "";
+  const incomplete = clusters.length ? `Incomplete data: ${clusters.length > 1 ? "clusters" : "cluster"} ${clusters.join(", ")} did not return a complete response. Stations and observations may be missing.` : "";
+  const text = [incomplete, ...new Set(visible.flatMap(([view]) => warnings.get(view) ?? []))].join(" ").trim();
   const banner = element("partial");
   if (banner.textContent !== text) banner.textContent = text; // screen readers announce every change
   banner.hidden = !text;

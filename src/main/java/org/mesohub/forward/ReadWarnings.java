@@ -1,0 +1,124 @@
+package org.mesohub.forward;
+
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ForwardingResult;
+import org.mesohub.api.Listed;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PeerOutcome.State;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.forward.query.Forwarder;
+import org.mesohub.forward.sync.CopyLedger;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.Scope;
+import org.mesohub.routing.Wanted;
+
+/**
+ * What {@link ResultWarnings} adds to the outcomes of one read.
+ *
+ * @param state no newer than the read's snapshot
+ * @param frozen warnings by peer, for any result
+ * @param conflicts warnings by peer, for a result to which it contributes
+ */
+record ReadWarnings(
+    CatalogueState state,
+    Selection selection,
+    Duration maxCopyAge,
+    Map<String, String> frozen,
+    Map<String, String> conflicts) {
+  <T> Listed<T> list(Listed<T> list) {
+    return new Listed<>(list.items(), outcomes(list.peers(), copies(list.peers())));
+  }
+
+  NodeApi.Counted count(NodeApi.Counted count) {
+    return new NodeApi.Counted(
+        count.rows(), count.commit(), outcomes(count.peers(), copies(count.peers())));
+  }
+
+  AnswerStream result(AnswerStream result) {
+    if (frozen.isEmpty() && result.peers().isEmpty()) {
+      return result;
+    }
+    // A peer that fails later stays a failure, because the headers could not state the age.
+    Map<String, PeerOutcome> copies = copies(result.peers());
+    return new ForwardingResult(result) {
+      @Override
+      public List<PeerOutcome> peers() {
+        return outcomes(delegate.peers(), copies);
+      }
+    };
+  }
+
+  PreparedRead read(PreparedRead read) {
+    return new PreparedRead() {
+      @Override
+      public long commit() {
+        return read.commit();
+      }
+
+      @Override
+      public @Nullable AnswerName name() {
+        AnswerName name = read.name();
+        return name == null || (name.lasting() && frozen.isEmpty())
+            ? name
+            : new AnswerName(
+                name.text() + " " + maxCopyAge + frozen + conflicts, false, name.deadlineNanos());
+      }
+
+      @Override
+      public Future<AnswerStream> begin() {
+        return read.begin().map(ReadWarnings.this::result);
+      }
+
+      @Override
+      public void close() {
+        read.close();
+      }
+    };
+  }
+
+  /** The outcomes of the peers that are down and whose copies cover the read, by name. */
+  private Map<String, PeerOutcome> copies(List<PeerOutcome> peers) {
+    var copies = new HashMap<String, PeerOutcome>();
+    Wanted wanted = Forwarder.wanted(selection, Scope.ALL);
+    for (PeerOutcome peer : peers) {
+      boolean down = peer.state() == State.UNREACHABLE || peer.state() == State.TIMEOUT;
+      long micros =
+          down && wanted != null ? CopyLedger.completeMicros(state, peer.cluster(), wanted) : 0;
+      if (micros != 0 && !frozen.containsKey(peer.cluster())) {
+        var covered = new PeerOutcome(peer.cluster(), peer.state(), 0, "", List.of(), micros);
+        copies.put(peer.cluster(), covered.acceptingCopy(maxCopyAge, Instant.now()));
+      }
+    }
+    return copies;
+  }
+
+  private List<PeerOutcome> outcomes(List<PeerOutcome> peers, Map<String, PeerOutcome> copies) {
+    var all = new ArrayList<PeerOutcome>();
+    for (PeerOutcome peer : peers) {
+      String conflict = peer.state() == State.OK ? conflicts.get(peer.cluster()) : null;
+      all.add(
+          conflict == null
+              ? copies.getOrDefault(peer.cluster(), peer)
+              : peer.withWarning(conflict));
+    }
+    frozen.forEach(
+        (cluster, warning) -> {
+          if (all.stream().noneMatch(peer -> peer.cluster().equals(cluster))) {
+            all.add(new PeerOutcome(cluster, State.OK, 0, ""));
+          }
+          all.replaceAll(peer -> peer.cluster().equals(cluster) ? peer.withWarning(warning) : peer);
+        });
+    return all;
+  }
+}

@@ -1,0 +1,169 @@
+package org.mesohub.forward;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.Reach;
+import org.mesohub.forward.listing.PositionConflict;
+import org.mesohub.forward.sync.CopyLedger;
+import org.mesohub.forward.sync.PartnerCopies;
+import org.mesohub.forward.sync.PartnerCopies.Frozen;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.Grant;
+import org.mesohub.routing.Scope;
+import org.mesohub.routing.Ticket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds to the outcomes of clients' reads the age of a copy that stands in for a peer, and warnings
+ * of frozen copies and of position conflicts. These are found in the background. Thread-safe.
+ */
+final class ResultWarnings {
+  private static final Logger LOG = LoggerFactory.getLogger(ResultWarnings.class);
+  private static final long COPIES_INTERVAL_MS = 200;
+  private static final long STATIONS_INTERVAL_MS = 2_000;
+
+  private final ForwardingVerticle federation;
+  private final PartnerCopies copies;
+  private final CopyLedger ledger;
+  private volatile Duration maxCopyAge = Duration.ZERO;
+  private volatile List<Frozen> frozen = List.of();
+  private volatile List<PositionConflict> conflicts = List.of();
+
+  /** The station lists that were last compared, by cluster. */
+  private volatile Map<String, List<StationInfo>> lists = Map.of();
+
+  ResultWarnings(ForwardingVerticle federation, PartnerCopies copies) {
+    this.federation = federation;
+    this.copies = copies;
+    this.ledger = new CopyLedger(copies.commits());
+  }
+
+  void setMaxCopyAge(Duration age) {
+    maxCopyAge = age;
+  }
+
+  /** Call it on the verticle's context, whose timers end with it. */
+  void start(Vertx vertx, NodeApi local) {
+    frozen = copies.frozen(federation.trackers());
+    repeat(vertx, COPIES_INTERVAL_MS, () -> vertx.executeBlocking(this::updateCopies, false));
+    repeat(
+        vertx,
+        STATIONS_INTERVAL_MS,
+        () ->
+            federation.hasPeers() || exist()
+                ? local
+                    .stations(Selection.ALL)
+                    .compose(own -> vertx.executeBlocking(() -> compare(own), false))
+                : Future.succeededFuture());
+  }
+
+  private static void repeat(Vertx vertx, long intervalMs, Supplier<Future<?>> task) {
+    var running = new AtomicReference<Future<?>>(Future.succeededFuture());
+    vertx.setPeriodic(
+        intervalMs,
+        timer -> {
+          if (Objects.requireNonNull(running.get()).isComplete()) {
+            running.set(
+                task.get().onFailure(e -> LOG.debug("a check of copies or positions failed", e)));
+          }
+        });
+  }
+
+  private @Nullable Void updateCopies() {
+    frozen = copies.frozen(federation.trackers());
+    ledger.update(federation.trackers());
+    return null;
+  }
+
+  private @Nullable Void compare(List<StationInfo> own) {
+    var current = new LinkedHashMap<>(Map.of(federation.cluster(), own));
+    federation.trackers().forEach(peer -> current.put(peer.cluster(), peer.stations()));
+    if (!current.equals(lists)) {
+      conflicts = PositionConflict.among(current);
+      lists = current;
+    }
+    return null;
+  }
+
+  boolean exist() {
+    return !frozen.isEmpty() || !conflicts.isEmpty();
+  }
+
+  /** The warnings for the status and the log. */
+  Stream<String> notices() {
+    return Stream.concat(
+        frozen.stream().map(Frozen::text),
+        PositionConflict.warnings(conflicts.stream()).values().stream());
+  }
+
+  /** Call it before the read takes its snapshot, with the stored names of networks. */
+  ReadWarnings of(Selection selection, Reach reach) {
+    boolean federated = reach.scope() != Scope.LOCAL;
+    Set<String> hidden =
+        reach.anonymous() && exist() ? federation.closedTo(Ticket.ANONYMOUS, false) : Set.of();
+    var stale = new TreeMap<String, String>();
+    for (Frozen copy : frozen) {
+      // While the owner shares the network, the merge with its rows is current.
+      if (!hidden.contains(copy.network())
+          && selects(selection, copy.network())
+          && !(federated && announces(copy.peer(), copy.network(), Set.of()))) {
+        stale.merge(copy.peer(), copy.text(), (one, other) -> one + "; " + other);
+      }
+    }
+    Stream<PositionConflict> merged =
+        conflicts.stream()
+            .filter(one -> federated && selection.covers(one.station()))
+            .filter(
+                one ->
+                    !reach.anonymous()
+                        || (!hidden.contains(one.station().network()) && isPublic(one)));
+    return new ReadWarnings(
+        copies.commits().now(),
+        selection,
+        Objects.requireNonNullElse(reach.maxCopyAge(), maxCopyAge),
+        stale,
+        PositionConflict.warnings(merged));
+  }
+
+  private boolean selects(Selection selection, String network) {
+    Set<String> named = selection.namedNetworks();
+    List<StationInfo> own = lists.get(federation.cluster());
+    if (selection.stations().isEmpty() || own == null) {
+      return named.isEmpty() || named.contains(network);
+    }
+    return own.stream()
+        .map(StationInfo::key)
+        .anyMatch(key -> key.network().equals(network) && selection.covers(key));
+  }
+
+  private boolean isPublic(PositionConflict conflict) {
+    return Stream.of(conflict.cluster(), conflict.peer())
+        .allMatch(
+            cluster ->
+                cluster.equals(federation.cluster())
+                    || announces(cluster, conflict.station().network(), Set.of(Grant.ANONYMOUS)));
+  }
+
+  private boolean announces(String peer, String network, Set<Grant> grants) {
+    return federation.announced().stream()
+        .anyMatch(
+            one ->
+                one.peer().equals(peer)
+                    && one.network().equals(network)
+                    && one.grants().containsAll(grants));
+  }
+}

@@ -1,0 +1,220 @@
+package org.mesohub.node.federation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.node.NodeFixture.eventually;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.CapturedLog;
+import org.mesohub.node.federation.Organisations.Output;
+
+/** Copies that stand in for a peer, copies of partners' networks, and position conflicts. */
+@Tag("long")
+class CopiesIT {
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final String HEADING =
+      "network,station,time,latitude,longitude,air_temperature[Cel]";
+  private static final String TABLE =
+      "/erddap/tabledap/observations.csv?air_temperature&station=%22";
+  private static final String STATS = " --every day -v air_temperature --stat mean";
+
+  private final CapturedLog log = new CapturedLog();
+  private int logged;
+  private Organisations all;
+
+  @BeforeEach
+  void create(@TempDir Path folder) {
+    all = new Organisations(folder);
+  }
+
+  @AfterEach
+  void close() {
+    all.close();
+    log.close();
+  }
+
+  private void put(String at, String station, int hour, String position, double value) {
+    all.put(
+        at,
+        HEADING,
+        "%s,2024-01-01T%02d:00:00Z,%s,%s"
+            .formatted(station.replace('/', ','), hour, position, value));
+  }
+
+  private Output hub(String command) {
+    Output output = all.attempt("hub", command.split(" "));
+    assertThat(output.code()).as("%s: %s", command, output).isZero();
+    return output;
+  }
+
+  private HttpResponse<String> get(String path, String... headers) {
+    var request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + all.node("hub").port() + path));
+    if (path.startsWith("/mesohub.v1")) {
+      request
+          .header("content-type", "application/json")
+          .POST(
+              HttpRequest.BodyPublishers.ofString("{\"selection\": {\"networks\": [\"valley\"]}}"));
+    }
+    return HTTP.sendAsync(
+            (headers.length == 0 ? request : request.headers(headers)).build(),
+            HttpResponse.BodyHandlers.ofString())
+        .join();
+  }
+
+  private String warning(String path, String... headers) {
+    HttpResponse<String> response = get(path, headers);
+    assertThat(response.statusCode()).as("%s: %s", path, response.body()).isEqualTo(200);
+    return response.headers().firstValue("mesohub-warning").orElse("");
+  }
+
+  /** Waits until the hub has recorded its copy as complete. */
+  private void awaitRecord() throws InterruptedException {
+    eventually(
+        "the copy is recorded",
+        () -> assertThat(log.text().substring(logged)).contains("peer lab: the copy is complete"));
+    logged = log.text().length();
+  }
+
+  @Test
+  void a_pulled_copy_serves_readers_who_accept_its_age_and_merged_stations_are_reported()
+      throws Exception {
+    int port = all.start("lab").port();
+    put("lab", "valley/V1", 1, "46.51,8.12", 4.5);
+    put("lab", "roofs/ROOF", 1, "37.4,-5.9", 18);
+    put("lab", "roofs/YARD", 1, "60.2,24.9", 1);
+    all.start(
+        "hub",
+        "peers: [{cluster: lab, endpoints: ['127.0.0.1:%d'], pull: {networks: [valley], every: 1s}}]"
+            .formatted(port));
+    put("hub", "roofs/ROOF", 2, "60.2,24.9", -14);
+    put("hub", "roofs/YARD", 2, "60.171,24.941", 2);
+
+    eventually(
+        "the conflict is reported",
+        () ->
+            assertThat(hub("peer status").out())
+                .contains("roofs/ROOF has distant", "peer separate lab"));
+    for (String command :
+        List.of("get -s ROOF -v air_temperature", "stats -s ROOF" + STATS, "stations")) {
+      assertThat(hub(command).err()).as(command).contains("roofs/ROOF has distant");
+    }
+    assertThat(warning(TABLE + "ROOF%22")).contains("roofs/ROOF");
+    assertThat(warning(TABLE + "YARD%22")).isEmpty();
+    assertThat(hub("get -s ROOF --scope local").err()).doesNotContain("warning");
+
+    awaitRecord();
+    all.node("lab").stop();
+    all.node("hub").restart();
+
+    assertThat(hub("get --network valley --max-copy-age 1h").out()).contains("4.5");
+    for (String command :
+        List.of(
+            "get --network valley",
+            "get -s V1",
+            "get --network valley --count",
+            "stations --network valley",
+            "stats --network valley" + STATS,
+            "report -s valley/V1 --month 2024-01")) {
+      assertThat(hub(command + " --max-copy-age 1h").err())
+          .as(command)
+          .containsPattern("copy that is \\d+ s old");
+      assertThat(all.refused("hub", command)).contains("--max-copy-age");
+    }
+    assertThat(all.refused("hub", "get --network valley --max-copy-age 1ms"))
+        .contains("INCOMPLETE");
+    assertThat(all.refused("hub", "get --max-copy-age 1h"))
+        .contains("INCOMPLETE")
+        .doesNotContain("copy");
+    assertThat(all.refused("hub", "get --max-copy-age soon")).contains("not a duration");
+    for (String path :
+        List.of(
+            "/erddap/tabledap/network_valley.csv?air_temperature&.",
+            "/erddap/tabledap/network_valley.nc?air_temperature&.",
+            "/stats.json?network=valley&every=day&var=air_temperature&stat=mean&",
+            "/v2/stations/timeseries?stid=V1&start=202401010000&end=202401020000&",
+            "/pages/series?station=valley/V1&from=2024-01-01&to=2024-01-02&",
+            "/mesohub.v1.ObservationService/Query?")) {
+      String plain = path.replaceAll("[&.?]+$", "");
+      assertThat(warning(path + "max-copy-age=1h")).as(path).contains("s old");
+      assertThat(warning(plain, "mesohub-max-copy-age", "1h")).as(path).contains("s old");
+      assertThat(get(plain).statusCode()).as(path).isEqualTo(503);
+      assertThat(get(plain).body()).contains("max-copy-age");
+      assertThat(get(path + "max-copy-age=soon").body()).contains("not a duration");
+    }
+
+    hub("delete --network valley --yes");
+    assertThat(all.refused("hub", "get --network valley --max-copy-age 1h")).contains("INCOMPLETE");
+  }
+
+  @Test
+  void a_partners_network_is_copied_while_its_owner_grants_it() throws Exception {
+    all.start("hub", "federation: {maxCopyAge: 1h}");
+    all.start("lab");
+    put("hub", "valley/V1", 1, "60.2,24.9", -14.5);
+    put("lab", "valley/V1", 1, "46.51,8.12", 4.5);
+    put("lab", "valley/V2", 1, "46.61,8.12", 7.5);
+    all.partners("hub", "--share valley", "lab", "--share valley");
+    String copy = "get --network valley@lab --scope local";
+
+    assertThat(all.refused("hub", "peer copy lab valley"))
+        .contains("mesohub peer share hub valley --allow copy");
+    all.run("lab", "peer share hub valley --allow copy");
+    eventually("the grant arrives", () -> hub("peer copy lab valley"));
+    eventually("rows arrive", () -> assertThat(hub(copy).out()).contains("4.5", "7.5"));
+    all.run("lab", "delete -s V2 --yes");
+    all.run("lab", "adjust -s V1 -v air_temperature --offset 5Cel --from 2024-01-01 --reason test");
+    eventually(
+        "changes arrive", () -> assertThat(hub(copy).out()).contains("9.5").doesNotContain("7.5"));
+    assertThat(hub("get --network valley").out()).contains("-14.5").hasLineCount(2);
+    assertThat(hub("get --scope all").out()).hasLineCount(3);
+    assertThat(all.run("lab", "get --scope all")).hasLineCount(3);
+
+    awaitRecord();
+    all.run("lab", "peer unshare hub valley");
+    eventually(
+        "the copy is frozen",
+        () -> assertThat(hub("peer status").out()).contains("mesohub delete --network valley@lab"));
+    assertThat(hub("get --network valley@lab").err()).contains("no longer updated (complete at");
+    assertThat(hub("stats --network valley@lab" + STATS).err()).contains("no longer updated");
+    assertThat(warning(TABLE + "V1%22")).contains("no longer updated");
+    assertThat(hub("get --network valley").err()).doesNotContain("warning");
+
+    hub("delete --network valley@lab --yes");
+    all.run("lab", "peer share hub valley");
+    eventually(
+        "the owner's rows are read",
+        () -> assertThat(hub("get --network valley@lab").out()).contains("9.5"));
+    eventually(
+        "the notice ends",
+        () -> assertThat(hub("peer status").out()).doesNotContain("no longer updated"));
+    all.run("lab", "peer share hub valley --allow copy");
+    awaitRecord();
+
+    all.node("lab").stop();
+    all.node("hub").restart();
+    Output served = hub("get --network valley@lab");
+    assertThat(served.out()).contains("9.5");
+    assertThat(served.err()).contains("s old");
+    assertThat(hub("days").err()).contains("s old");
+    assertThat(get("/pages/field?variable=air_temperature&time=2024-01-01T01:00Z").body())
+        .contains("warning: cluster lab is down");
+    assertThat(get(TABLE + "V1%22&.max-copy-age=0s").statusCode()).isEqualTo(503);
+
+    assertThat(hub("peer copy lab valley --stop").out()).contains("copying nothing");
+    hub("peer remove lab");
+    eventually(
+        "the copy is frozen", () -> assertThat(hub("get").err()).contains("no longer updated"));
+    assertThat(warning(TABLE + "V1%22")).contains("no longer updated");
+  }
+}
