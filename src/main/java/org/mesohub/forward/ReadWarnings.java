@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ForwardingResult;
@@ -17,6 +20,7 @@ import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.sync.CopyLedger;
 import org.mesohub.query.Selection;
@@ -32,10 +36,16 @@ import org.mesohub.routing.Wanted;
  */
 record ReadWarnings(
     CatalogueState state,
+    List<PeerTracker> trackers,
     Selection selection,
     Duration maxCopyAge,
     Map<String, String> frozen,
     Map<String, String> conflicts) {
+  /** Whether statistics must be computed from rows, because those of peers carry no warnings. */
+  boolean needRows() {
+    return !frozen.isEmpty() || !conflicts.isEmpty();
+  }
+
   <T> Listed<T> list(Listed<T> list) {
     return new Listed<>(list.items(), outcomes(list.peers(), copies(list.peers())));
   }
@@ -94,13 +104,32 @@ record ReadWarnings(
     for (PeerOutcome peer : peers) {
       boolean down = peer.state() == State.UNREACHABLE || peer.state() == State.TIMEOUT;
       long micros =
-          down && wanted != null ? CopyLedger.completeMicros(state, peer.cluster(), wanted) : 0;
+          down && wanted != null
+              ? CopyLedger.completeMicros(
+                  state, peer.cluster(), wanted, withoutStations(peer.cluster()))
+              : 0;
       if (micros != 0 && !frozen.containsKey(peer.cluster())) {
         var covered = new PeerOutcome(peer.cluster(), peer.state(), 0, "", List.of(), micros);
         copies.put(peer.cluster(), covered.acceptingCopy(maxCopyAge, Instant.now()));
       }
     }
     return copies;
+  }
+
+  /** The networks of a peer that are known to have none of the named stations. */
+  private SortedSet<String> withoutStations(String peer) {
+    return trackers.stream()
+        .filter(tracker -> tracker.cluster().equals(peer) && !selection.stations().isEmpty())
+        .flatMap(tracker -> tracker.remembered().stations().entrySet().stream())
+        .filter(
+            ids ->
+                selection.stations().stream()
+                    .noneMatch(
+                        one ->
+                            one.network().equals(ids.getKey())
+                                || ids.getValue().contains(one.station())))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private List<PeerOutcome> outcomes(List<PeerOutcome> peers, Map<String, PeerOutcome> copies) {

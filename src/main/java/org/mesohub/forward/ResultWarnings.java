@@ -133,6 +133,7 @@ final class ResultWarnings {
                         || (!hidden.contains(one.station().network()) && isPublic(one)));
     return new ReadWarnings(
         copies.commits().now(),
+        federation.trackers(),
         selection,
         Objects.requireNonNullElse(reach.maxCopyAge(), maxCopyAge),
         stale,

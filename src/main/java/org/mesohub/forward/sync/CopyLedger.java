@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -63,12 +64,13 @@ public final class CopyLedger {
   }
 
   /** When the copy last had all that a request needs of a peer; 0 if it does not cover it. */
-  public static long completeMicros(CatalogueState state, String peer, Wanted wanted) {
+  public static long completeMicros(
+      CatalogueState state, String peer, Wanted wanted, SortedSet<String> unneeded) {
     CopyRecord copy = of(state, peer);
     Choice asked =
         new Choice(
             Objects.requireNonNullElse(wanted.networks(), new TreeSet<>()),
-            new TreeSet<>(),
+            unneeded,
             wanted.firstDay(),
             wanted.lastDay());
     Choice needed = asked.within(copy.getCopiedList());
