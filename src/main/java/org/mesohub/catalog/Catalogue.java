@@ -83,8 +83,8 @@ public final class Catalogue {
 
   private static Transition execute(CatalogueState now, Entry entry) {
     return switch (entry.getCommandCase()) {
-      case COMMIT_ROWS -> commitRows(now, entry.getCommitRows());
-      case COMMIT_EDITS -> commitRows(now, entry.getCommitEdits());
+      case COMMIT_ROWS -> commitRows(now, entry.getCommitRows(), entry.getRecord());
+      case COMMIT_EDITS -> commitRows(now, entry.getCommitEdits(), entry.getRecord());
       case DELETE_ROWS -> RowDeletions.apply(now, entry.getDeleteRows());
       case DELETE_COPIES -> RowDeletions.apply(now, entry.getDeleteCopies());
       case RETRACT_COPIES -> RowDeletions.apply(now, entry.getRetractCopies());
@@ -100,7 +100,8 @@ public final class Catalogue {
       case CHANGE_MEMBERS -> Rosters.change(now, entry.getChangeMembers());
       case SET_REGISTER -> Registers.set(now, entry.getSetRegister());
       case SET_SETTING -> Registers.set(now, entry.getSetSetting());
-      case SAVE_UPLOAD -> ObjectTransitions.save(now, entry.getSaveUpload());
+      case RENAME_NETWORK -> NetworkRename.apply(now, entry.getRenameNetwork());
+case SAVE_UPLOAD -> ObjectTransitions.save(now, entry.getSaveUpload());
       case COMMIT_OBJECT -> ObjectTransitions.commit(now, entry.getCommitObject());
       case DELETE_OBJECT -> ObjectTransitions.delete(now, entry.getDeleteObject());
       case FOLD_OBJECTS -> ObjectTransitions.fold(now, entry.getFoldObjects());
@@ -120,7 +121,7 @@ public final class Catalogue {
     };
   }
 
-  private static Transition commitRows(CatalogueState state, CommitRows command) {
+  private static Transition commitRows(CatalogueState state, CommitRows command, CommitRecord record) {
     Set<String> names = new HashSet<>();
     for (int i = 0; i < command.getPutsCount(); i++) {
       Put put = command.getPuts(i);
@@ -135,7 +136,9 @@ public final class Catalogue {
         }
       }
     }
-    boolean changes = command.hasBody() || command.hasStations() || command.hasEdits();
+    String outdated = NameRegisters.outdated(state.registers(), command.hasBody() ? command.getNetworksList() : record.getNetworksList());
+if (outdated != null) { return refused(state, "UNAVAILABLE", "nothing was stored: " + outdated); }
+boolean changes = command.hasBody() || command.hasStations() || command.hasEdits();
     if (changes && command.getCondemnEpoch() != state.condemnEpoch()) {
       return conflict(state, "chunks were concurrently marked for garbage collection");
     }

@@ -1,5 +1,7 @@
 package org.mesohub.catalog;
 
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -156,7 +158,15 @@ public record CatalogueState(
         : List.copyOf(days.subMap(first, true, last, true).entrySet());
   }
 
-  /** Version of a day; 0 when nothing is there. */
+  /** The days that list each run. */
+@Internal(shared = true)
+public Map<RunRef, SortedSet<Day>> daysByRun() {
+  Map<RunRef, SortedSet<Day>> listing = new HashMap<>();
+  days.forEach((day, entry) -> entry.runs().forEach(run -> listing.computeIfAbsent(run, k -> new TreeSet<>()).add(day)));
+  return listing;
+}
+
+/** Version of a day; 0 when nothing is there. */
   public long dayVersion(Day day) {
     DayEntry entry = days.get(day);
     return entry == null ? 0 : entry.version();
@@ -298,12 +308,9 @@ public record CatalogueState(
         .forEach(batch -> pages.addAll(Catalogue.ids(batch.getPagesList())));
     CatalogueState next =
         pages.equals(Set.copyOf(stationPages)) ? this : withStationPages(List.copyOf(pages));
-    return next.with(
-        state -> {
-          state.edits = changed;
-          state.runsEpoch++;
-        });
-  }
+    return next.withEdits(changed); }
+
+CatalogueState withEdits(Edits newEdits) { return with(next -> { next.edits = newEdits; next.runsEpoch++; }); }
 
   CatalogueState withRestore(RestoreParts parts) {
     return with(next -> next.restore = parts);

@@ -33,7 +33,8 @@ final class CommitRecords {
       case REVERT_ROWS -> record.setKind(Kind.REVERT);
       case COMMIT_OBJECT -> record.setKind(Kind.OBJECT).getPutsBuilder(0).setStored(1);
       case DELETE_OBJECT -> record.setKind(Kind.OBJECT).getPutsBuilder(0).setDeleted(1);
-      default -> record.setKind(Kind.REPAIR);
+      case RENAME_NETWORK -> record.setKind(Kind.RENAME);
+default -> record.setKind(Kind.REPAIR);
     }
     return record.build();
   }

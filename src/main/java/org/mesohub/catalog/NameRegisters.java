@@ -1,5 +1,11 @@
 package org.mesohub.catalog;
 
+import java.util.Collection;
+import java.util.List;
+import com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.proto.internal.v1.SetRegister;
+import java.util.TreeMap;
 import org.mesohub.Internal;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Map;
@@ -15,7 +21,10 @@ public final class NameRegisters {
   /** Prefix of the registers with the current name of a network; a former name follows. */
   public static final String FORMER = Registers.SETTINGS + "network-name/";
 
-  private NameRegisters() {}
+  /** The register of the commit of the last rename of a network, as decimal text. */
+private static final String RENAMED = "network-renamed";
+
+private NameRegisters() {}
 
   /** The name that the cluster was given, else its id. */
   public static String cluster(Registers registers, String id) {
@@ -30,7 +39,35 @@ public final class NameRegisters {
     return Map.copyOf(current);
   }
 
-  private static String name(Registers.Value value) {
+  /** The commit of the last rename of a network; 0 for none. */
+public static long lastRename(Registers registers) {
+  Registers.Value commit = registers.get(RENAMED);
+  return commit == null ? 0 : Long.parseLong(commit.bytes().toStringUtf8());
+}
+
+/** Why a change of some networks must be repeated; null if none of them has been renamed. */
+public static @Nullable String outdated(Registers registers, Collection<String> networks) {
+  for (String network : networks) {
+    Registers.Value current = registers.get(FORMER + network);
+    if (current != null) {
+      return "network %s was renamed to %s meanwhile; try again".formatted(network, name(current));
+    }
+  }
+  return null;
+}
+
+/** The changes that record a rename as the last commit of a state. */
+static List<SetRegister> changes(CatalogueState state, NetworkRename rename) {
+  ByteString current = NameSetting.newBuilder().setName(rename.to()).build().toByteString();
+  var values = new TreeMap<String, ByteString>();
+  former(state.registers()).entrySet().stream().filter(earlier -> earlier.getValue().equals(rename.from())).forEach(earlier -> values.put(FORMER + earlier.getKey(), current));
+  values.put(FORMER + rename.from(), current);
+  values.put(FORMER + rename.to(), ByteString.EMPTY);
+  values.put(RENAMED, ByteString.copyFromUtf8(Long.toString(state.commit())));
+  return values.entrySet().stream().map(one -> state.registers().change(one.getKey(), one.getValue())).toList();
+}
+
+private static String name(Registers.Value value) {
     try {
       return NameSetting.parseFrom(value.bytes()).getName();
     } catch (InvalidProtocolBufferException e) {

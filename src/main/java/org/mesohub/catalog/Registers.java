@@ -53,7 +53,14 @@ public record Registers(long epoch, TreePMap<String, Value> byName) {
         .setSetRegister(SetRegister.newBuilder().setName(name).setBasis(basis).setValue(value));
   }
 
-  /** The value of a register; null: there is none. */
+  /** The command that replaces the current value of a register. */
+@Internal(shared = true)
+public SetRegister change(String name, ByteString value) {
+  Value old = byName.get(name);
+  return entry(name, old == null ? 0 : old.version, value).getSetRegister();
+}
+
+/** The value of a register; null: there is none. */
   public @Nullable Value get(String name) {
     return byName.get(name);
   }

@@ -19,9 +19,9 @@ import org.mesohub.station.Edit;
 /** Station descriptions and edits to and from the pages that the store keeps: deflated protobuf. */
 public final class StationPages {
   /** Of a page of descriptions. */
-  private static final int FORMAT = 1;
+  static final int FORMAT = 1;
 
-  private static final int EDITS_FORMAT = 2;
+  static final int EDITS_FORMAT = 2;
 
   @Internal(shared = true)
   public static final int PAGE_STATIONS_MAX = 4_096;
@@ -84,7 +84,7 @@ public final class StationPages {
     return parse(page, EDITS_FORMAT).getEditsList().stream().map(EditCodec::read).toList();
   }
 
-  private static StationPage parse(byte[] page, int format) {
+  static StationPage parse(byte[] page, int format) {
     StationPage read;
     try {
       read = StationPage.parseFrom(DeflatedPage.decode(page));

@@ -1,5 +1,6 @@
 package org.mesohub.deletion;
 
+import org.mesohub.ingest.NetworkRules;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -145,7 +146,8 @@ public final class Deletion {
       Selection selection, PutOptions.@Nullable Token token, boolean dryRun) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState state = pinned.state();
-      DeleteOutcome earlier = remembered(state, selection, token);
+      NetworkRules.requireCurrent(state, selection.namedNetworks());
+DeleteOutcome earlier = remembered(state, selection, token);
       if (earlier != null) {
         return earlier;
       }

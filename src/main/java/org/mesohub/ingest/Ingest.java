@@ -1,5 +1,7 @@
 package org.mesohub.ingest;
 
+import java.util.concurrent.CompletionException;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.observation.NetworkAliases;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -386,8 +388,15 @@ public final class Ingest implements AutoCloseable {
   /** Commits the rows of a received put, and closes them. */
   @Internal
   public CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows) {
-    return spellings.commitRows(info, rows.networks(), checked -> puts.put(checked, rows));
-  }
+    return spellings.commitRows(info, rows.networks(), checked -> puts.put(checked, rows)).exceptionallyCompose(failure -> afterRename(info, rows, failure)); }
+
+/** Repeats a put that a rename of its network has overtaken; the client repeats a spilled one. */
+private CompletableFuture<PutOutcome> afterRename(PutInfo info, PutRows rows, Throwable failure) {
+  Map<String, String> former = NameRegisters.former(catalogue.state().registers());
+  Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+  return cause instanceof ApiException refused && refused.reason() == ApiException.Reason.UNAVAILABLE && !(rows instanceof PutRows.Spilled) && rows.networks().stream().anyMatch(former::containsKey)
+    ? put(info, rows.renamed(former, origin(info.options()))) : CompletableFuture.failedFuture(failure);
+}
 
   /**
    * Lists and reverts commits.

@@ -1,5 +1,7 @@
 package org.mesohub.service;
 
+import java.util.function.Function;
+import java.util.function.Consumer;
 import org.mesohub.catalog.NameRegisters;
 import static org.mesohub.retrieval.ApiErrors.translated;
 
@@ -131,15 +133,15 @@ public final class LocalNode implements NodeApi {
     }
 
     private Parts reading(Retrieval other) {
-      return reading(other, objects);
+      return reading(other, objects, networks);
     }
 
     /** Without the read barrier, for rows and for objects. */
     private Parts stale() {
-      return reading(retrieval.asItIs(), objects.asItIs());
+      return reading(retrieval.asItIs(), objects.asItIs(), networks);
     }
 
-    private Parts reading(Retrieval other, ObjectModule otherObjects) {
+    private Parts reading(Retrieval other, ObjectModule otherObjects, NetworkRules names) {
       return new Parts(
           vertx,
           catalogue,
@@ -155,8 +157,7 @@ public final class LocalNode implements NodeApi {
           damage,
           place,
           backups,
-          otherObjects,
-          networks,
+          otherObjects, names,
           diskBytes,
           commits);
     }
@@ -319,7 +320,7 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public Future<AnswerStream> query(Query query) {
-    return translated(parts.retrieval.query(canonical(query)));
+    return resolved(() -> parts.retrieval.query(canonical(query)), AnswerStream::close);
   }
 
   @Override
@@ -329,18 +330,17 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
-    return translated(
-        parts.retrieval.count(parts.networks.canonical(selection), asOfCommit, quality));
+    return resolved(() -> parts.retrieval.count(canonical(selection), asOfCommit, quality), counted -> {});
   }
 
   @Override
   public Future<AnswerStream> latest(Query query) {
-    return translated(parts.retrieval.latest(canonical(query)));
+    return resolved(() -> parts.retrieval.latest(canonical(query)), AnswerStream::close);
   }
 
   @Override
   public Future<PreparedRead> prepare(Query query, boolean latest) {
-    return translated(parts.retrieval.prepare(canonical(query), latest));
+    return resolved(() -> parts.retrieval.prepare(canonical(query), latest), PreparedRead::close);
   }
 
   @Override
@@ -354,7 +354,7 @@ public final class LocalNode implements NodeApi {
   private static List<?> lists(CatalogueState state) {
     return state.edits().isEmpty()
         ? state.stationPages()
-        : List.of(state.stationPages(), state.edits().commit());
+        : List.of(state.stationPages(), state.edits().commit(), NameRegisters.lastRename(state.registers()));
   }
 
   @Override
@@ -362,22 +362,18 @@ public final class LocalNode implements NodeApi {
     if (skipsDamage) {
       return readableStations(selection).map(ReadableStations::stations);
     }
-    Selection meant = parts.networks.canonical(selection);
-    return translated(parts.retrieval.pinned(state -> parts.stations.list(state, meant)));
+    return listed(state -> parts.stations.list(state, canonical(selection)));
   }
 
   @Override
   @Internal(shared = true)
   public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
-    Selection meant = parts.networks.canonical(selection);
-    return translated(
-        parts.retrieval.pinned(state -> parts.stations.listAsOf(state, meant, commit)));
+    return listed(state -> parts.stations.listAsOf(state, canonical(selection), commit));
   }
 
   @Override
   public Future<ReadableStations> readableStations(Selection selection) {
-    Selection meant = parts.networks.canonical(selection);
-    return translated(parts.retrieval.pinned(state -> parts.stations.readable(state, meant)));
+    return listed(state -> parts.stations.readable(state, canonical(selection)));
   }
 
   @Override
@@ -453,7 +449,7 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public NodeApi relayed(int clusters) {
-    return with(parts.reading(parts.retrieval.relayed(clusters)));
+    return with(parts.reading(parts.retrieval.relayed(clusters), parts.objects, parts.networks.forPeer()));
   }
 
   @Override
@@ -589,7 +585,21 @@ public final class LocalNode implements NodeApi {
         : Future.succeededFuture();
   }
 
-  private Query canonical(Query query) {
+  /** Repeats a read if a network was renamed between resolving its names and taking its snapshot. */
+private <T> Future<T> resolved(Supplier<Future<T>> read, Consumer<T> discard) {
+  long before = NameRegisters.lastRename(parts.catalogue.state().registers());
+  return translated(read.get()).compose(result -> {
+    if (before == NameRegisters.lastRename(parts.catalogue.state().registers())) { return Future.succeededFuture(result); }
+    discard.accept(result);
+    return resolved(read, discard);
+  });
+}
+
+private <T> Future<T> listed(Function<CatalogueState, T> list) {
+  return resolved(() -> parts.retrieval.pinned(list), outdated -> {});
+}
+
+private Query canonical(Query query) {
     return query
         .of(parts.networks.canonical(query.selection()), query.limit())
         .hinting(query.hint());

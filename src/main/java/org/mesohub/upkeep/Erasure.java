@@ -1,5 +1,6 @@
 package org.mesohub.upkeep;
 
+import java.util.SortedSet;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -78,18 +79,11 @@ record Erasure(Tombstone selector, List<Tombstone> deletions) {
    * @param between runs after each batch
    */
   Survey survey(CatalogueState state, QueryEngine engine, Runnable between) {
-    Map<RunRef, Set<Day>> listing = new HashMap<>();
-    state
-        .days()
-        .forEach(
-            (day, entry) ->
-                entry
-                    .runs()
-                    .forEach(r -> listing.computeIfAbsent(r, k -> new HashSet<>()).add(day)));
+    
     Set<Day> days = new HashSet<>();
     var sources = new TreeSet<String>();
     long count = 0;
-    for (Map.Entry<RunRef, Set<Day>> run : listing.entrySet()) {
+    for (Map.Entry<RunRef, SortedSet<Day>> run : state.daysByRun().entrySet()) {
       boolean affected = false;
       try (VersionCursor versions = engine.versions(List.of(run.getKey()), selector.range())) {
         for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {

@@ -1,5 +1,14 @@
 package org.mesohub.upkeep;
 
+import org.mesohub.catalog.NetworkRename;
+import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.concurrent.Optimistic;
+import java.util.function.Function;
+import org.mesohub.ingest.RunUpload;
+import org.mesohub.ingest.NetworkRules;
+import org.mesohub.proto.internal.v1.SetRegister;
+import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.proto.internal.v1.CommitRecord;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -66,11 +75,16 @@ public final class Upkeep implements AutoCloseable {
   /** Collections that a purge waits for, of up to 16,384 chunks each. */
   private static final int SWEEPS_MAX = 64;
 
-  private static final BooleanSupplier ALWAYS = () -> true;
+  /** Passes of a rename beside the commits; each copies what was put during the one before. */
+private static final int RENAME_PASSES = 4;
+
+private static final BooleanSupplier ALWAYS = () -> true;
 
   private final CatalogueLog catalogue;
   private final QueryEngine engine;
   private final Pins pins;
+private final Committer committer;
+private final Supplier<RunUpload> uploads;
   private final ChunkSource chunks;
   private final ChunkStore store;
   private final Compaction compaction;
@@ -144,7 +158,7 @@ public final class Upkeep implements AutoCloseable {
     this.policy = new CompactionPolicy(heapBytesMax, committer::queriesWait);
     this.catalogue = catalogue;
     this.engine = engine;
-    this.pins = pins;
+    this.pins = pins; this.committer = committer; this.uploads = () -> new RunUpload(store, leases, catalogue::state, Runnable::run);
     this.chunks = chunks;
     this.store = store;
     this.candidates = new CoalescingCandidates(chunks);
@@ -200,7 +214,8 @@ public final class Upkeep implements AutoCloseable {
   public CompletableFuture<Erased> erase(Selection selection, boolean dryRun) {
     return onRequest(
         () -> {
-          Erasure.Survey found =
+          NetworkRules.requireCurrent(catalogue.rows(), selection.namedNetworks());
+Erasure.Survey found =
               dryRun
                   ? survey(Erasure.ofAll(selection))
                   : purge(Erasure.ofDeleted(selection, catalogue.rows()));
@@ -208,7 +223,51 @@ public final class Upkeep implements AutoCloseable {
         });
   }
 
-  private <T> CompletableFuture<T> onRequest(Supplier<T> work) {
+  /**
+ * Renames a network; completes with the commit.
+ *
+ * @param settings gives those that change with it in a pinned state, and refuses by throwing
+ */
+@Internal(shared = true)
+public CompletableFuture<Long> rename(NetworkRename rename, CommitRecord record, Function<CatalogueState, List<SetRegister>> settings) {
+  return onRequest(() -> {
+    collected(collection.resume(ALWAYS));
+    collectionDue = true;
+    long epoch = catalogue.confirmed().condemnEpoch();
+    var rewrite = new NetworkRewrite(rename, engine, chunks, store, uploads);
+    Function<Runnable, Entry.Builder> pass = between -> {
+      try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
+        List<SetRegister> changes = settings.apply(pinned.state());
+        var command = rewrite.prepare(pinned.state(), between).addAllSettings(changes);
+        return Entry.newBuilder().setRenameNetwork(command.setCondemnEpoch(epoch)).setRecord(record);
+      }
+    };
+    for (int i = 0; i < RENAME_PASSES; i++) {
+      MinorCompaction minor = minorAfter(catalogue.rows());
+      var unused = pass.apply(() -> betweenRenamedBatches(minor));
+    }
+    return committer.exclusively(() -> commitRename(() -> pass.apply(() -> {}))).join();
+  });
+}
+
+private void betweenRenamedBatches(MinorCompaction minor) {
+  requireLeadership();
+  if (cluster.isFull()) {
+    throw ApiException.overloaded("a rename needs disk space for a copy of the network's days; nothing was changed: free space, then try again");
+  }
+  attempt(minor::runIfDue);
+}
+
+private long commitRename(Supplier<Entry.Builder> entry) {
+  for (int attempt = 0; attempt < Optimistic.ATTEMPTS_MAX; attempt++) {
+    Applied applied = catalogue.propose(entry.get());
+    if (applied.hasRefused()) { throw ApiException.invalid(applied.getRefused().getMessage()); }
+    if (applied.hasDone()) { return applied.getDone().getCommit(); }
+  }
+  throw ApiException.overloaded("repeated write conflicts with other commits; the network was not renamed, try again");
+}
+
+private <T> CompletableFuture<T> onRequest(Supplier<T> work) {
     var done = new CompletableFuture<T>();
     asked.add(done);
     done.whenComplete((outcome, failure) -> asked.remove(done));

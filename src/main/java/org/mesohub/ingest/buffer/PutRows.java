@@ -1,5 +1,7 @@
 package org.mesohub.ingest.buffer;
 
+import java.util.Map;
+import org.mesohub.observation.NetworkAliases;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -74,7 +76,13 @@ public sealed interface PutRows extends AutoCloseable {
     return this instanceof Sorted sorted ? sorted.batch.rows() : ((Stamped) this).batch.rows();
   }
 
-  /** Deletes the spill file if these rows own one; idempotent. */
+  /** These rows, which must be in memory and not stamped, with other names of their networks. */
+default PutRows renamed(Map<String, String> names, Origin origin) {
+  ObservationBatch rows = NetworkAliases.resolve(inMemory(), names);
+  return this instanceof Few ? new Few(Sorter.concat(List.of(rows)), withdrawals()) : new Sorted(Sorter.sort(rows, origin).batch(), withdrawals());
+}
+
+/** Deletes the spill file if these rows own one; idempotent. */
   @Override
   default void close() {}
 

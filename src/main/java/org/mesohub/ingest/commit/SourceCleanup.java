@@ -1,5 +1,6 @@
 package org.mesohub.ingest.commit;
 
+import org.mesohub.ingest.NetworkRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -108,7 +109,8 @@ public final class SourceCleanup {
     boolean outcomeKnown = true;
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState basis = pinned.state();
-      Plan plan = plan(basis, put.options(), lastCommit, input, survey.days, upload);
+      NetworkRules.requireCurrent(basis, input.networks());
+Plan plan = plan(basis, put.options(), lastCommit, input, survey.days, upload);
       var commits = new Commits(basis, put);
       RunRef.Body body = upload.finish(0);
       if (body != null && !commits.correct(body, plan.corrected, plan.survey.correctedRows)) {

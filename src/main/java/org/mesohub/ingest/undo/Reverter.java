@@ -1,5 +1,6 @@
 package org.mesohub.ingest.undo;
 
+import org.mesohub.ingest.NetworkRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -100,7 +101,8 @@ public record Reverter(
     boolean outcomeKnown = true;
     try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
       var stored = new StoredVersions(engine, pinned.state());
-      long basis = pinned.state().commit();
+      NetworkRules.requireCurrent(pinned.state(), target.networks());
+long basis = pinned.state().commit();
       var survey = new RevertSurvey(stored, target, request);
       TreeSet<Day> all = survey.withRepeated(days);
       if (!survey.read(all)) {

@@ -163,7 +163,8 @@ final class TargetResolver {
       case REPAIR ->
           throw refuse.because(
               Reason.INVALID, "it dropped lost chunks; put their files again, or restore a backup");
-      default -> {}
+      case RENAME -> throw refuse.because(Reason.INVALID, "it renamed a network; rename it back with 'mesohub network rename'");
+default -> {}
     }
   }
 
@@ -186,11 +187,9 @@ final class TargetResolver {
           Reason.HISTORY_EXPIRED,
           "retention, a purge or a repair has dropped rows of its commit" + instead);
     }
-    BitSet own = PutShares.rows(put);
-    var ranges = new DeletionRanges(keys.size(), keys.size());
-    for (int i = 0; i < keys.size(); i++) {
-      ranges.accept(keys.get(i), own.get(i));
-    }
+    Set<RowKey> own = PutShares.keys(record, put, keys);
+var ranges = new DeletionRanges(keys.size(), keys.size());
+keys.forEach(key -> ranges.accept(key, own.contains(key)));
     var versions = new Retraction(List.of(record.getCommit()), "", 0, record.getTimeUs());
     List<Tombstone> rows = new ArrayList<>();
     Objects.requireNonNull(ranges.finish())
