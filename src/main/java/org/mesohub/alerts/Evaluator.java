@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Alerts.Evaluation;
@@ -82,7 +83,8 @@ final class Evaluator {
         rule.name(),
         covered.stream().map(one -> one.station().network()).collect(Collectors.toSet()));
     RuleMachine machine = machines.computeIfAbsent(rule.name(), name -> new RuleMachine(cluster));
-    Map<StationKey, Long> starts = machine.starts(ledger, round.renames()::current);
+    UnaryOperator<StationKey> currentId = key -> round.renames().current(withCurrentNetwork(key));
+    Map<StationKey, Long> starts = machine.starts(ledger, currentId);
     ValueReader values = values(rule, covered, starts, round.version(), time.now());
     var failures = new TreeMap<>(unlisted(starts.keySet(), selection, round));
     covered.stream()
@@ -101,7 +103,7 @@ final class Evaluator {
             time.outage(),
             round.stations(),
             selection::covers,
-            round.renames()::current,
+            currentId,
             values == null ? Map.of() : values.readings,
             values == null ? Set.of() : values.withdrawn,
             failures);
@@ -109,6 +111,12 @@ final class Evaluator {
     List<String> unmatched = BlindSpots.unmatched(asked, covered, round.renames()::idsOf);
     evaluations.put(rule.name(), BlindSpots.of(rule, next.firing().keySet(), facts, unmatched));
     return next;
+  }
+
+  private StationKey withCurrentNetwork(StationKey key) {
+    var named =
+        Selection.ALL.withStations(List.of(new StationSelector(key.network(), key.station())));
+    return new StationKey(node.canonical(named).stations().get(0).network(), key.station());
   }
 
   /** Of the last step that succeeded. */

@@ -15,6 +15,7 @@ import org.mesohub.cli.admin.CertCommand;
 import org.mesohub.cli.admin.ClusterCommand;
 import org.mesohub.cli.admin.CompactCommand;
 import org.mesohub.cli.admin.LeaderCommand;
+import org.mesohub.cli.admin.NetworkCommand;
 import org.mesohub.cli.admin.NodeCommand;
 import org.mesohub.cli.admin.PeerCommand;
 import org.mesohub.cli.admin.ScrubCommand;
@@ -101,6 +102,7 @@ public final class Cli {
     commands.put("leader", LeaderCommand::new);
     commands.put("node", NodeCommand::new);
     commands.put("cluster", ClusterCommand::new);
+    commands.put("network", NetworkCommand::new);
     commands.put("peer", PeerCommand::new);
     commands.put("token", TokenCommand::new);
     commands.put("generate", GenerateCommand::new);

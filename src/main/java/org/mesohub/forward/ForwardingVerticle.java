@@ -753,7 +753,9 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<Listed<NodeApi.StationInfo>> stations(
       RelayedList relayed, @Nullable String caller, Reach reach) {
-    return lister().serve(stationListing(), local, relayed, caller, reach);
+    return lister()
+        .serve(
+            stationListing(), local.relayed(relayed.ticket().clusters()), relayed, caller, reach);
   }
 
   @Override

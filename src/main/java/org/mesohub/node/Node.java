@@ -54,6 +54,7 @@ import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Init;
+import org.mesohub.proto.v1.RenameNetworkRequest;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.ReadProfile;
 import org.mesohub.recovery.FolderOwner;
@@ -73,6 +74,7 @@ import org.mesohub.retrieval.TileCache;
 import org.mesohub.segment.VersionRank;
 import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.LocalNode;
+import org.mesohub.service.NetworkRenames;
 import org.mesohub.service.ObjectModule;
 import org.mesohub.settings.Names;
 import org.mesohub.store.ChunkStore;
@@ -659,6 +661,17 @@ public final class Node {
             commits);
     started(ingest).overflowTo(federation.overflow());
     started(upkeep).keep(federation::owes);
+    var renames =
+        new NetworkRenames(
+            config,
+            names,
+            federation.settings(),
+            engine.stations,
+            started(upkeep),
+            federation.api());
+    federation
+        .settingsCalls()
+        .addAsync("RenameNetwork", RenameNetworkRequest.parser(), renames::rename);
     return federation;
   }
 

@@ -1,71 +1,110 @@
 package org.mesohub.service;
 
+import com.google.protobuf.Message;
 import java.util.ArrayList;
-import org.mesohub.catalog.NetworkRename;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.routing.Digest;
-import java.util.Map;
-import org.mesohub.settings.Partner;
-import org.mesohub.observation.QualifiedName;
-import org.mesohub.proto.v1.NetworkShare;
+import org.mesohub.catalog.NetworkRename;
 import org.mesohub.catalog.Registers;
-import org.mesohub.proto.internal.v1.PartnerSetting;
-import org.mesohub.retrieval.StationRegister;
-import java.util.concurrent.CompletableFuture;
-import org.mesohub.observation.StationKey;
-import org.mesohub.settings.Names;
-import java.util.Set;
-import java.util.function.Supplier;
-import org.mesohub.upkeep.Upkeep;
-import org.mesohub.proto.internal.v1.SetRegister;
-import org.mesohub.retrieval.NetworkSpellings;
-import java.util.stream.Stream;
-import java.util.List;
-import org.mesohub.api.ApiException;
-import org.mesohub.Internal;
-import org.mesohub.forward.ReplicationPeers;
-import java.util.HashSet;
-import org.mesohub.retrieval.DescribedStations;
-import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.config.NodeConfig;
-import org.mesohub.routing.Grant;
+import org.mesohub.forward.ReplicationPeers;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.proto.internal.v1.SetRegister;
+import org.mesohub.proto.v1.NetworkShare;
 import org.mesohub.proto.v1.RenameNetworkRequest;
 import org.mesohub.proto.v1.SettingChange;
+import org.mesohub.retrieval.DescribedStations;
+import org.mesohub.retrieval.NetworkSpellings;
+import org.mesohub.retrieval.StationRegister;
+import org.mesohub.routing.Digest;
+import org.mesohub.routing.Grant;
+import org.mesohub.settings.Names;
+import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
+import org.mesohub.upkeep.Upkeep;
 
 /** Renames networks, unless that would merge, duplicate or disclose rows. Thread-safe. */
 @Internal(shared = true)
-public record NetworkRenames(NodeConfig config, Supplier<Names> names, Settings settings, StationRegister stations, Upkeep upkeep, FederationApi federation) {
+public record NetworkRenames(
+    NodeConfig config,
+    Supplier<Names> names,
+    Settings settings,
+    StationRegister stations,
+    Upkeep upkeep,
+    FederationApi federation) {
   /** The hashes of more would not fit in a log entry. */
   private static final int RUNS_MAX = 25_000;
 
-  public CompletableFuture<SettingChange> rename(String principal, RenameNetworkRequest request) {
+  public CompletableFuture<Message> rename(String principal, RenameNetworkRequest request) {
     var rename = new NetworkRename(request.getNetwork(), request.getNewName());
     settings.requireSupport();
-    var record = CommitRecord.newBuilder().setPrincipal(principal).setSource(rename.from() + " to " + rename.to()).addNetworks(rename.to());
-    return upkeep.rename(rename, record.build(), state -> {
-      checkNames(rename);
-      checkStored(rename, state);
-      checkPeers(rename, state.registers());
-      return shares(rename, state.registers());
-    }).thenApply(commit -> SettingChange.newBuilder().setText(describe(rename, commit)).build());
+    var record =
+        CommitRecord.newBuilder()
+            .setPrincipal(principal)
+            .setSource(rename.from() + " to " + rename.to())
+            .addNetworks(rename.to());
+    return upkeep
+        .rename(
+            rename,
+            record.build(),
+            state -> {
+              checkNames(rename);
+              checkStored(rename, state);
+              checkPeers(rename, state.registers());
+              return shares(rename, state.registers());
+            })
+        .thenApply(commit -> SettingChange.newBuilder().setText(describe(rename, commit)).build());
   }
 
   private static void refuseIf(boolean condition, NetworkRename rename, String why) {
     if (condition) {
-      throw ApiException.invalid("cannot rename network '%s' to '%s': %s".formatted(rename.from(), rename.to(), why));
+      throw ApiException.invalid(
+          "cannot rename network '%s' to '%s': %s".formatted(rename.from(), rename.to(), why));
     }
   }
 
   private void checkNames(NetworkRename rename) {
     Names now = names.get();
     String to = rename.to();
-    refuseIf(!QualifiedName.owner(rename.from()).isEmpty(), rename, "a name with @ is that of a partner's network; ask its owner");
-    refuseIf(!QualifiedName.isPart(to) || StationKey.isTooLong(to) || to.equals(Digest.OBJECTS), rename, "use " + QualifiedName.PART_SYNTAX + ", and not 'objects'");
-    refuseIf(now.aliases().containsKey(rename.from()), rename, "it is already an alias of '%s'; use that name".formatted(now.network(rename.from())));
-    refuseIf(config.networks().aliases().containsKey(to) || !List.of(to, rename.from()).contains(now.network(to)), rename, "the new name is an alias of '%s'; choose another".formatted(now.network(to)));
-    config.owner().forEach((network, owner) -> refuseIf(List.of(rename.from(), to).contains(now.network(network)) && !federation.about().owned().contains(now.network(network)), rename, "'%s' has the owner %s; remove that from the configuration first".formatted(network, owner)));
+    refuseIf(
+        !QualifiedName.owner(rename.from()).isEmpty(),
+        rename,
+        "a name with @ is that of a partner's network; ask its owner");
+    refuseIf(
+        !QualifiedName.isPart(to) || StationKey.isTooLong(to) || to.equals(Digest.OBJECTS),
+        rename,
+        "use " + QualifiedName.PART_SYNTAX + ", and not 'objects'");
+    refuseIf(
+        now.aliases().containsKey(rename.from()),
+        rename,
+        "it is already an alias of '%s'; use that name".formatted(now.network(rename.from())));
+    refuseIf(
+        config.networks().aliases().containsKey(to)
+            || !List.of(to, rename.from()).contains(now.network(to)),
+        rename,
+        "the new name is an alias of '%s'; choose another".formatted(now.network(to)));
+    config
+        .owner()
+        .forEach(
+            (network, owner) ->
+                refuseIf(
+                    List.of(rename.from(), to).contains(now.network(network))
+                        && !federation.about().owned().contains(now.network(network)),
+                    rename,
+                    "'%s' has the owner %s; remove that from the configuration first"
+                        .formatted(network, owner)));
   }
 
   private void checkStored(NetworkRename rename, CatalogueState state) {
@@ -75,36 +114,74 @@ public record NetworkRenames(NodeConfig config, Supplier<Names> names, Settings 
     DescribedStations described = stations.described(state);
     described.undated().keySet().forEach(key -> all.add(key.network()));
     described.ledger().all().forEach(edit -> all.add(edit.station().network()));
-    refuseIf(!all.contains(rename.from()), rename, "this cluster stores no such network; see 'mesohub stations'");
-    refuseIf(all.contains(rename.to()), rename, "a network of that name exists, or has history; choose another name");
-    refuseIf(rename.runs(state).size() > RUNS_MAX, rename, "its days have too many runs; run 'mesohub compact' first");
+    refuseIf(
+        !all.contains(rename.from()),
+        rename,
+        "this cluster stores no such network; see 'mesohub stations'");
+    refuseIf(
+        all.contains(rename.to()),
+        rename,
+        "a network of that name exists, or has history; choose another name");
+    refuseIf(
+        rename.runs(state).size() > RUNS_MAX,
+        rename,
+        "its days have too many runs; run 'mesohub compact' first");
     if (withRows.contains(rename.from()) && !rename.from().equalsIgnoreCase(rename.to())) {
       for (String other : new NetworkSpellings(all).of(rename.from())) {
-        refuseIf(!withRows.contains(other), rename, "its stations are described under '%s'; first rename that to the new name in another letter case".formatted(other));
+        refuseIf(
+            !withRows.contains(other),
+            rename,
+            "its stations are described under '%s'; first rename that to the new name in another letter case"
+                .formatted(other));
       }
     }
   }
 
   private void checkPeers(NetworkRename rename, Registers registers) {
     Set<String> partners = Partner.KIND.in(registers).keySet();
-    Set<String> holders = ReplicationPeers.withCopies(rename.from(), registers, peer -> mayPush(peer, rename.from()));
-    Partner.all(Partner.KIND.in(registers)).forEach((name, partner) -> refuseIf(holders.remove(name) && partner.granted(Grant.COPY).contains(rename.from()), rename,
-        "%s would read its copy too; have it stop and delete the copy, and share the network without --allow copy first".formatted(name)));
+    Set<String> holders =
+        ReplicationPeers.withCopies(rename.from(), registers, peer -> mayPush(peer, rename.from()));
+    Partner.all(Partner.KIND.in(registers))
+        .forEach(
+            (name, partner) ->
+                refuseIf(
+                    holders.remove(name) && partner.granted(Grant.COPY).contains(rename.from()),
+                    rename,
+                    "%s would read its copy too; have it stop and delete the copy, and share the network without --allow copy first"
+                        .formatted(name)));
     holders.addAll(ReplicationPeers.withOriginals(rename.from(), registers));
-    refuseIf(!holders.isEmpty(), rename, "push, pull or overflow has left its rows at %s too, where they would keep their name; export your rows, put them under the new name, and delete them and their copies under the old one".formatted(String.join(", ", holders)));
+    refuseIf(
+        !holders.isEmpty(),
+        rename,
+        "push, pull or overflow has left its rows at %s too, where they would keep their name; export your rows, put them under the new name, and delete them and their copies under the old one"
+            .formatted(String.join(", ", holders)));
     for (FederationApi.PeerState peer : federation.peers()) {
-      refuseIf(!partners.contains(peer.cluster()) && holds(peer, rename.to()), rename, "it would merge with the network of that name at %1$s; choose another name, or run 'mesohub peer separate %1$s' first".formatted(peer.cluster()));
+      refuseIf(
+          !partners.contains(peer.cluster()) && holds(peer, rename.to()),
+          rename,
+          "it would merge with the network of that name at %1$s; choose another name, or run 'mesohub peer separate %1$s' first"
+              .formatted(peer.cluster()));
     }
   }
 
   /** The networks of a push that is no longer configured are unknown. */
   private boolean mayPush(String cluster, String network) {
-    return config.federation().peers().stream().filter(peer -> peer.cluster().equals(cluster)).flatMap(peer -> Stream.ofNullable(peer.push()))
-      .allMatch(push -> push.networks().isEmpty() || push.networks().stream().map(names.get()::network).anyMatch(network::equals));
+    return config.federation().peers().stream()
+        .filter(peer -> peer.cluster().equals(cluster))
+        .flatMap(peer -> Stream.ofNullable(peer.push()))
+        .allMatch(
+            push ->
+                push.networks().isEmpty()
+                    || push.networks().stream()
+                        .map(names.get()::network)
+                        .anyMatch(network::equals));
   }
 
   private static boolean holds(FederationApi.PeerState peer, String network) {
-    return Stream.concat(Stream.of(peer.digest()), peer.seen().behind().stream().map(FederationApi.Reachable::digest)).anyMatch(digest -> digest != null && digest.networks().contains(network));
+    return Stream.concat(
+            Stream.of(peer.digest()),
+            peer.seen().behind().stream().map(FederationApi.Reachable::digest))
+        .anyMatch(digest -> digest != null && digest.networks().contains(network));
   }
 
   private List<SetRegister> shares(NetworkRename rename, Registers registers) {
@@ -112,16 +189,23 @@ public record NetworkRenames(NodeConfig config, Supplier<Names> names, Settings 
     for (PartnerSetting stored : Partner.KIND.in(registers).values()) {
       PartnerSetting.Builder next = stored.toBuilder();
       for (NetworkShare.Builder share : next.getSharesBuilderList()) {
-        String step = "; run 'mesohub peer unshare %s %s' first".formatted(stored.getCluster(), share.getNetwork());
+        String step =
+            "; run 'mesohub peer unshare %s %s' first"
+                .formatted(stored.getCluster(), share.getNetwork());
         refuseIf(share.getNetwork().equals(rename.to()), rename, "the new name is shared" + step);
         if (share.getNetwork().equals(rename.from())) {
           refuseIf(share.getJoint(), rename, "it is held jointly" + step);
-          refuseIf(StationKey.isTooLong(QualifiedName.of(rename.to(), names.get().cluster())), rename, "its name at partners would be too long; choose a shorter one");
+          refuseIf(
+              StationKey.isTooLong(QualifiedName.of(rename.to(), names.get().cluster())),
+              rename,
+              "its name at partners would be too long; choose a shorter one");
           share.setNetwork(rename.to());
         }
       }
       if (!next.build().equals(stored)) {
-        changes.add(registers.change(Partner.KIND.register(stored.getCluster()), next.build().toByteString()));
+        changes.add(
+            registers.change(
+                Partner.KIND.register(stored.getCluster()), next.build().toByteString()));
       }
     }
     return changes;
@@ -129,14 +213,20 @@ public record NetworkRenames(NodeConfig config, Supplier<Names> names, Settings 
 
   private String describe(NetworkRename rename, long commit) {
     var lines = new ArrayList<String>();
-    lines.add("network %1$s is now %2$s (commit %3$d); %1$s stays an alias for feeds, queries, tokens and the configuration".formatted(rename.from(), rename.to(), commit));
+    lines.add(
+        "network %1$s is now %2$s (commit %3$d); %1$s stays an alias for feeds, queries, tokens and the configuration"
+            .formatted(rename.from(), rename.to(), commit));
     Map<String, Partner> partners = Partner.all(settings.all(Partner.KIND));
     for (FederationApi.PeerState peer : federation.peers()) {
       Partner partner = partners.get(peer.cluster());
       if (partner == null) {
-        lines.add("%1$s must ask for it as %3$s; a %2$s of its own is %2$s@%1$s here, and a %3$s would be joint".formatted(peer.cluster(), rename.from(), rename.to()));
+        lines.add(
+            "%1$s must ask for it as %3$s; a %2$s of its own is %2$s@%1$s here, and a %3$s would be joint"
+                .formatted(peer.cluster(), rename.from(), rename.to()));
       } else if (partner.shares().containsKey(rename.to())) {
-        lines.add("%1$s now reads it as %3$s@%4$s, no longer as %2$s@%4$s".formatted(peer.cluster(), rename.from(), rename.to(), names.get().cluster()));
+        lines.add(
+            "%1$s now reads it as %3$s@%4$s, no longer as %2$s@%4$s"
+                .formatted(peer.cluster(), rename.from(), rename.to(), names.get().cluster()));
       }
     }
     return String.join("\n", lines);

@@ -2,8 +2,10 @@ package org.mesohub.service;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -42,6 +44,19 @@ public final class SettingsCalls {
         method,
         parser,
         (principal, request) -> SettingChange.newBuilder().setText(handler.apply(request)).build());
+  }
+
+  /** Adds a method whose handler does not block, for work that outlasts a worker's time limit. */
+  public <T> void addAsync(
+      String method, Parser<T> parser, BiFunction<String, T, CompletableFuture<Message>> handler) {
+    calls.add(
+        new SettingsCall<>(
+            method,
+            parser,
+            (principal, request) ->
+                ApiErrors.translated(
+                    Future.fromCompletionStage(
+                        handler.apply(principal, request), vertx.getOrCreateContext()))));
   }
 
   public List<SettingsCall<?>> all() {

@@ -1,7 +1,5 @@
 package org.mesohub.forward.query;
 
-import org.mesohub.forward.peer.PeerTracker;
-import org.mesohub.routing.NetworkAccess;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +18,7 @@ import org.mesohub.api.RelayedQuery;
 import org.mesohub.api.SplitRead;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.peer.InboundPeerGuard;
+import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.forward.query.FanOut.Request;
 import org.mesohub.forward.query.Forwarder.OwnFilter;
@@ -30,6 +29,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.SumGrid;
 import org.mesohub.routing.DaysPart;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
 import org.mesohub.routing.Visits;
@@ -57,12 +57,17 @@ public record ForwardedQueryHandler(
     Visits.Verdict verdict = guard.deduplicate(ticket, parts, reach.deadlineNanos());
     Order order = relayed.latest() ? Order.STATIONS : Order.KEYS;
     Query query =
-        relayed.query().of(local.canonical(relayed.query().selection()), relayed.query().limit());
+        relayed
+            .query()
+            .of(
+                local.relayed(ticket.clusters()).canonical(relayed.query().selection()),
+                relayed.query().limit());
     TimeRange days = query.selection().range();
     if (!parts.isEmpty()) {
       query = query.of(within(query.selection(), parts), query.limit());
     }
-    NetworkAccess access = policies.now().along(ticket.path()); List<PeerTracker> sources = policies.sources(ticket.path());
+    NetworkAccess access = policies.now().along(ticket.path());
+    List<PeerTracker> sources = policies.sources(ticket.path());
     // Without a queue per hop count, saturated clusters that query each other could deadlock.
     NodeApi node =
         local
@@ -70,7 +75,8 @@ public record ForwardedQueryHandler(
             .relayed(ticket.clusters());
     SumGrid sums = relayed.sums();
     // The query covers what the caller wants from this cluster and from those behind it.
-    boolean forwards = (settings.transit() || !sources.isEmpty()) && verdict == Visits.Verdict.FIRST;
+    boolean forwards =
+        (settings.transit() || !sources.isEmpty()) && verdict == Visits.Verdict.FIRST;
     Duration timeout = settings.patience(relayed.patienceMillis());
     // Rows without stamps are cheaper and can come from tiles. Older callers credit the stamps.
     if (order == Order.KEYS
@@ -81,11 +87,17 @@ public record ForwardedQueryHandler(
     Function<Query, Future<AnswerStream>> read =
         subquery ->
             forwards
-                ? forwarder.among(sources).execute(
-                    new Request(node, subquery, order, Scope.ALL, ticket, timeout, reach), filter)
+                ? forwarder
+                    .among(sources)
+                    .execute(
+                        new Request(node, subquery, order, Scope.ALL, ticket, timeout, reach),
+                        filter)
                 : order == Order.KEYS ? node.query(subquery) : node.latest(subquery);
     Future<AnswerStream> result =
-        access.allowsAll() || (forwards && access.only() == null && query.selection().namedNetworks().isEmpty())
+        access.allowsAll()
+                || (forwards
+                    && access.only() == null
+                    && query.selection().namedNetworks().isEmpty())
             ? read.apply(query)
             : narrowed(node, query, access, forwards).compose(read);
     boolean allParts = parts.isEmpty() || order == Order.STATIONS;
@@ -113,8 +125,9 @@ public record ForwardedQueryHandler(
       OwnFilter filter) {
     Ticket ticket = guard.admit(relayed.ticket(), caller);
     guard.deduplicate(ticket, List.of(), reach.deadlineNanos());
-    Selection requested = local.canonical(relayed.query().selection());
-    SortedSet<String> networks = policies.now().along(ticket.path()).among(requested.networks()); List<PeerTracker> sources = policies.sources(ticket.path());
+    Selection requested = local.relayed(ticket.clusters()).canonical(relayed.query().selection());
+    SortedSet<String> networks = policies.now().along(ticket.path()).among(requested.networks());
+    List<PeerTracker> sources = policies.sources(ticket.path());
     if (networks.isEmpty()) {
       throw SplitRead.declined("the query names no network that the caller may read");
     }
@@ -132,7 +145,9 @@ public record ForwardedQueryHandler(
             ticket,
             settings.patience(relayed.patienceMillis()),
             reach);
-    return forwarder.among(sources).split(request, filter)
+    return forwarder
+        .among(sources)
+        .split(request, filter)
         .map(
             split ->
                 split.orElseThrow(
@@ -177,9 +192,11 @@ public record ForwardedQueryHandler(
       NodeApi node, Query query, NetworkAccess access, boolean forwards) {
     Selection requested = query.selection();
     Set<String> named = requested.namedNetworks();
-Set<String> only = access.only();
-// A forwarded query must not name other networks of this cluster.
-return (forwards || only != null ? Future.succeededFuture(only != null && named.isEmpty() ? only : named) : candidates(node, requested))
+    Set<String> only = access.only();
+    // A forwarded query must not name other networks of this cluster.
+    return (forwards || only != null
+            ? Future.succeededFuture(only != null && named.isEmpty() ? only : named)
+            : candidates(node, requested))
         .map(
             all -> {
               SortedSet<String> networks = access.among(all);

@@ -205,7 +205,8 @@ public final class FederationService {
   }
 
   private void query(Call call, org.mesohub.proto.v1.RelayedQuery message) {
-    RelayedQuery query = new PeerScope(call).query(FederationCodec.read(message), node::canonical);
+    RelayedQuery query =
+        new PeerScope(call).query(FederationCodec.read(message), node.relayed(1)::canonical);
     PeerScope.endOnRevocation(
         call,
         federation,
