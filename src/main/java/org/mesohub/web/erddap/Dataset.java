@@ -300,4 +300,10 @@ public record Dataset(
                     ", ",
                     Suggestions.nearest(name, columns.stream().map(TableColumn::name).toList()))));
   }
+
+  /** The dataset of a network, with nothing known of its stations. */
+  @Internal(shared = true)
+  public static Dataset ofNetwork(String network) {
+    return of(PREFIX + safe(network), network, NETWORK_TITLE + network, List.of());
+  }
 }
