@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.query.Selection;
 
 /**
@@ -42,17 +43,21 @@ final class KnownNetworks {
   }
 
   /**
-   * Asks peers whose digests may be stale. One that fails may hold any network: a name that no
-   * cluster owns makes the read ask it too, and report its failure.
+   * Asks peers whose digests may be stale. The read must ask one that fails too, and report its
+   * failure: so its remembered networks are added, and a name that no cluster is known to hold.
    */
-  private static Future<Set<String>> withListed(
-      Set<String> networks, NodeApi node, Selection selection) {
+  private Future<Set<String>> withListed(Set<String> networks, NodeApi node, Selection selection) {
     return node.skippingDamage()
         .listStations(selection.filteredBy(null, List.of()))
         .map(
             listed -> {
               listed.items().forEach(station -> networks.add(station.key().network()));
-              networks.addAll(NetworkView.NO_NETWORK);
+              if (listed.peers().stream().anyMatch(PeerOutcome::isIncomplete)) {
+                networks.addAll(NetworkView.NO_NETWORK);
+                federation.holdings().stream()
+                    .flatMap(known -> Stream.ofNullable(known.networks()))
+                    .forEach(networks::addAll);
+              }
               return networks;
             });
   }

@@ -121,7 +121,12 @@ public final class StoredNames {
     return node.listStations(keys)
         .map(
             listed ->
-                listed.items().stream()
+                listed
+                    .complete(
+                        "the meaning of '"
+                            + name
+                            + "' there is unknown; try again, name the networks, or use scope local")
+                    .stream()
                     .map(NodeApi.StationInfo::variables)
                     .filter(ids -> !ids.contains(name))
                     .flatMap(ids -> meant(name).stream().filter(ids::contains)))

@@ -1,6 +1,10 @@
 package org.mesohub.cli.admin;
 
+import com.google.gson.JsonObject;
 import io.vertx.grpc.common.GrpcStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -17,6 +21,7 @@ import org.mesohub.proto.v1.ClusterStatusRequest;
 import org.mesohub.proto.v1.ClusterStatusResponse;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.PeerStatus;
 import org.mesohub.proto.v1.PeersRequest;
 import org.mesohub.proto.v1.PeersResponse;
 import org.mesohub.proto.v1.StatusRequest;
@@ -29,6 +34,9 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "status", description = "Show the status of a node and its cluster.")
 public final class StatusCommand extends ClientCommand {
+  /** The silence after which a direct peer reports trouble too. */
+  private static final long SILENT_MS = 3_000;
+
   @Option(names = "--json", description = "Print one JSON object.")
   boolean json;
 
@@ -42,21 +50,24 @@ public final class StatusCommand extends ClientCommand {
       StatusResponse status =
           client.call(ObservationServiceGrpcClient.Status, StatusRequest.getDefaultInstance());
       ClusterStatusResponse cluster = cluster(client);
+      List<PeerStatus> peers = peers(client).getPeersList();
+      Map<String, String> down = down(peers);
       if (json) {
         var object = MessageJson.object(status);
         object.add("members", MessageJson.object(cluster).get("members"));
         object.add("leaders", MessageJson.object(cluster).get("leaders"));
         object.addProperty("underReplicatedChunks", cluster.getUnderReplicatedChunks());
+        var peersDown = new JsonObject();
+        down.forEach(peersDown::addProperty);
+        object.add("peersDown", peersDown);
         console.line(object.toString());
       } else {
         console.print(
-            human(status)
+            human(status, down)
                 + DamageText.details(status.getDamage())
                 + (cluster.getMembersCount() > 1 ? ClusterTable.render(cluster) : "")
                 + PeerStatusText.overflow(
-                    peers(client).getPeersList().stream()
-                        .filter(peer -> peer.getOverflow().getDays() > 0)
-                        .toList()));
+                    peers.stream().filter(peer -> peer.getOverflow().getDays() > 0).toList()));
       }
       return verdict(status);
     }
@@ -101,7 +112,32 @@ public final class StatusCommand extends ClientCommand {
     }
   }
 
-  private static String human(StatusResponse s) {
+  /** The cause for each peer, or cluster behind one, that is down. */
+  private static Map<String, String> down(List<PeerStatus> peers) {
+    var down = new TreeMap<String, String>();
+    for (PeerStatus peer : peers) {
+      peer.getBehindList().stream()
+          .filter(other -> other.getConfirmedMs() < 0 || other.getConfirmedMs() > SILENT_MS)
+          .forEach(
+              other ->
+                  down.put(
+                      other.getCluster(),
+                      "behind " + peer.getCluster() + ", " + silence(other.getConfirmedMs())));
+    }
+    for (PeerStatus peer : peers) {
+      down.remove(peer.getCluster());
+      if (!peer.getTrouble().isEmpty()) {
+        down.put(peer.getCluster(), silence(peer.getLastContactMs()) + ": " + peer.getTrouble());
+      }
+    }
+    return down;
+  }
+
+  private static String silence(long millis) {
+    return millis < 0 ? "not reached yet" : "silent for " + Numbers.duration(millis / 1_000);
+  }
+
+  private static String human(StatusResponse s, Map<String, String> peersDown) {
     var table = new TextTable(false);
     table.row("node", s.getNode() + " of cluster " + s.getCluster());
     table.row("version", s.getVersion());
@@ -123,6 +159,7 @@ public final class StatusCommand extends ClientCommand {
       table.row("damage", DamageText.summary(s.getDamage()));
     }
     s.getSetAsideList().forEach(line -> table.row("set aside", line));
+    peersDown.forEach((peer, cause) -> table.row("peer down", peer + ", " + cause));
     AlertSummary alerts = s.getAlerts();
     if (alerts.getRules() > 0) {
       table.row(

@@ -117,14 +117,16 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
       return new CheckOutcomes();
     }
     Selection selection = query.getSelection();
-    Map<StationKey, StationInfo> all = node.stations(Selection.getDefaultInstance());
+    boolean isNamed = selection.getStationsCount() + selection.getNetworksCount() > 0;
+    Map<StationKey, StationInfo> all =
+        isNamed ? node.neighbours(console::message) : node.stations(Selection.getDefaultInstance());
     Set<StationKey> selected = all.keySet();
     if (selection.hasBbox() || query.getAsOfCommit() != 0) {
       // A listing has only the current ids, positions and periods of record.
       Map<StationKey, StationInfo> surveyed = node.stationsOfRows();
       surveyed.forEach((key, station) -> all.merge(key, station, StationSites::widened));
       selected = surveyed.keySet();
-    } else if (selection.getStationsCount() + selection.getNetworksCount() > 0) {
+    } else if (isNamed) {
       selected = node.stations(selection).keySet();
     }
     List<CheckedSite> sites =

@@ -54,6 +54,8 @@ final class NodeObservations implements Observations {
   private final QueryRequest query;
   private final ResultContents contents;
   private final Map<String, PeerOutcome> failedPeers = new LinkedHashMap<>();
+  private final Set<String> queriedPeers = new TreeSet<>();
+  private final Set<String> absentPeers = new TreeSet<>();
   private final Map<StationKey, RuntimeException> failedStations = new TreeMap<>();
 
   /** Why the list of stations may be incomplete; null if it is complete. */
@@ -68,6 +70,24 @@ final class NodeObservations implements Observations {
     this.client = client;
     this.query = query;
     this.contents = contents;
+  }
+
+  /**
+   * All stations, after {@link #hasRows}. The failure of a peer that the query does not need is
+   * only a warning, here and in later reads.
+   */
+  Map<StationKey, StationInfo> neighbours(Consumer<String> warn) {
+    Set<String> needed = Set.copyOf(queriedPeers);
+    Map<StationKey, StationInfo> all = stations(Selection.getDefaultInstance());
+    failedPeers.keySet().stream().filter(peer -> !needed.contains(peer)).forEach(absentPeers::add);
+    for (String peer : absentPeers) {
+      failedPeers.remove(peer);
+      warn.accept(
+          "warning: cluster "
+              + peer
+              + " did not respond, so its stations were not used as neighbours");
+    }
+    return all;
   }
 
   /** The stations of a selection, whatever its times and its box. */
@@ -293,7 +313,9 @@ final class NodeObservations implements Observations {
   }
 
   private void note(List<PeerOutcome> peers) {
+    peers.forEach(peer -> queriedPeers.add(peer.getCluster()));
     peers.stream()
+        .filter(peer -> !absentPeers.contains(peer.getCluster()))
         .filter(peer -> PeerOutcomeText.isIncomplete(List.of(peer)))
         .forEach(peer -> failedPeers.putIfAbsent(peer.getCluster(), peer));
   }

@@ -16,6 +16,7 @@ import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
 import org.mesohub.analysis.EditPlan;
 import org.mesohub.api.FederationApi;
+import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Reach;
 import org.mesohub.api.Right;
@@ -156,11 +157,17 @@ public final class StationApi {
     }
     NodeApi all = view.reaching(new Reach(Scope.AUTO, Reach.NO_DEADLINE));
     return all.asksPeers(named)
-        .compose(asks -> asks ? all.listStations(named) : Future.succeededFuture())
+        .compose(
+            asks ->
+                asks
+                    ? all.listStations(named)
+                    : Future.succeededFuture(Listed.<NodeApi.StationInfo>own(List.of())))
         .map(
             listed -> {
               var ids = new LinkedHashSet<>(named.stations());
-              for (var one : listed == null ? List.<NodeApi.StationInfo>of() : listed.items()) {
+              for (var one :
+                  listed.complete(
+                      "their former ids are unknown; try again, or list without naming stations")) {
                 Stream.concat(Stream.of(one.key().station()), one.history().formerIds().stream())
                     .forEach(id -> ids.add(new StationSelector(one.key().network(), id)));
               }

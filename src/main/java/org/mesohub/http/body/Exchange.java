@@ -47,6 +47,7 @@ import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.Completeness;
 import org.mesohub.http.Credentials;
 import org.mesohub.http.PartialPolicy;
@@ -104,6 +105,10 @@ public final class Exchange {
   private final long startedNanos = System.nanoTime();
   private NodeApi node;
   private Completeness completeness;
+
+  /** For a catalogue, the check that the client has chosen; otherwise null. */
+  private @Nullable Completeness strict;
+
   private Caller caller = Caller.ANYBODY;
   private NetworkView view = NetworkView.ALL;
   private @Nullable String token;
@@ -325,9 +330,24 @@ public final class Exchange {
    * this throws UNAVAILABLE, or marks the response as partial when the client accepts that.
    */
   public void require(List<PeerOutcome> peers) {
+    if (strict != null && peers.stream().anyMatch(peer -> HeapPlan.refusesList(peer.text()))) {
+      strict.check(peers); // the request may go on with the list of fewer networks
+    }
     // Cached lists are shared by readers who accept different ages.
     completeness.check(
         peers.stream().map(peer -> peer.acceptingCopy(maxCopyAge, Instant.now())).toList());
+  }
+
+  /**
+   * Makes the response a catalogue: failed peers mark it as partial, unless the URL has {@code
+   * partial=deny} or nothing is found. The body should name them too.
+   */
+  @Internal(shared = true)
+  public void asCatalogue() {
+    if (strict == null) {
+      strict = completeness;
+      completeness = completeness(PartialPolicy.allows(rc.request(), true));
+    }
   }
 
   /** The failures that {@link #require} has accepted. */
@@ -656,6 +676,14 @@ public final class Exchange {
       return;
     }
     int status = refusal.httpStatus();
+    if (status == 404 && strict != null) {
+      try {
+        strict.check(missing());
+      } catch (ApiException incomplete) {
+        refuse(incomplete);
+        return;
+      }
+    }
     if (status == 401 || status == 403 || (status == 429 && caller.equals(Caller.ANYBODY))) {
       web.access().refused(token, host(), rc.request(), refusal);
     }

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Refusal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
@@ -30,11 +31,14 @@ import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.LegacyStations;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache.Known;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.web.Params;
+import org.mesohub.web.Site;
 import org.mesohub.web.edr.EdrCollection;
 import org.mesohub.web.edr.EdrDocuments;
 import org.mesohub.web.edr.EdrPlan;
@@ -139,7 +143,7 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
           // One after the other: each may take a query slot.
           var all = new ArrayList<EdrCollection>();
           Future<?> read = Future.succeededFuture();
-          for (Dataset dataset : known.datasets()) {
+          for (Dataset dataset : caches.datasets(exchange, known)) {
             read = read.compose(before -> collection(exchange, known, dataset)).map(all::add);
           }
           exchange.then(
@@ -149,6 +153,7 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
   }
 
   private void collection(Exchange exchange) {
+    exchange.asCatalogue();
     EdrRequest.checkDocument(exchange.params());
     describe(
         exchange,
@@ -175,7 +180,7 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
         stations(exchange, range),
         known ->
             exchange.then(
-                collection(exchange, known, dataset(exchange, known.datasets())),
+                collection(exchange, known, dataset(exchange, caches.datasets(exchange, known))),
                 found ->
                     list(exchange, mediaType, known, List.of(found), () -> text.apply(found))));
   }
@@ -230,8 +235,22 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
   /** A current list with every station that has rows of the requested collection in a range. */
   private Future<Known> stations(Exchange exchange, TimeRange range) {
     Selection named = selection(exchange, TimeRange.ALL);
+    String location = exchange.pathParam("locationId");
+    Function<List<Site>, Selection> needed =
+        sites ->
+            location == null
+                ? named
+                : named.withStations(
+                    EdrCollection.named(sites, location, named)
+                        .map(
+                            key ->
+                                new StationSelector(
+                                    key.station().equals(location) ? "" : key.network(),
+                                    key.station()))
+                        .toList());
     return caches
-        .stations(exchange, named, cache -> cache.confirmed(exchange, exchange.scope(), named))
+        .stations(
+            exchange, named, cache -> cache.confirmed(exchange, exchange.scope(), named, needed))
         .map(
             known -> {
               known.readable().requireComplete(range);
@@ -249,7 +268,25 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
   /** Includes what the rows of legacy peers show, which have MesoWest's columns. */
   private Future<EdrCollection> queried(Exchange exchange, Known known, TimeRange range) {
     if (!LegacyStations.mayExist(web, exchange)) {
-      return collection(exchange, known, dataset(exchange, known.datasets()));
+      Dataset dataset = dataset(exchange, known.datasets());
+      String location = exchange.pathParam("locationId");
+      if (location != null && known.peers().stream().anyMatch(PeerOutcome::isIncomplete)) {
+        // The columns of all networks would depend on the cluster that has failed.
+        List<String> networks =
+            EdrCollection.named(known.sites(), location, selection(exchange, range))
+                .map(StationKey::network)
+                .toList();
+        Dataset own =
+            known.datasets().stream()
+                .filter(one -> networks.equals(List.of(one.network())))
+                .findFirst()
+                .orElse(dataset);
+        return collection(exchange, known, own)
+            .map(
+                found ->
+                    new EdrCollection(dataset, found.columns(), found.sites(), found.tracks()));
+      }
+      return collection(exchange, known, dataset);
     }
     Query rows = Query.of(selection(exchange, range));
     return LegacyStations.mergedWith(known.sites(), exchange, rows, false)

@@ -172,12 +172,15 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
   }
 
   private Future<StationCache.Known> confirmed(Exchange exchange) {
+    exchange.asCatalogue();
     return caches.stations(exchange).confirmed(exchange, exchange.scope(), Selection.ALL);
   }
 
   private List<Dataset> datasets(Exchange exchange, StationCache.Known known) {
     var shown = networks.shownTo(exchange.view());
-    return known.datasets().stream().map(one -> one.described(shown, one.networks())).toList();
+    return caches.datasets(exchange, known).stream()
+        .map(one -> one.described(shown, one.networks()))
+        .toList();
   }
 
   private CategoryLookup lookup(Exchange exchange, StationCache.Known known) {
@@ -199,6 +202,7 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
       reply(exchange, DatasetList.info(AllDatasets.DATASET, AllDatasets.COLUMNS), type);
       return;
     }
+    exchange.asCatalogue();
     exchange.then(
         call(exchange, id).confirmed(),
         schema -> reply(exchange, DatasetList.info(schema.dataset(), schema.columns()), type));

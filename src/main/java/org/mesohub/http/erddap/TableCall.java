@@ -164,7 +164,7 @@ final class TableCall {
   }
 
   private Optional<Dataset> find(Known known) {
-    return known.datasets().stream()
+    return caches.datasets(exchange, known).stream()
         .filter(one -> one.id().equals(id))
         .findFirst()
         .map(one -> one.described(descriptions, one.networks()));
@@ -316,7 +316,7 @@ final class TableCall {
   private void sendIfChanged(
       String versions, Runnable send, Consumer<Throwable> refuse, Throwable notFound) {
     exchange.then(
-        exchange.local().peerVersions(true),
+        exchange.local().confirmPeers(selection()),
         now -> {
           if (now.equals(versions)) {
             refuse.accept(notFound);

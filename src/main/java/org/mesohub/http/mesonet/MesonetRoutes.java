@@ -121,7 +121,7 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
         caches.stationsInAnyCase(
             exchange,
             request::named,
-            cache -> cache.confirmed(exchange, exchange.scope(), selection)),
+            cache -> cache.confirmed(exchange, exchange.scope(), selection, request::needed)),
         known -> {
           MesonetStations.requireReadable(known, request);
           exchange.serveList(

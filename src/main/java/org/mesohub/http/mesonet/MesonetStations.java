@@ -65,12 +65,13 @@ record MesonetStations(Web web, StationCache cache, Exchange exchange, MesonetRe
                     exchange,
                     scope,
                     request.listing(),
-                    known -> request.isCoveredBy(known.sites())))
+                    known -> request.isCoveredBy(known.sites()),
+                    request::needed))
         .compose(
             known ->
                 request.resolvesIn(known.sites())
                     ? Future.succeededFuture(known)
-                    : cache.confirmed(exchange, scope, Selection.ALL));
+                    : cache.confirmed(exchange, scope, Selection.ALL, request::needed));
   }
 
   private Future<List<Site>> observed(List<Site> listed) {

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.Caller;
+import org.mesohub.api.FederationApi;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -22,6 +23,7 @@ import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
+import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.Places;
 
 /**
@@ -52,9 +54,11 @@ public final class MetadataCaches {
   }
 
   /**
-   * The current list of all stations in scope. Fails if a peer or a lost chunk leaves a gap in it.
+   * The current list of all stations in scope, for a catalogue. Fails if a lost chunk leaves a gap
+   * in it.
    */
   public Future<StationCache.Known> completeStations(Exchange exchange) {
+    exchange.asCatalogue();
     return stations(exchange)
         .confirmed(exchange, exchange.scope(), Selection.ALL)
         .map(
@@ -62,6 +66,14 @@ public final class MetadataCaches {
               known.readable().requireComplete(TimeRange.ALL);
               return known;
             });
+  }
+
+  /** The datasets of a list and those remembered of the clusters that it lacks, with warnings. */
+  public List<Dataset> datasets(Exchange exchange, StationCache.Known known) {
+    FederationApi federation = web.federation();
+    return federation == null || exchange.missing().isEmpty()
+        ? known.datasets()
+        : UnavailableDatasets.mark(known.datasets(), exchange, federation);
   }
 
   /** Its lists are checked for failed peers; the user must check them for lost chunks. */

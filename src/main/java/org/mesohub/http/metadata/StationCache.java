@@ -5,10 +5,12 @@ import io.vertx.core.Vertx;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -118,17 +120,32 @@ public final class StationCache {
    */
   public Future<Known> known(
       Exchange exchange, Scope scope, Selection selection, Predicate<Known> found) {
+    return known(exchange, scope, selection, found, sites -> selection);
+  }
+
+  /**
+   * As {@link #known(Exchange, Scope, Selection, Predicate)}, for names that only a list resolves.
+   *
+   * @param needed the part of the selection that the request means, given the stations of the
+   *     clusters that have responded
+   */
+  public Future<Known> known(
+      Exchange exchange,
+      Scope scope,
+      Selection selection,
+      Predicate<Known> found,
+      Function<List<Site>, Selection> needed) {
     return asksPeers(exchange, scope, selection)
         .compose(
             asks ->
                 asks
-                    ? merged(exchange, scope)
+                    ? merged(exchange, scope, needed)
                     : local()
                         .compose(
                             known ->
                                 found.test(known)
                                     ? Future.succeededFuture(known)
-                                    : confirmed(exchange, scope, selection)));
+                                    : confirmed(exchange, scope, selection, needed)));
   }
 
   /**
@@ -136,6 +153,12 @@ public final class StationCache {
    * before responding "not found".
    */
   public Future<Known> confirmed(Exchange exchange, Scope scope, Selection selection) {
+    return confirmed(exchange, scope, selection, sites -> selection);
+  }
+
+  /** As {@link #confirmed(Exchange, Scope, Selection)}, for names that only a list resolves. */
+  public Future<Known> confirmed(
+      Exchange exchange, Scope scope, Selection selection, Function<List<Site>, Selection> needed) {
     if (!mayQueryPeers(scope)) {
       return currentLocal();
     }
@@ -144,9 +167,11 @@ public final class StationCache {
             asks ->
                 asks
                     ? Future.succeededFuture(true)
-                    : node.peerVersions(true)
+                    : exchange
+                        .local()
+                        .confirmPeers(selection)
                         .compose(confirmed -> asksPeers(exchange, scope, selection)))
-        .compose(asks -> asks ? merged(exchange, scope) : currentLocal());
+        .compose(asks -> asks ? merged(exchange, scope, needed) : currentLocal());
   }
 
   /** A snapshot whose last times are those of the latest rows; see {@link PlausibleTimes}. */
@@ -164,13 +189,24 @@ public final class StationCache {
         : Future.succeededFuture(false);
   }
 
-  private Future<Known> merged(Exchange exchange, Scope scope) {
+  private Future<Known> merged(
+      Exchange exchange, Scope scope, Function<List<Site>, Selection> needed) {
     return (scope == Scope.ALL ? all : auto)
         .current()
-        .map(
+        .compose(
             known -> {
-              exchange.require(known.peers());
-              return known;
+              Future<Set<String>> unaffected =
+                  known.peers().stream().anyMatch(PeerOutcome::isIncomplete)
+                      ? exchange.node(scope).unaffectedPeers(needed.apply(known.sites()))
+                      : Future.succeededFuture(Set.of());
+              return unaffected.map(
+                  skipped -> {
+                    exchange.require(
+                        known.peers().stream()
+                            .filter(peer -> !skipped.contains(peer.cluster()))
+                            .toList());
+                    return known;
+                  });
             });
   }
 

@@ -125,12 +125,18 @@ public final class PageRoutes {
   }
 
   private void stations(Exchange exchange) {
+    exchange.asCatalogue();
     exchange.putDate();
     var search = new StationLookup(exchange.params());
     reply(
         exchange,
         sites(exchange, Selection.ALL)
-            .compose(sites -> vertx.executeBlocking(() -> search.json(sites), false)));
+            .compose(sites -> vertx.executeBlocking(() -> search.json(sites), false))
+            .map(
+                json ->
+                    exchange.missing().isEmpty()
+                        ? json
+                        : json.put("peers", ResponseMetadata.peers(exchange.missing()))));
   }
 
   /** The descriptions of networks by id. */
@@ -152,6 +158,7 @@ public final class PageRoutes {
   }
 
   private void holdings(Exchange exchange) {
+    exchange.asCatalogue();
     exchange.params().allow(Set.of("scope", "partial", "token"));
     Future<StationCache.Known> known =
         caches.stations(exchange).known(exchange, exchange.scope(), Selection.ALL, any -> true);
@@ -168,6 +175,7 @@ public final class PageRoutes {
 
   /** Lists what a map of a network can show: {@code {"variables": {ID: only derived}}}. */
   private void variables(Exchange exchange) {
+    exchange.asCatalogue();
     exchange.params().allow(Set.of("network", "scope", "partial", "token"));
     String network = exchange.params().get("network");
     // Without the columns, a user's text variables are listed too; their maps are empty.
@@ -188,6 +196,7 @@ public final class PageRoutes {
   }
 
   private void field(Exchange exchange) {
+    exchange.asCatalogue();
     exchange.putDate();
     exchange.then(
         sites(exchange, FieldRequest.stations(exchange.params())),

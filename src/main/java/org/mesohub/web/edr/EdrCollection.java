@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
 import org.mesohub.web.Site;
 import org.mesohub.web.erddap.Dataset;
@@ -50,6 +51,13 @@ public record EdrCollection(
         ? Dataset.resolveId(id.replaceFirst(NETWORK, DATASET), networks)
             .replaceFirst(DATASET, NETWORK)
         : id;
+  }
+
+  /** The stations that a location id names within a selection; none if the list lacks it. */
+  public static Stream<StationKey> named(List<Site> sites, String id, Selection within) {
+    return sites.stream()
+        .filter(site -> within.covers(site.key()) && new Location(site, List.of()).isAlsoNamed(id))
+        .map(Site::key);
   }
 
   List<Parameter> parameters() {

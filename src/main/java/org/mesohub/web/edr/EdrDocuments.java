@@ -115,7 +115,10 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
             title.length() <= TITLE_LENGTH_MAX
                 ? title
                 : title.substring(0, TITLE_LENGTH_MAX - 1) + "…")
-        .and("description", about.title().isEmpty() ? dataset.title() : about.title())
+        .and(
+            "description",
+            (dataset.warning() + " " + (about.title().isEmpty() ? dataset.title() : about.title()))
+                .strip())
         .and(
             "provider",
             about.institution().isEmpty()

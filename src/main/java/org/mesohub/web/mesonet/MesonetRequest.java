@@ -250,6 +250,12 @@ public record MesonetRequest(
     return filter.named();
   }
 
+  /** The {@link #listing}, narrowed to the named networks and stations if a list has them all. */
+  @Internal(shared = true)
+  public Selection needed(List<Site> sites) {
+    return resolvesIn(sites) ? filter.needed(listing(), sites) : Selection.ALL;
+  }
+
   /** Rows that reveal the requested stations of a cluster that has no station list. */
   public Selection discovery() {
     return new Selection(readRange(), filter.spellings(), filter.networkIds(), null, List.of());

@@ -2,6 +2,7 @@ package org.mesohub.web.mesonet;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -210,6 +211,38 @@ public record StationFilter(
         .distinct()
         .map(id -> new StationSelector("", id))
         .toList();
+  }
+
+  /** See {@link MesonetRequest#needed}. */
+  Selection needed(Selection listing, List<Site> sites) {
+    if (radius != null && !radius.station.isEmpty()) {
+      return listing;
+    }
+    var ids = new HashSet<String>();
+    var unknown = new HashSet<>(networks.wanted());
+    var selected = new ArrayList<StationSelector>();
+    List<Site> candidates = sites.stream().filter(site -> isOf(networks, site)).toList();
+    for (Site site : candidates) {
+      String id = site.key().network();
+      ids.add(id);
+      Stream.of(id, ApiIds.network(id), site.networkName())
+          .map(Choice::fold)
+          .forEach(unknown::remove);
+      for (String name : StationIds.names(site)) {
+        if (stations.wanted().contains(Choice.fold(name))) {
+          selected.add(
+              name.contains("/")
+                  ? new StationSelector(id, site.key().station())
+                  : new StationSelector("", name));
+        }
+      }
+    }
+    return new Selection(
+        listing.range(),
+        namesOnlyKnown(candidates) ? selected : List.of(),
+        networks.wanted().isEmpty() || !unknown.isEmpty() ? listing.networks() : ids,
+        null,
+        List.of());
   }
 
   /** See {@link MesonetRequest#named}. */

@@ -1,0 +1,65 @@
+package org.mesohub.http.metadata;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.mesohub.access.NetworkView;
+import org.mesohub.api.AnnouncedNetwork;
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.KnownHoldings;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.http.body.Exchange;
+import org.mesohub.routing.Grant;
+import org.mesohub.web.erddap.Dataset;
+
+/** Marks the part of a catalogue that is held by clusters which have not responded. */
+final class UnavailableDatasets {
+  private UnavailableDatasets() {}
+
+  static List<Dataset> mark(List<Dataset> listed, Exchange exchange, FederationApi federation) {
+    List<String> failed = exchange.missing().stream().map(PeerOutcome::cluster).toList();
+    var byNetwork = new TreeMap<String, Dataset>();
+    listed.forEach(dataset -> byNetwork.put(dataset.network(), dataset));
+    var holders = new HashMap<String, Set<String>>();
+    holders.put(Dataset.ANY.network(), new TreeSet<>(failed));
+    Predicate<String> visible = visible(exchange.view(), federation);
+    for (KnownHoldings known : federation.holdings()) {
+      if (known.networks() != null
+          && (failed.contains(known.cluster()) || failed.contains(known.peer()))) {
+        known.networks().stream()
+            .filter(visible.or(byNetwork::containsKey))
+            .forEach(
+                network ->
+                    holders
+                        .computeIfAbsent(network, absent -> new TreeSet<>())
+                        .add(known.cluster()));
+      }
+    }
+    holders.forEach(
+        (network, clusters) -> {
+          Dataset dataset = byNetwork.getOrDefault(network, Dataset.ofNetwork(network));
+          String warning =
+              "%s: no response from cluster %s, whose stations, variables and times are missing here. %s"
+                  .formatted(
+                      byNetwork.containsKey(network) ? "INCOMPLETE" : "UNAVAILABLE",
+                      String.join(", ", clusters),
+                      dataset.warning());
+          byNetwork.put(network, dataset.withWarning(warning.strip()));
+        });
+    return List.copyOf(byNetwork.values());
+  }
+
+  /** A digest also has networks that its cluster withholds from anonymous readers. */
+  private static Predicate<String> visible(NetworkView view, FederationApi federation) {
+    Set<String> open =
+        federation.announced().stream()
+            .filter(one -> one.grants().contains(Grant.ANONYMOUS))
+            .map(AnnouncedNetwork::network)
+            .collect(Collectors.toSet());
+    return network -> view.shows(network) && (!view.scope().publicOnly() || open.contains(network));
+  }
+}
