@@ -127,7 +127,7 @@ public final class HoldingsRefresh {
             }
           });
     }
-    if (!progress.busy && !peer.isDown() && !peer.breaker().isOpen()) {
+    if (!progress.busy && !peer.isDown()) {
       List<Object> versions =
           List.of(
               peer.connects(),

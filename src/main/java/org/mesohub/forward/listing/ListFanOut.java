@@ -67,10 +67,15 @@ public record ListFanOut(
         reach);
   }
 
-  /** See {@link RoutePlanner#unaffected}. */
+  /** See {@link NodeApi#unaffectedPeers}. */
   public Future<Set<String>> unaffected(NodeApi local, Selection selection, Scope scope) {
     return planner.unaffected(
-        vertx.getOrCreateContext(), local, local.canonical(selection), scope, trackers);
+        vertx.getOrCreateContext(), local, local.canonical(selection), scope, trackers, true);
+  }
+
+  private Future<Set<String>> skipped(NodeApi local, Selection selection, Scope scope) {
+    return planner.unaffected(
+        vertx.getOrCreateContext(), local, local.canonical(selection), scope, trackers, false);
   }
 
   private Ticket newTicket() {
@@ -118,7 +123,7 @@ public record ListFanOut(
     Future<List<PeerTracker>> wanted =
         scope == Scope.LOCAL
             ? Future.succeededFuture(List.of())
-            : unaffected(local, selection, scope)
+            : skipped(local, selection, scope)
                 .map(newTicket()::skipping)
                 .compose(
                     ticket ->
@@ -200,7 +205,7 @@ public record ListFanOut(
       Ticket ticket,
       Duration timeout,
       Reach reach) {
-    return unaffected(local, selection, reach.scope())
+    return skipped(local, selection, reach.scope())
         .compose(
             skipped -> gather(listing, local, selection, ticket.skipping(skipped), timeout, reach));
   }

@@ -314,6 +314,7 @@ public final class PeerTracker {
   /** Whether the peer is stopped, hung or unreachable, or refuses this cluster. */
   public boolean isDown() {
     return unresponsive
+        || breaker.isOpen()
         || (peer.dial() != Dial.CONTRACT
             && System.nanoTime() - lastContactNanos >= SILENCE_MAX.toNanos());
   }

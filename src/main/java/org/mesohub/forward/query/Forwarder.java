@@ -148,7 +148,8 @@ public final class Forwarder {
             request.local(),
             request.query().selection(),
             request.scope(),
-            peers)
+            peers,
+            false)
         .map(request.ticket()::skipping)
         .map(
             ticket ->

@@ -34,6 +34,7 @@ record OutageImpact(
       KnownHoldings known,
       LinkNames names,
       boolean isCurrent,
+      boolean isDown,
       Set<String> required,
       Set<String> copies) {
     Set<String> networks() {
@@ -42,7 +43,7 @@ record OutageImpact(
 
     /** A cluster that responds may have changed since a stale digest, and can be asked. */
     boolean isKnown() {
-      return known.networks() != null && (isCurrent || known.isDown());
+      return known.networks() != null && (isCurrent || isDown);
     }
 
     boolean holds(String network) {
@@ -54,13 +55,12 @@ record OutageImpact(
   Set<String> unaffected() {
     var unaffected = new HashSet<String>();
     routes.stream()
-        .filter(route -> !route.isCurrent || route.known.isDown())
+        .filter(route -> !route.isCurrent || route.isDown)
         .forEach(route -> unaffected.add(route.known.cluster()));
     Set<String> direct =
         routes.stream()
-            .map(Route::known)
-            .filter(one -> one.hops() == 0 && !one.isDown())
-            .map(KnownHoldings::cluster)
+            .filter(route -> route.known.hops() == 0 && !route.isDown)
+            .map(route -> route.known.cluster())
             .collect(Collectors.toSet());
     for (Route route : routes) {
       KnownHoldings needed = route.known;
@@ -95,8 +95,7 @@ record OutageImpact(
         route.isKnown()
             && held.stream()
                 .filter(route.networks()::contains)
-                .allMatch(
-                    network -> route.known.isDown() && route.known.stations().containsKey(network));
+                .allMatch(network -> route.isDown && route.known.stations().containsKey(network));
     return selection.stations().stream()
         .anyMatch(
             station ->

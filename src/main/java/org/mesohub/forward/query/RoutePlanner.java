@@ -52,9 +52,16 @@ public record RoutePlanner(
   /**
    * The clusters that are down or have a stale digest, and that a selection cannot concern. They
    * are not queried, neither by this cluster nor by a hub.
+   *
+   * @param assumeDown judges every cluster as if it were down, for one that has just failed
    */
   public Future<Set<String>> unaffected(
-      Context context, NodeApi local, Selection selection, Scope scope, List<PeerTracker> peers) {
+      Context context,
+      NodeApi local,
+      Selection selection,
+      Scope scope,
+      List<PeerTracker> peers,
+      boolean assumeDown) {
     Wanted wanted = Forwarder.wanted(selection, scope);
     long now = System.nanoTime();
     if (wanted == null
@@ -63,7 +70,7 @@ public record RoutePlanner(
             .allMatch(
                 peer ->
                     peer.peer().dial() == FederationSettings.Dial.CONTRACT
-                        || (peer.view().isCurrent(now) && !peer.isDown()))) {
+                        || (!assumeDown && peer.view().isCurrent(now) && !peer.isDown()))) {
       return Future.succeededFuture(Set.of());
     }
     List<StationSelector> bare =
@@ -84,14 +91,15 @@ public record RoutePlanner(
         .compose(
             own ->
                 workers.executeBlocking(
-                    () -> impact(selection, wanted, peers, own).unaffected(), false));
+                    () -> impact(selection, wanted, peers, own, assumeDown).unaffected(), false));
   }
 
   private OutageImpact impact(
       Selection selection,
       Wanted wanted,
       List<PeerTracker> peers,
-      List<NodeApi.StationInfo> stations) {
+      List<NodeApi.StationInfo> stations,
+      boolean assumeDown) {
     CatalogueState state = commits.now();
     var networks = new HashSet<>(selection.networks());
     selection.stations().forEach(station -> networks.add(station.network()));
@@ -111,12 +119,13 @@ public record RoutePlanner(
     }
     return new OutageImpact(
         selection,
-        peers.stream().flatMap(peer -> routes(peer, wanted, state)).toList(),
+        peers.stream().flatMap(peer -> routes(peer, wanted, state, assumeDown)).toList(),
         networks,
         keys);
   }
 
-  private Stream<OutageImpact.Route> routes(PeerTracker peer, Wanted wanted, CatalogueState state) {
+  private Stream<OutageImpact.Route> routes(
+      PeerTracker peer, Wanted wanted, CatalogueState state, boolean assumeDown) {
     var required = new HashSet<String>(Objects.requireNonNullElse(peer.peer().joint(), Set.of()));
     var copies = new HashSet<String>();
     peer.remembered()
@@ -146,7 +155,12 @@ public record RoutePlanner(
         .map(
             known ->
                 new OutageImpact.Route(
-                    known, names, view.of(known.cluster()).isCurrent(now), required, copies));
+                    known,
+                    names,
+                    view.of(known.cluster()).isCurrent(now),
+                    assumeDown || known.isDown(),
+                    required,
+                    copies));
   }
 
   /** Whether the digests alone rule out every peer. Fast enough for an event loop. */
