@@ -18,6 +18,7 @@ import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -720,8 +721,14 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   StationListing stationListing() {
+    return stationListing(network -> false);
+  }
+
+  private StationListing stationListing(Predicate<String> passedOn) {
     return new StationListing(
-        () -> commits.now().edits().ledger().renames(), new EditAuthority(settings)::owns);
+        () -> commits.now().edits().ledger().renames(),
+        new EditAuthority(settings)::owns,
+        passedOn);
   }
 
   /** The scatter-gather of station and day lists for the current peers. */
@@ -753,9 +760,14 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<Listed<NodeApi.StationInfo>> stations(
       RelayedList relayed, @Nullable String caller, Reach reach) {
+    // A hub's records of a partner's stations count for its own users only.
     return lister()
         .serve(
-            stationListing(), local.relayed(relayed.ticket().clusters()), relayed, caller, reach);
+            stationListing(owners()::isForeign),
+            local.relayed(relayed.ticket().clusters()),
+            relayed,
+            caller,
+            reach);
   }
 
   @Override

@@ -38,12 +38,22 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
 
   private final Supplier<Renames> localRenames;
   private final Predicate<String> owned;
+  private final Predicate<String> passedOn;
 
   /**
    * @param localRenames the renames of this cluster, which also apply to the stations of others
    * @param owned the networks for which the records of other clusters do not count
    */
   public StationListing(Supplier<Renames> localRenames, Predicate<String> owned) {
+    this(localRenames, owned, network -> false);
+  }
+
+  /**
+   * @param passedOn the networks that only other clusters list
+   */
+  public StationListing(
+      Supplier<Renames> localRenames, Predicate<String> owned, Predicate<String> passedOn) {
+    this.passedOn = passedOn;
     this.localRenames = localRenames;
     this.owned = owned;
   }
@@ -55,7 +65,9 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
 
   @Override
   public Future<List<StationInfo>> listLocal(NodeApi local, Selection selection) {
-    return local.stations(selection);
+    return local
+        .stations(selection)
+        .map(all -> all.stream().filter(one -> !passedOn.test(one.key().network())).toList());
   }
 
   @Override
@@ -122,7 +134,9 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
                         !local.released().contains(id)
                             || local.current(id).equals(local.current(ids.get(0))))
                 .toList());
-    local.renamed().forEach(id -> groups.add(local.idsOf(id)));
+    local.renamed().stream()
+        .filter(id -> !passedOn.test(id.network()))
+        .forEach(id -> groups.add(local.idsOf(id)));
     groups.sort(Comparator.comparingInt(List::size));
     return new Renames(
         groups.stream()
