@@ -45,7 +45,9 @@ class LinkMessagesTest {
   private static PeerTracker partner() {
     var tracker =
         new PeerTracker(
-            new Peer("hub", List.of(), Dial.IN, null, null, true, null, null, false), () -> 0);
+            new Peer(
+                "hub", List.of(), Dial.IN, null, null, true, null, null, false, Set.of("8"), null),
+            () -> 0);
     tracker.registerNames(() -> names(Set.of("8")));
     return tracker;
   }

@@ -185,7 +185,9 @@ class QualifiedNamesIT {
     assertThat(all.run("hub", "station show valley/ROBL")).contains("valley@lab");
     assertThat(networks("stations --network planned")).containsExactly("planned");
     assertThat(all.refused("hub", "get --network soil")).contains("soil@farm, soil@lab");
-    assertThat(all.refused("hub", "flag ROOF --as bad --from 2024-01-01 --reason x"))
+    assertThat(
+            all.refused(
+                "hub", "flag ROOF -v air_temperature --as bad --from 2024-01-01 --reason x"))
         .contains("default/ROOF, default@farm/ROOF");
   }
 
