@@ -241,6 +241,7 @@ final class PeerConnections implements PeerDirectory {
       case CONTRACT -> {
         var tracker = new PeerTracker(peer, () -> 0);
         tracker.registerNames(() -> owners.link(tracker));
+        tracker.registerFormer(() -> settings.names().get().former().keySet());
         var client = new PeerClient(vertx, peer, settings.identity());
         var link = new LegacyHealthCheck(vertx, settings.cluster(), tracker, client);
         link.start();
@@ -308,6 +309,7 @@ final class PeerConnections implements PeerDirectory {
   private Subscribed subscribe(Peer peer, Peer dialled, IntSupplier tunnelCount) {
     var tracker = new PeerTracker(peer, tunnelCount);
     tracker.registerNames(() -> owners.link(tracker));
+    tracker.registerFormer(() -> settings.names().get().former().keySet());
     var client = new PeerClient(vertx, dialled, settings.identity());
     Runnable stopReplication = startReplication(peer, dialled, tracker);
     // A separate connection, so that unread query results cannot stall the heartbeats.

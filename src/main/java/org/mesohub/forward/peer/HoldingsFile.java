@@ -24,10 +24,12 @@ import org.slf4j.LoggerFactory;
  * The stored knowledge of one peer: this record as JSON, compressed by gzip for its checksum.
  *
  * @param joint as in the peer's settings, on which the names of networks depend
+ * @param former the former names of own networks, on which they also depend
  */
 public record HoldingsFile(
     int format,
     @Nullable Set<String> joint,
+    Set<String> former,
     PeerHoldings holdings,
     List<AnnouncedNetwork> announced) {
   private static final Logger LOG = LoggerFactory.getLogger(HoldingsFile.class);
@@ -35,7 +37,8 @@ public record HoldingsFile(
   private static final Gson JSON = new Gson();
 
   public static HoldingsFile of(PeerTracker peer) {
-    return new HoldingsFile(FORMAT, peer.peer().joint(), peer.remembered(), peer.announced());
+    return new HoldingsFile(
+        FORMAT, peer.peer().joint(), peer.former(), peer.remembered(), peer.announced());
   }
 
   /** Restores a tracker, unless the file is missing, damaged, or of another format or naming. */
@@ -46,7 +49,9 @@ public record HoldingsFile(
     try (var in = new GZIPInputStream(new ByteArrayInputStream(Files.readAllBytes(file)))) {
       HoldingsFile stored =
           JSON.fromJson(new String(in.readAllBytes(), StandardCharsets.UTF_8), HoldingsFile.class);
-      if (stored.format == FORMAT && Objects.equals(stored.joint, peer.peer().joint())) {
+      if (stored.format == FORMAT
+          && Objects.equals(stored.joint, peer.peer().joint())
+          && peer.former().equals(stored.former)) {
         stored
             .holdings
             .stations()

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.observation.QualifiedName;
@@ -94,7 +95,8 @@ public final class NetworkOwners {
 
   /** Finds the own networks that have no rows yet. Blocks. */
   public synchronized @Nullable Void refresh() {
-    long commit = commits.now().edits().commit();
+    CatalogueState state = commits.now();
+    long commit = Math.max(state.edits().commit(), NameRegisters.lastRename(state.registers()));
     if (commit != recordedCommit && !settings.partners().get().isEmpty()) {
       recordedCommit = commit;
       recorded =

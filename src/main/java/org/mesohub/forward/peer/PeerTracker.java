@@ -92,6 +92,8 @@ public final class PeerTracker {
   private volatile @Nullable Copied copied;
   private volatile Supplier<LinkNames> names;
   private volatile PeerView view;
+  private volatile Set<String> former = Set.of();
+  private volatile Supplier<Set<String>> currentFormer = Set::of;
   private volatile String endpoint = "";
   private volatile String lastError = "not connected yet";
   private final WarningThrottle warnings = new WarningThrottle();
@@ -137,6 +139,23 @@ public final class PeerTracker {
 
   public void registerNames(Supplier<LinkNames> current) {
     names = current;
+  }
+
+  /** Registers the former names of own networks, which change the names of the peer's. */
+  public void registerFormer(Supplier<Set<String>> current) {
+    if (peer.joint() == null) {
+      former = current.get();
+      currentFormer = current;
+    }
+  }
+
+  Set<String> former() {
+    return former;
+  }
+
+  /** After a rename, nothing is known of the peer until a new tracker replaces this one. */
+  private boolean isOutdated() {
+    return !former.equals(currentFormer.get());
   }
 
   public PeerIdentityLog identityLog() {
@@ -231,7 +250,7 @@ public final class PeerTracker {
   }
 
   public PeerView view() {
-    return view;
+    return isOutdated() ? new PeerView(peer.cluster(), null, 0, 0) : view;
   }
 
   public Breaker breaker() {
@@ -334,7 +353,7 @@ public final class PeerTracker {
   }
 
   public PeerHoldings remembered() {
-    return remembered;
+    return isOutdated() ? PeerHoldings.UNKNOWN : remembered;
   }
 
   /** The last station list of the peer and the clusters behind it; empty if it is too large. */

@@ -1,30 +1,31 @@
 package org.mesohub.node.federation;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.time.LocalDate;
-import java.nio.file.Files;
-import java.util.stream.LongStream;
-import org.mesohub.config.ConfigFile;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.CompletableFuture;
-import org.mesohub.node.NodeFixture;
-import java.time.Instant;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.mesohub.cli.terminal.ExitCode;
-import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.node.NodeFixture;
 
 /** Renames of networks and clusters, through the command line. */
 @Tag("long")
@@ -40,11 +41,15 @@ class RenamesIT {
     final Random random;
     int files;
 
-    Twins(Organisations all, long seed) { this.all = all; this.random = new Random(seed); }
+    Twins(Organisations all, long seed) {
+      this.all = all;
+      this.random = new Random(seed);
+    }
 
     /** NET stands for the network, and DIR for the cluster's folder of files. */
     String local(String cluster, String text) {
-      return text.replace("NET", cluster.equals("oracle") ? "y" : "b").replace("DIR", folder.resolve(cluster + "-files").toString());
+      return text.replace("NET", cluster.equals("oracle") ? "y" : "b")
+          .replace("DIR", folder.resolve(cluster + "-files").toString());
     }
 
     String file(String text) throws IOException {
@@ -60,37 +65,63 @@ class RenamesIT {
     String rows(String station, String... networks) throws IOException {
       var text = new StringBuilder(HEADER + "\n");
       for (int row = 0; row < 8; row++) {
-        text.append("%s,%s,%s,%d\n".formatted(networks[random.nextInt(networks.length)], station, time(), random.nextInt(3)));
+        text.append(
+            "%s,%s,%s,%d\n"
+                .formatted(
+                    networks[random.nextInt(networks.length)], station, time(), random.nextInt(3)));
       }
       return file(text.toString());
     }
 
-    String time() { return "2024-03-0%dT0%d:00:00Z".formatted(1 + random.nextInt(3), random.nextInt(2)); }
+    String time() {
+      return "2024-03-0%dT0%d:00:00Z".formatted(1 + random.nextInt(3), random.nextInt(2));
+    }
 
     void both(String command) {
       var expected = all.attempt("oracle", local("oracle", command).split(" "));
       var actual = all.attempt("actual", local("actual", command).split(" "));
       assertThat(expected.code()).as("%s: %s", command, expected).isNotEqualTo(ExitCode.USAGE);
-      assertThat(actual.code()).as("%s: %s, not %s", command, actual, expected).isEqualTo(expected.code());
+      assertThat(actual.code())
+          .as("%s: %s, not %s", command, actual, expected)
+          .isEqualTo(expected.code());
     }
 
-    long anyCommit() { return 2 + random.nextLong(all.node("oracle").status().getCommit() - 1); }
+    long anyCommit() {
+      return 4 + random.nextLong(all.node("oracle").status().getCommit() - 3);
+    }
 
     void step() throws IOException {
       String station = "S" + random.nextInt(3);
-      both(switch (random.nextInt(10)) {
-        case 0 -> "delete --yes -s NET/" + station + " --from " + time();
-        case 1 -> "flag --as bad --reason test -v air_temperature -s NET/" + station + " --from " + time();
-        case 2 -> "adjust --offset 1Cel --reason test -v air_temperature -s NET/" + station + " --from " + time();
-        case 3 -> "station rename NET/" + station + " R" + files;
-        case 4 -> "compact";
-        case 5, 6 -> "revert --yes --commit " + anyCommit();
-        default -> "put " + rows(station, "a", "NET", "NET", "m", "z");
-      });
+      both(
+          switch (random.nextInt(10)) {
+            case 0 -> "delete --yes -s NET/" + station + " --from " + time();
+            case 1 ->
+                "flag --as bad --reason test -v air_temperature -s NET/"
+                    + station
+                    + " --from "
+                    + time();
+            case 2 ->
+                "adjust --offset 1Cel --reason test -v air_temperature -s NET/"
+                    + station
+                    + " --from "
+                    + time();
+            case 3 -> "station rename NET/" + station + " R" + files;
+            case 4 -> "compact";
+            case 5, 6 -> "revert --yes --commit " + anyCommit();
+            default -> "put " + rows(station, "a", "NET", "NET", "m", "z");
+          });
     }
 
     void compare() {
-      for (String read : List.of("get --qc mark", "get --history", "get -n NET --raw", "get --as-of " + anyCommit(), "latest -n a,NET,m", "stations -n a,NET,m", "stats -v air_temperature --stat max --every day --zone UTC")) {
+      for (String read :
+          List.of(
+              "get --qc mark",
+              "get --history",
+              "get -n NET --raw",
+              "get --as-of " + anyCommit(),
+              "latest -n a,NET,m",
+              "stations -n a,NET,m",
+              "stats -v air_temperature --stat max --every day --zone UTC")) {
         String command = read + " -f csv" + (read.contains("NET") ? "" : " --from 2024");
         assertThat(read("actual", command)).as(command).isEqualTo(read("oracle", command));
       }
@@ -98,11 +129,14 @@ class RenamesIT {
 
     /** Without the times of commits and the ids of edits. */
     String read(String cluster, String command) {
-      return all.run(cluster, local(cluster, command)).replaceAll("(?!2024)\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|\\b[2-9b-z]{11}\\b|" + cluster, "");
+      return all.run(cluster, local(cluster, command))
+          .replaceAll("(?!2024)\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|\\b[2-9b-z]{11}\\b|" + cluster, "");
     }
   }
 
-  static LongStream seeds() { return LongStream.rangeClosed(1, Long.getLong("seeds", 1)); }
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Long.getLong("seeds", 1));
+  }
 
   @ParameterizedTest
   @MethodSource("seeds")
@@ -111,10 +145,28 @@ class RenamesIT {
       all.start("actual", "networks: {licences: {b: CC0-1.0}}");
       all.start("oracle", "networks: {licences: {y: CC0-1.0}}");
       var twins = new Twins(all, seed);
-      twins.both("put " + twins.file(HEADER + "\nspare,X,2020-01-01T00:00:00Z,1\nNET,S0,2024-03-01T00:00:00Z,1\nm,S0,2024-03-01T00:00:00Z,1\n"));
-      twins.both("put " + twins.rows("P", "NET") + " " + twins.rows("Q", "m"));
-      twins.both("put " + twins.file(IntStream.range(0, 400).mapToObj(i -> "NET,S%1$d,Station %1$d,41.%1$d,-112.%1$d\n".formatted(i)).collect(Collectors.joining("", "network,station,name,latitude,longitude\n", ""))));
-      for (int i = 0; i < 14; i++) { twins.step(); }
+      twins.both(
+          "put "
+              + twins.file(
+                  HEADER
+                      + "\nspare,X,2020-01-01T00:00:00Z,1\nNET,S0,2024-03-01T00:00:00Z,1\nm,S0,2024-03-01T00:00:00Z,1\n"));
+      var series = new StringBuilder("put");
+      for (int i = 0; i < 32; i++) {
+        series.append(' ').append(twins.rows("P" + i, i % 2 == 0 ? "NET" : "m"));
+      }
+      twins.both(series.toString());
+      twins.both(
+          "put "
+              + twins.file(
+                  IntStream.range(0, 400)
+                      .mapToObj(i -> "NET,S%1$d,Station %1$d,41.%1$d,-112.%1$d\n".formatted(i))
+                      .collect(
+                          Collectors.joining(
+                              "", "network,station,name,latitude,longitude\n", ""))));
+      twins.both("put " + twins.rows("S1", "NET", "z"));
+      for (int i = 0; i < 14; i++) {
+        twins.step();
+      }
       assertThat(all.run("actual", "overview -f csv")).contains("b,S399");
 
       all.run("actual", "network rename b y");
@@ -124,12 +176,14 @@ class RenamesIT {
       assertThat(all.run("actual", "overview -f csv")).contains("y,S399").doesNotContain("b,S");
       for (String cluster : List.of("actual", "oracle")) {
         List<String> lines = all.run(cluster, "commits --limit 99 -f csv").lines().toList();
-int column = List.of(lines.get(0).split(",")).indexOf("put_id");
-List<String> shared = lines.stream().filter(line -> line.startsWith("2,")).toList();
-        assertThat(shared).hasSize(2);
+        int column = List.of(lines.get(0).split(",")).indexOf("put");
+        List<String> shared = lines.stream().filter(line -> line.startsWith("2,")).toList();
+        assertThat(shared).hasSize(32);
         all.run(cluster, "revert --yes --put " + shared.get(0).split(",")[column]);
       }
-      for (int i = 0; i < 10; i++) { twins.step(); }
+      for (int i = 0; i < 10; i++) {
+        twins.step();
+      }
       all.run("actual", "network rename y b");
       assertThat(all.run("actual", "stations -n y -f csv")).contains("b,S399");
       all.run("actual", "network rename b y");
@@ -142,15 +196,37 @@ List<String> shared = lines.stream().filter(line -> line.startsWith("2,")).toLis
   void renames_a_decade_under_running_feeds_and_reads() throws Exception {
     try (var all = new Organisations(folder)) {
       NodeFixture node = all.start("hub");
-      all.put("hub", IntStream.range(0, 3653).mapToObj(day -> "default,OLD,%1$sT00:00:00Z,1\nm,OLD,%1$sT00:00:00Z,2".formatted(LocalDate.of(2010, 1, 1).plusDays(day))).collect(Collectors.joining("\n", HEADER + "\n", "")));
+      all.put(
+          "hub",
+          IntStream.range(0, 3653)
+              .mapToObj(
+                  day ->
+                      "default,OLD,%1$sT00:00:00Z,1\nm,OLD,%1$sT00:00:00Z,2"
+                          .formatted(LocalDate.of(2010, 1, 1).plusDays(day)))
+              .collect(Collectors.joining("\n", HEADER + "\n", "")));
       all.run("hub", "backup " + folder.resolve("backup"));
       var sent = new AtomicInteger();
       var stop = new AtomicBoolean();
       var clients = new ArrayList<CompletableFuture<?>>();
-      Runnable feed = () -> node.put("station,time,air_temperature (degC)\nFEED,%s,3\n".formatted(Instant.ofEpochSecond(1_700_000_000L + sent.incrementAndGet())).getBytes(UTF_8));
-      Runnable read = () -> assertThat(all.run("hub", "get -s default/OLD --from 2019-12-31 -f csv").lines()).hasSize(3);
+      Runnable feed =
+          () ->
+              node.put(
+                  "station,time,air_temperature (degC)\nFEED,%s,3\n"
+                      .formatted(Instant.ofEpochSecond(1_700_000_000L + sent.incrementAndGet()))
+                      .getBytes(UTF_8));
+      Runnable read =
+          () ->
+              assertThat(all.run("hub", "get -s default/OLD --from 2019-12-31 -f csv").lines())
+                  .hasSize(3);
       for (Runnable client : List.of(feed, feed, feed, read)) {
-        clients.add(CompletableFuture.runAsync(() -> { while (!stop.get()) { client.run(); } }, work -> new Thread(work).start()));
+        clients.add(
+            CompletableFuture.runAsync(
+                () -> {
+                  while (!stop.get()) {
+                    client.run();
+                  }
+                },
+                work -> new Thread(work).start()));
       }
       try {
         all.run("hub", "network rename default x");
@@ -171,7 +247,8 @@ List<String> shared = lines.stream().filter(line -> line.startsWith("2,")).toLis
       all.run("hub", "backup " + folder.resolve("backup"));
       all.start("new");
       all.put("new", HEADER, "default,OLD,2010-01-01T00:00:00Z,1");
-      assertThat(all.refused("new", "restore --merge " + folder.resolve("backup"))).contains("network rename default uni");
+      assertThat(all.refused("new", "restore --merge " + folder.resolve("backup")))
+          .contains("network rename default uni");
       all.run("new", "network rename default uni");
       all.run("new", "restore " + folder.resolve("backup"));
       assertThat(all.run("new", "get -n x -f csv")).isEqualTo(all.run("hub", "get -n uni -f csv"));
@@ -183,14 +260,24 @@ List<String> shared = lines.stream().filter(line -> line.startsWith("2,")).toLis
     try (var all = new Organisations(folder)) {
       String hub = GENERATED;
       int port = all.start(hub, "federation: {policies: {secret: private}}").port();
-      all.put(hub, HEADER, "default,ROOF,2024-01-01T00:00:00Z,-14", "secret,S,2024-01-01T00:00:00Z,1", "copied,C,2024-01-01T00:00:00Z,2");
+      all.put(
+          hub,
+          HEADER,
+          "default,ROOF,2024-01-01T00:00:00Z,-14",
+          "secret,S,2024-01-01T00:00:00Z,1",
+          "copied,C,2024-01-01T00:00:00Z,2");
       all.run(hub, "cluster name hub");
-all.start("farm", "peers: [{cluster: hub, endpoints: ['127.0.0.1:%d'], pull: {networks: [copied], every: 1s}}]".formatted(port));
-      all.put("farm", HEADER, "default,ROOF,2024-01-01T00:00:00Z,17", "agro,A,2024-01-01T00:00:00Z,3");
+      all.start(
+          "farm",
+          "peers: [{cluster: hub, endpoints: ['127.0.0.1:%d'], pull: {networks: [copied], every: 1s}}]"
+              .formatted(port));
+      all.put(
+          "farm", HEADER, "default,ROOF,2024-01-01T00:00:00Z,17", "agro,A,2024-01-01T00:00:00Z,3");
       all.add(hub, "farm");
       all.awaitCurrent(hub, "farm");
       all.awaitCurrent("farm", "hub");
-      NodeFixture.eventually("the copy", () -> assertThat(all.node("farm").status().getRows()).isEqualTo(3));
+      NodeFixture.eventually(
+          "the copy", () -> assertThat(all.node("farm").status().getRows()).isEqualTo(3));
       assertThat(all.refused(hub, "network rename copied c")).contains("rows at farm");
       assertThat(all.refused("farm", "network rename copied c")).contains("rows at hub");
       assertThat(all.refused(hub, "network rename default agro")).contains("would merge");
@@ -199,11 +286,17 @@ all.start("farm", "peers: [{cluster: hub, endpoints: ['127.0.0.1:%d'], pull: {ne
       all.run(hub, "network rename secret hidden");
       assertThat(all.run(hub, "network rename default uni")).contains("default@farm");
 
-      assertThat(all.run(hub, "get -s ROOF -f csv")).containsPattern("uni,ROOF.*-14").containsPattern("default@farm,ROOF.*17");
+      assertThat(all.run(hub, "get -s ROOF -f csv"))
+          .containsPattern("uni,ROOF.*-14")
+          .containsPattern("default@farm,ROOF.*17");
       assertThat(all.run(hub, "get -n default -f csv")).contains("-14").doesNotContain("17");
-      assertThat(all.run("farm", "get -n default --scope all -f csv")).contains("17").doesNotContain("-14");
+      assertThat(all.run("farm", "get -n default --scope all -f csv"))
+          .contains("17")
+          .doesNotContain("-14");
       assertThat(all.run("farm", "stations -n default --scope all -f csv")).doesNotContain("uni");
-      assertThat(all.run("farm", "get --scope all -f csv")).contains("uni,ROOF").doesNotContain("hidden", "secret");
+      assertThat(all.run("farm", "get --scope all -f csv"))
+          .contains("uni,ROOF")
+          .doesNotContain("hidden", "secret");
 
       all.run(hub, "peer separate farm --share uni");
       assertThat(all.run(hub, "network rename uni campus")).contains("campus@hub");
@@ -222,10 +315,12 @@ all.start("farm", "peers: [{cluster: hub, endpoints: ['127.0.0.1:%d'], pull: {ne
       assertThat(node.status().getCluster()).isEqualTo("utah");
       assertThat(node.status().getRows()).isOne();
     }
-    assertThatThrownBy(() -> startWith("cluster: {id: idaho}")).hasMessageContaining("belongs to cluster utah, not to idaho");
+    assertThatThrownBy(() -> startWith("cluster: {id: idaho}"))
+        .hasMessageContaining("belongs to cluster utah, not to idaho");
   }
 
   private NodeFixture startWith(String yaml) throws Exception {
-    return new NodeFixture(ConfigFile.parse("node", "data: data\nlisten: 127.0.0.1:0\n" + yaml, folder));
+    return new NodeFixture(
+        ConfigFile.parse("node", "data: data\nlisten: 127.0.0.1:0\n" + yaml, folder));
   }
 }
