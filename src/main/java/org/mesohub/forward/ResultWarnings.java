@@ -22,6 +22,7 @@ import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.PartnerCopies.Frozen;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Grant;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
 import org.slf4j.Logger;
@@ -113,12 +114,14 @@ final class ResultWarnings {
   /** Call it before the read takes its snapshot, with the stored names of networks. */
   ReadWarnings of(Selection selection, Reach reach) {
     boolean federated = reach.scope() != Scope.LOCAL;
-    Set<String> hidden =
-        reach.anonymous() && exist() ? federation.closedTo(Ticket.ANONYMOUS, false) : Set.of();
+    NetworkAccess access =
+        reach.anonymous() && exist()
+            ? federation.accessOf(Ticket.ANONYMOUS, false)
+            : NetworkAccess.ALL;
     var stale = new TreeMap<String, String>();
     for (Frozen copy : frozen) {
       // While the owner shares the network, the merge with its rows is current.
-      if (!hidden.contains(copy.network())
+      if (access.allows(copy.network())
           && selects(selection, copy.network())
           && !(federated && announces(copy.peer(), copy.network(), Set.of()))) {
         stale.merge(copy.peer(), copy.text(), (one, other) -> one + "; " + other);
@@ -130,7 +133,7 @@ final class ResultWarnings {
             .filter(
                 one ->
                     !reach.anonymous()
-                        || (!hidden.contains(one.station().network()) && isPublic(one)));
+                        || (access.allows(one.station().network()) && isPublic(one)));
     return new ReadWarnings(
         copies.commits().now(),
         federation.trackers(),

@@ -217,4 +217,41 @@ class CopiesIT {
         "the copy is frozen", () -> assertThat(hub("get").err()).contains("no longer updated"));
     assertThat(warning(TABLE + "V1%22")).contains("no longer updated");
   }
+
+  @Test
+  void a_separated_peer_pushes_only_joint_networks_and_its_pull_is_translated() throws Exception {
+    int port = all.start("hub").port();
+    all.start(
+        "lab",
+        "peers: [{cluster: hub, endpoints: ['127.0.0.1:%d'], push: {}, pull: {networks: [uni], every: 1s}}]"
+            .formatted(port));
+    all.add("hub", "lab");
+    hub("peer separate lab --share uni --joint common --allow copy");
+    put("lab", "uni/U1", 1, "46.51,8.12", 4.5);
+    eventually(
+        "the push is refused",
+        () ->
+            assertThat(all.run("lab", "peer status")).contains("only the joint networks [common]"));
+
+    all.run("lab", "peer separate hub --share uni --joint common --allow copy");
+    put("lab", "common/C1", 1, "46.51,8.12", 7.5);
+    eventually(
+        "joint rows arrive",
+        () -> assertThat(hub("get --scope local").out()).contains("7.5").doesNotContain("4.5"));
+    put("hub", "uni/U1", 1, "60.2,24.9", -14.5);
+    eventually(
+        "pulled rows arrive",
+        () -> assertThat(all.run("lab", "get --scope local --network uni@hub")).contains("-14.5"));
+    assertThat(all.run("lab", "get --network uni")).doesNotContain("-14.5");
+    assertThat(hub("get --network uni@lab").out()).contains("4.5");
+    assertThat(all.refused("lab", "peer copy hub uni")).contains("configuration file");
+
+    awaitRecord();
+    all.node("lab").stop();
+    eventually(
+        "the pushed copy serves",
+        () -> assertThat(hub("get --network common --max-copy-age 1m").err()).contains("s old"));
+    assertThat(all.refused("hub", "get --network uni@lab --max-copy-age 1m"))
+        .contains("INCOMPLETE");
+  }
 }
