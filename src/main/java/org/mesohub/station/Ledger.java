@@ -18,9 +18,8 @@ import org.mesohub.observation.StationKey;
  */
 @Internal(shared = true)
 public final class Ledger {
-  /** An edit of a partner's network is never a copy of another owner's, whatever its id. */
-  private static final Comparator<Edit> ORDER =
-      Edit.ORDER.thenComparing(edit -> QualifiedName.owner(edit.station().network()));
+  /** An edit of a partner's network is never a copy of another network's, whatever its id. */
+  private static final Comparator<Edit> ORDER = Edit.ORDER.thenComparing(Ledger::partnerNetwork);
 
   public static final Ledger EMPTY = new Ledger(List.of());
 
@@ -96,5 +95,14 @@ public final class Ledger {
   public Ledger asOf(long commit) {
     List<Edit> earlier = all.stream().filter(edit -> edit.stamp().commit() <= commit).toList();
     return earlier.size() == all.size() ? this : new Ledger(earlier);
+  }
+
+  /**
+   * The network of an edit if it is a partner's, else empty. A copy under a former name has the
+   * same ids.
+   */
+  public static String partnerNetwork(Edit edit) {
+    String network = edit.station().network();
+    return QualifiedName.owner(network).isEmpty() ? "" : network;
   }
 }

@@ -1,35 +1,27 @@
 package org.mesohub.forward.peer;
 
-import java.util.Objects;
-import org.mesohub.routing.Digest;
-import java.time.Instant;
-import org.mesohub.settings.Partner;
-import java.util.concurrent.ConcurrentHashMap;
-import org.mesohub.observation.QualifiedName;
-import org.mesohub.routing.NetworkAccess;
-import org.mesohub.routing.Ticket;
-import org.mesohub.routing.AccessRules;
-import org.mesohub.routing.Grant;
-import java.util.ArrayList;
-import java.util.HashSet;
-import org.mesohub.api.AnnouncedNetwork;
-import java.util.Set;
-import java.util.stream.Collectors;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.FederationApi.PassedPolicies;
@@ -38,31 +30,39 @@ import org.mesohub.concurrent.Optimistic;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Choice;
+import org.mesohub.routing.Digest;
+import org.mesohub.routing.Grant;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.Sharing;
+import org.mesohub.routing.Ticket;
+import org.mesohub.settings.Partner;
 
 /**
- * Determines which networks other clusters may read, as peers are added and removed: what the shares, this cluster's configuration and the clusters that replicated rows to it allow. Thread-safe.
+ * Determines which networks other clusters may read, as peers are added and removed: what the
+ * shares, this cluster's configuration and the clusters that replicated rows to it allow.
+ * Thread-safe.
  */
 public final class SharingPolicies implements PassedPolicies {
 
   /** A reader that marks a replicated policy as derived from a share; not a valid cluster name. */
-private static final String BY_SHARE = "(share)";
+  private static final String BY_SHARE = "(share)";
 
-private final FederationSettings settings;
+  private final FederationSettings settings;
   private final Supplier<List<PeerTracker>> trackers;
   private final LocalCommits commits;
   private volatile Decoded cached = new Decoded(new TreeMap<>(), Map.of());
-private volatile Snapshot snapshot = new Snapshot(List.of(), AccessRules.of(Sharing.OPEN));
+  private volatile Snapshot snapshot = new Snapshot(List.of(), AccessRules.of(Sharing.OPEN));
 
-/** Removed owners stay, because caches and alerts may still name their networks. */
-private final Set<String> owners = ConcurrentHashMap.newKeySet();
+  /** Removed owners stay, because caches and alerts may still name their networks. */
+  private final Set<String> owners = ConcurrentHashMap.newKeySet();
 
-private record Snapshot(List<Object> inputs, AccessRules shares) {}
-
+  private record Snapshot(List<Object> inputs, AccessRules shares) {}
 
   /**
    * A snapshot of the registers, with the policies of the replication sources.
@@ -79,108 +79,149 @@ private record Snapshot(List<Object> inputs, AccessRules shares) {}
   }
 
   /** Who may read what now; the same instance while nothing changes. */
-public AccessRules now() {
- List<PeerTracker> peers = trackers.get();
- var inputs = new ArrayList<Object>(List.of(commits.now().registers().epoch(), settings.partners().get(), settings.closed(), peers));
- peers.forEach(peer -> inputs.add(isUnknown(peer) ? peer : peer.announced()));
- Snapshot last = snapshot;
- if (!last.inputs.equals(inputs)) {
-  last = new Snapshot(inputs, derive(peers));
-  snapshot = last;
- }
- return last.shares;
-}
-
-private AccessRules derive(List<PeerTracker> peers) {
- var partners = new HashMap<String, Map<String, Set<Grant>>>();
- settings.partners().get().forEach((name, partner) -> partners.put(name, partner.shares()));
- var received = new HashMap<String, Set<Grant>>();
- var unreached = new HashSet<String>();
- owners.addAll(partners.keySet());
- for (PeerTracker peer : peers) {
-  boolean partner = partners.containsKey(peer.cluster());
-  if (partner && isUnknown(peer)) { unreached.add(peer.cluster()); }
-  for (AnnouncedNetwork one : peer.announced()) {
-   String owner = QualifiedName.owner(one.network());
-   if (!owner.isEmpty() && (partner || !one.grants().contains(Grant.JOINT))) {
-    owners.add(owner);
-    received.putIfAbsent(one.network(), one.grants());
-   }
+  public AccessRules now() {
+    List<PeerTracker> peers = trackers.get();
+    var inputs =
+        new ArrayList<Object>(
+            List.of(
+                commits.now().registers().epoch(),
+                settings.partners().get(),
+                settings.closed(),
+                peers));
+    peers.forEach(peer -> inputs.add(isUnknown(peer) ? peer : peer.announced()));
+    Snapshot last = snapshot;
+    if (!last.inputs.equals(inputs)) {
+      last = new Snapshot(inputs, derive(peers));
+      snapshot = last;
+    }
+    return last.shares;
   }
- }
- Set<String> copied = copies().map(QualifiedName::owner).collect(Collectors.toSet());
- owners.addAll(copied);
- unreached.removeAll(copied);
- return new AccessRules(effective(peers.stream().map(PeerTracker::cluster).toList(), ""), partners, received, Set.copyOf(owners), unreached, settings.transit());
-}
 
-private static boolean isUnknown(PeerTracker peer) {
- return peer.view().digest() == null && peer.announced().isEmpty();
-}
-
-/** The networks of current and former partners of which rows are stored here. */
-private Stream<String> copies() {
- return commits.now().registers().startingWith(Sharing.GIVEN).entrySet().stream()
-  .flatMap(source -> text(source.getValue()).lines().filter(network -> source.getKey().equals(Sharing.GIVEN + QualifiedName.owner(network))));
-}
-
-/** The peers to which a request with this path is forwarded: those that may add to its result. */
-public List<PeerTracker> sources(List<String> path) {
- AccessRules shares = now();
- NetworkAccess access = shares.along(path);
- return trackers.get().stream().filter(peer -> !path.contains(peer.cluster()) && isSource(peer, shares, access)).toList();
-}
-
-private static boolean isSource(PeerTracker peer, AccessRules shares, NetworkAccess access) {
- SortedSet<String> only = access.only();
- if (!shares.isPartner(peer.cluster()) && shares.transit() && (only == null || isUnknown(peer) || peer.view().digests().stream().anyMatch(one -> !access.among(one.networks()).isEmpty()))) {
-  return only == null || !only.isEmpty();
- }
- if (isUnknown(peer)) {
-  return only == null ? shares.transit() : only.stream().map(QualifiedName::owner).anyMatch(peer.cluster()::equals);
- }
- return peer.announced().stream().anyMatch(one -> one.grants().contains(Grant.FORWARD) && access.allows(one.network()) && (shares.transit() || shares.isForeign(one.network())));
-}
-
-@Override public SortedSet<String> forbiddenTo(String peer) { return effective(List.of(peer), "").denied(List.of(peer)); }
-
-/** As {@link #replicable}, for a cluster that need not be a peer. */
-public Choice pullable(String cluster, Choice choice) {
- Choice allowed = replicable(cluster, choice);
- SortedSet<String> denied = now().policy().denied(List.of(cluster));
- denied.addAll(allowed.closed());
- return allowed.without(denied);
-}
-
-/** A text that changes with what peers share, which takes no commit; empty if there is nothing. */
-public String receivedVersion() {
- long hash = 0;
- for (PeerTracker peer : trackers.get()) {
-  for (Digest digest : peer.view().digests()) { hash = hash * 1_000_003 + List.copyOf(digest.networks()).hashCode(); }
-  for (AnnouncedNetwork one : peer.announced()) {
-   int grants = one.grants().stream().mapToInt(grant -> grant.name().hashCode()).sum();
-   hash = hash * 1_000_003 + Objects.hash(one.network(), grants, one.description());
+  private AccessRules derive(List<PeerTracker> peers) {
+    var partners = new HashMap<String, Map<String, Set<Grant>>>();
+    settings.partners().get().forEach((name, partner) -> partners.put(name, partner.shares()));
+    var received = new HashMap<String, Set<Grant>>();
+    var unreached = new HashSet<String>();
+    owners.addAll(partners.keySet());
+    for (PeerTracker peer : peers) {
+      boolean partner = partners.containsKey(peer.cluster());
+      if (partner && isUnknown(peer)) {
+        unreached.add(peer.cluster());
+      }
+      for (AnnouncedNetwork one : peer.announced()) {
+        String owner = QualifiedName.owner(one.network());
+        if (!owner.isEmpty() && (partner || !one.grants().contains(Grant.JOINT))) {
+          owners.add(owner);
+          received.putIfAbsent(one.network(), one.grants());
+        }
+      }
+    }
+    Set<String> copied = copies().map(QualifiedName::owner).collect(Collectors.toSet());
+    owners.addAll(copied);
+    unreached.removeAll(copied);
+    return new AccessRules(
+        effective(peers.stream().map(PeerTracker::cluster).toList(), ""),
+        partners,
+        received,
+        Set.copyOf(owners),
+        unreached,
+        settings.transit());
   }
- }
- return hash == 0 ? "" : " " + Long.toHexString(hash);
-}
 
-/** Narrows a replication filter to what a peer may store. Only an owner gives copies. */
-public Choice replicable(String peer, Choice choice) {
- AccessRules shares = now();
- if (!shares.isPartner(peer)) {
-  SortedSet<String> denied = forbiddenTo(peer);
-  copies().forEach(denied::add);
-  // These are declared before their first rows arrive.
-  settings.partners().get().values().forEach(partner -> denied.addAll(partner.copies()));
-  return choice.without(denied);
- }
- SortedSet<String> networks = shares.granted(peer, Grant.COPY);
- networks.removeIf(network -> !choice.has(network));
- var none = new TreeSet<>(Set.of(NetworkAccess.NO_NETWORK));
- return new Choice(networks.isEmpty() ? none : networks, none, choice.firstDay(), choice.lastDay());
-}
+  private static boolean isUnknown(PeerTracker peer) {
+    return peer.view().digest() == null && peer.announced().isEmpty();
+  }
 
+  /** The networks of current and former partners of which rows are stored here. */
+  private Stream<String> copies() {
+    return commits.now().registers().startingWith(Sharing.GIVEN).entrySet().stream()
+        .flatMap(
+            source ->
+                text(source.getValue())
+                    .lines()
+                    .filter(
+                        network ->
+                            source.getKey().equals(Sharing.GIVEN + QualifiedName.owner(network))));
+  }
+
+  /** The peers to which a request with this path is forwarded: those that may add to its result. */
+  public List<PeerTracker> sources(List<String> path) {
+    AccessRules shares = now();
+    NetworkAccess access = shares.along(path);
+    return trackers.get().stream()
+        .filter(peer -> !path.contains(peer.cluster()) && isSource(peer, shares, access))
+        .toList();
+  }
+
+  private static boolean isSource(PeerTracker peer, AccessRules shares, NetworkAccess access) {
+    SortedSet<String> only = access.only();
+    if (!shares.isPartner(peer.cluster())
+        && shares.transit()
+        && (only == null
+            || isUnknown(peer)
+            || peer.view().digests().stream()
+                .anyMatch(one -> !access.among(one.networks()).isEmpty()))) {
+      return only == null || !only.isEmpty();
+    }
+    if (isUnknown(peer)) {
+      return only == null
+          ? shares.transit()
+          : only.stream().map(QualifiedName::owner).anyMatch(peer.cluster()::equals);
+    }
+    return peer.announced().stream()
+        .anyMatch(
+            one ->
+                one.grants().contains(Grant.FORWARD)
+                    && access.allows(one.network())
+                    && (shares.transit() || shares.isForeign(one.network())));
+  }
+
+  @Override
+  public SortedSet<String> forbiddenTo(String peer) {
+    return effective(List.of(peer), "").denied(List.of(peer));
+  }
+
+  /** As {@link #replicable}, for a cluster that need not be a peer. */
+  public Choice pullable(String cluster, Choice choice) {
+    Choice allowed = replicable(cluster, choice);
+    SortedSet<String> denied = now().policy().denied(List.of(cluster));
+    denied.addAll(allowed.closed());
+    return allowed.without(denied);
+  }
+
+  /**
+   * A text that changes with what peers share, which takes no commit; empty if there is nothing.
+   */
+  public String receivedVersion() {
+    long hash = 0;
+    for (PeerTracker peer : trackers.get()) {
+      for (Digest digest : peer.view().digests()) {
+        hash = hash * 1_000_003 + List.copyOf(digest.networks()).hashCode();
+      }
+      for (AnnouncedNetwork one : peer.announced()) {
+        int grants = one.grants().stream().mapToInt(grant -> grant.name().hashCode()).sum();
+        hash = hash * 1_000_003 + Objects.hash(one.network(), grants, one.description());
+      }
+    }
+    return hash == 0 ? "" : " " + Long.toHexString(hash);
+  }
+
+  /** Narrows a replication filter to what a peer may store. Only an owner gives copies. */
+  public Choice replicable(String peer, Choice choice) {
+    AccessRules shares = now();
+    if (!shares.isPartner(peer)) {
+      SortedSet<String> denied = forbiddenTo(peer);
+      copies().forEach(denied::add);
+      // These are declared before their first rows arrive.
+      settings.partners().get().values().forEach(partner -> denied.addAll(partner.copies()));
+      return choice.without(denied);
+    }
+    SortedSet<String> networks = shares.granted(peer, Grant.COPY);
+    networks.removeIf(network -> !choice.has(network));
+    var none = new TreeSet<>(Set.of(NetworkAccess.NO_NETWORK));
+    return new Choice(
+        networks.isEmpty() ? none : networks, none, choice.firstDay(), choice.lastDay());
+  }
 
   /**
    * The policy to send to a peer, which may still be connecting. It omits that peer's own
@@ -188,18 +229,30 @@ public Choice replicable(String peer, Choice choice) {
    */
   @Override
   public Sharing toldTo(String peer) {
-    Sharing policy = effective(Stream.concat(Stream.of(peer), trackers.get().stream().map(PeerTracker::cluster)).toList(), peer);
-// A receiver that stores the rows under their bare name does not apply announced grants to them.
-var limits = new HashMap<String, Set<String>>();
-now().partners().getOrDefault(peer, Map.of()).forEach((network, grants) -> {
-  boolean anonymous = grants.contains(Grant.ANONYMOUS);
-  if (!grants.contains(Grant.FORWARD) || !(anonymous || policy.closed().containsKey(network))) {
-    var readers = new TreeSet<>(List.of(BY_SHARE, peer, settings.cluster()));
-    if (anonymous) { readers.add(Ticket.ANONYMOUS); }
-    limits.put(network, readers);
-  }
-});
-return policy.and(new Sharing(limits));
+    Sharing policy =
+        effective(
+            Stream.concat(Stream.of(peer), trackers.get().stream().map(PeerTracker::cluster))
+                .toList(),
+            peer);
+    // A receiver that stores the rows under their bare name does not apply announced grants to
+    // them.
+    var limits = new HashMap<String, Set<String>>();
+    now()
+        .partners()
+        .getOrDefault(peer, Map.of())
+        .forEach(
+            (network, grants) -> {
+              boolean anonymous = grants.contains(Grant.ANONYMOUS);
+              if (!grants.contains(Grant.FORWARD)
+                  || !(anonymous || policy.closed().containsKey(network))) {
+                var readers = new TreeSet<>(List.of(BY_SHARE, peer, settings.cluster()));
+                if (anonymous) {
+                  readers.add(Ticket.ANONYMOUS);
+                }
+                limits.put(network, readers);
+              }
+            });
+    return policy.and(new Sharing(limits));
   }
 
   /**
@@ -252,10 +305,15 @@ return policy.and(new Sharing(limits));
   }
 
   private void keep(String from, Collection<String> networks, Sharing sent) {
-// For a partner's own networks, its announcement is more exact and more recent.
-var closed = new HashMap<String, Collection<String>>(sent.closed());
-closed.entrySet().removeIf(one -> one.getValue().contains(BY_SHARE) && QualifiedName.owner(one.getKey()).equals(from));
-var allowed = new Sharing(closed);
+    // For a partner's own networks, its announcement is more exact and more recent.
+    var closed = new HashMap<String, Collection<String>>(sent.closed());
+    closed
+        .entrySet()
+        .removeIf(
+            one ->
+                one.getValue().contains(BY_SHARE)
+                    && QualifiedName.owner(one.getKey()).equals(from));
+    var allowed = new Sharing(closed);
     updateRegister(
         Sharing.CLOSED + from, stored -> Sharing.of(stored).with(networks, allowed).toText());
   }
@@ -271,6 +329,13 @@ var allowed = new Sharing(closed);
     SortedSet<String> replicated = replicatedNetworks(from);
     var stored = new TreeSet<>(networks);
     stored.retainAll(replicated);
+    Partner partner = settings.partners().get().get(from);
+    if (partner != null) { // it has no say in own networks, even if it once pushed rows of them
+      stored.removeIf(
+          network ->
+              !QualifiedName.owner(network).equals(from)
+                  && !partner.granted(Grant.JOINT).contains(network));
+    }
     keep(from, stored, allowed);
     return replicated;
   }
@@ -306,10 +371,11 @@ var allowed = new Sharing(closed);
    * Whether a pull cursor was advanced under the policies that apply to its cluster now. If not, it
    * may have passed rows that were withheld then. Blocks.
    */
-  public boolean isCursorValid(String puller, PassCursor cursor, Choice allowed) { SortedSet<String> denied = allowed.closed(); Choice policy = now().isPartner(puller) ? allowed : Choice.ALL.without(denied);
+  public boolean isCursorValid(String puller, PassCursor cursor, Choice allowed) {
+    SortedSet<String> denied = allowed.closed();
+    Choice policy = now().isPartner(puller) ? allowed : Choice.ALL.without(denied);
     String register = "pull-policy/" + puller;
-    String current =
-        denied.isEmpty() ? "" : PassCursor.ChoiceId.of(policy).toString();
+    String current = denied.isEmpty() ? "" : PassCursor.ChoiceId.of(policy).toString();
     if (!commits.leads()) {
       return true;
     }
@@ -329,41 +395,62 @@ var allowed = new Sharing(closed);
                     tombstone.stations().stream().map(StationSelector::network)));
   }
 
-  
-
   /**
    * What the caller with this name may read.
    *
    * @param client whether the caller claims not to be a cluster; ignored if a peer has its name
    */
   public NetworkAccess accessOf(String name, boolean client) {
-AccessRules shares = now();
-return client && !shares.isPartner(name) && trackers.get().stream().noneMatch(tracker -> tracker.cluster().equals(name)) ? NetworkAccess.ALL : shares.to(name);
-}
+    AccessRules shares = now();
+    return client
+            && !shares.isPartner(name)
+            && trackers.get().stream().noneMatch(tracker -> tracker.cluster().equals(name))
+        ? NetworkAccess.ALL
+        : shares.to(name);
+  }
 
-/** One sentence for each pending invitation and each network that only one side holds as joint. */
-public List<String> remarks(long nowMicros) {
- var remarks = new ArrayList<String>();
- Partner.KIND.in(commits.now().registers()).forEach((name, partner) -> {
-  if (partner.hasInvitation()) {
-   long expires = partner.getInvitation().getExpiresUs();
-   remarks.add("the invitation of %1$s %2$s %3$s; mesohub peer remove %1$s cancels it".formatted(name, expires > nowMicros ? "is pending until" : "expired at", Instant.ofEpochSecond(expires / 1_000_000)));
+  /**
+   * One sentence for each pending invitation and each network that only one side holds as joint.
+   */
+  public List<String> remarks(long nowMicros) {
+    var remarks = new ArrayList<String>();
+    Partner.KIND
+        .in(commits.now().registers())
+        .forEach(
+            (name, partner) -> {
+              if (partner.hasInvitation()) {
+                long expires = partner.getInvitation().getExpiresUs();
+                remarks.add(
+                    "the invitation of %1$s %2$s %3$s; mesohub peer remove %1$s cancels it"
+                        .formatted(
+                            name,
+                            expires > nowMicros ? "is pending until" : "expired at",
+                            Instant.ofEpochSecond(expires / 1_000_000)));
+              }
+            });
+    for (PeerTracker peer : trackers.get()) {
+      Set<String> joint = peer.peer().joint();
+      for (AnnouncedNetwork one : peer.announced()) {
+        boolean here =
+            joint == null ? !now().isForeign(one.network()) : joint.contains(one.network());
+        if (here != one.grants().contains(Grant.JOINT)) {
+          remarks.add(
+              "only %s merges network %s with the other cluster's: declare it --joint on both sides, or separate it on both"
+                  .formatted(
+                      here ? "this cluster, not " + peer.cluster() + "," : peer.cluster(),
+                      QualifiedName.bare(one.network())));
+        }
+      }
+      if (joint != null && !peer.announced().isEmpty()) {
+        var absent = new TreeSet<>(joint);
+        peer.announced().forEach(one -> absent.remove(one.network()));
+        absent.forEach(
+            network ->
+                remarks.add(
+                    "network %s is joint here, but %s shares none of that name"
+                        .formatted(network, peer.cluster())));
+      }
+    }
+    return remarks;
   }
- });
- for (PeerTracker peer : trackers.get()) {
-  Set<String> joint = peer.peer().joint();
-  for (AnnouncedNetwork one : peer.announced()) {
-   boolean here = joint == null ? !now().isForeign(one.network()) : joint.contains(one.network());
-   if (here != one.grants().contains(Grant.JOINT)) {
-    remarks.add("only %s merges network %s with the other cluster's: declare it --joint on both sides, or separate it on both".formatted(here ? "this cluster, not " + peer.cluster() + "," : peer.cluster(), QualifiedName.bare(one.network())));
-   }
-  }
-  if (joint != null && !peer.announced().isEmpty()) {
-   var absent = new TreeSet<>(joint);
-   peer.announced().forEach(one -> absent.remove(one.network()));
-   absent.forEach(network -> remarks.add("network %s is joint here, but %s shares none of that name".formatted(network, peer.cluster())));
-  }
- }
- return remarks;
-}
 }

@@ -350,6 +350,11 @@ public final class Exchange {
     }
   }
 
+  /** As {@link #missing}, with the outcomes that have a warning. */
+  public List<PeerOutcome> reported() {
+    return completeness.reported();
+  }
+
   /** The failures that {@link #require} has accepted. */
   public List<PeerOutcome> missing() {
     return completeness.missing();

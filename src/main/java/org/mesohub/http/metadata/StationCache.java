@@ -5,7 +5,6 @@ import io.vertx.core.Vertx;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -195,19 +194,52 @@ public final class StationCache {
         .current()
         .compose(
             known -> {
-              Future<Set<String>> unaffected =
-                  known.peers().stream().anyMatch(PeerOutcome::isIncomplete)
-                      ? exchange.node(scope).unaffectedPeers(needed.apply(known.sites()))
-                      : Future.succeededFuture(Set.of());
-              return unaffected.map(
-                  skipped -> {
-                    exchange.require(
-                        known.peers().stream()
-                            .filter(peer -> !skipped.contains(peer.cluster()))
-                            .toList());
+              boolean anyDown =
+                  known.peers().stream()
+                      .anyMatch(peer -> peer.isIncomplete() || peer.copyMicros() != 0);
+              Future<List<PeerOutcome>> outcomes =
+                  anyDown
+                      ? outcomesFor(
+                          exchange.node(scope), needed.apply(known.sites()), known.peers())
+                      : Future.succeededFuture(known.peers());
+              return outcomes.map(
+                  peers -> {
+                    exchange.require(peers);
                     return known;
                   });
             });
+  }
+
+  /**
+   * The outcomes of the list of all stations that concern a selection, which a copy may cover
+   * alone.
+   */
+  private static Future<List<PeerOutcome>> outcomesFor(
+      NodeApi node, Selection selection, List<PeerOutcome> all) {
+    return node.unaffectedPeers(selection)
+        .compose(
+            skipped -> {
+              List<PeerOutcome> concerned =
+                  all.stream().filter(peer -> !skipped.contains(peer.cluster())).toList();
+              if (selection.equals(Selection.ALL)
+                  || concerned.stream()
+                      .noneMatch(
+                          peer ->
+                              peer.state() == PeerOutcome.State.UNREACHABLE
+                                  && peer.copyMicros() == 0)) {
+                return Future.succeededFuture(concerned);
+              }
+              return node.listStations(selection)
+                  .map(listed -> concerned.stream().map(peer -> copyOr(peer, listed)).toList())
+                  .otherwise(concerned);
+            });
+  }
+
+  private static PeerOutcome copyOr(PeerOutcome peer, Listed<?> listed) {
+    return listed.peers().stream()
+        .filter(one -> one.cluster().equals(peer.cluster()) && one.copyMicros() != 0)
+        .findFirst()
+        .orElse(peer);
   }
 
   /** The stations of all clusters within one scope. */
