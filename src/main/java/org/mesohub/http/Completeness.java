@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
@@ -34,7 +35,7 @@ public final class Completeness {
   private final boolean partialAllowed;
   private final String remedies;
   private final Map<String, PeerOutcome> missing = new ConcurrentSkipListMap<>();
-  private final Map<String, String> warnings = new ConcurrentSkipListMap<>();
+  private final Map<String, PeerOutcome> warnings = new ConcurrentSkipListMap<>();
 
   /** The cause of a failure; carries the header to all clients that share the response. */
   private static final class Missing extends RuntimeException {
@@ -82,7 +83,7 @@ public final class Completeness {
   public void check(List<PeerOutcome> peers) {
     peers.stream()
         .filter(peer -> !peer.warning().isEmpty())
-        .forEach(peer -> warnings.put(peer.cluster(), peer.warning()));
+        .forEach(peer -> warnings.put(peer.cluster(), peer));
     peers.stream()
         .filter(PeerOutcome::isIncomplete)
         .forEach(peer -> missing.put(peer.cluster(), peer));
@@ -100,7 +101,16 @@ public final class Completeness {
   @Internal(shared = true)
   public String warning() {
     return ResponseMetadata.headerValue(
-        ResponseMetadata.fieldValue(String.join("; ", warnings.values())));
+        ResponseMetadata.fieldValue(
+            warnings.values().stream()
+                .map(PeerOutcome::warning)
+                .collect(Collectors.joining("; "))));
+  }
+
+  /** The outcomes with a failure or a warning so far. */
+  @Internal
+  public List<PeerOutcome> reported() {
+    return Stream.concat(missing.values().stream(), warnings.values().stream()).distinct().toList();
   }
 
   /** The failures so far, by cluster name. */

@@ -182,7 +182,7 @@ record StatusPageData(Web web) {
                   .put("networks", array(reporting.networks(sites), StatusPageData::network))
                   .put("stations", sites.stream().filter(site -> site.rows() > 0).count())
                   .put("warning", warning.result())
-                  .put("peers", ResponseMetadata.peers(exchange.missing()))
+                  .put("peers", ResponseMetadata.peers(exchange.reported()))
                   .put("silentCount", silent.failed() ? null : silent.result().size())
                   .put("silent", array(named, StatusPageData::silent))
                   .put("rejects", array(rejects.result(), StatusPageData::reject));

@@ -61,8 +61,16 @@ public record EditCopies(EditWriter writer) {
     var known = new HashSet<String>();
     described.ledger().all().stream()
         .filter(edit -> batches.contains(edit.stamp().batch()))
-        .forEach(edit -> known.addAll(List.of(edit.id(), edit.revision())));
-    List<Edit> added = edits.stream().filter(edit -> known.add(edit.revision())).toList();
+        .forEach(
+            edit ->
+                known.addAll(
+                    List.of(
+                        edit.id() + Ledger.partnerNetwork(edit),
+                        edit.revision() + Ledger.partnerNetwork(edit))));
+    List<Edit> added =
+        edits.stream()
+            .filter(edit -> known.add(edit.revision() + Ledger.partnerNetwork(edit)))
+            .toList();
     if (added.isEmpty()) {
       return true;
     }

@@ -173,7 +173,9 @@ class CopiesIT {
     eventually("the grant arrives", () -> hub("peer copy lab valley"));
     eventually("rows arrive", () -> assertThat(hub(copy).out()).contains("4.5", "7.5"));
     all.run("lab", "delete -s V2 --yes");
-    all.run("lab", "adjust -s V1 -v air_temperature --offset 5Cel --from 2024-01-01 --reason test");
+    all.run(
+        "lab",
+        "adjust -s valley/V1 -v air_temperature --offset 5Cel --from 2024-01-01 --reason test");
     eventually(
         "changes arrive", () -> assertThat(hub(copy).out()).contains("9.5").doesNotContain("7.5"));
     assertThat(hub("get --network valley").out()).contains("-14.5").hasLineCount(2);
@@ -237,7 +239,12 @@ class CopiesIT {
     put("lab", "common/C1", 1, "46.51,8.12", 7.5);
     eventually(
         "joint rows arrive",
-        () -> assertThat(hub("get --scope local").out()).contains("7.5").doesNotContain("4.5"));
+        25,
+        () ->
+            assertThat(hub("get --scope local").out())
+                .as(() -> all.run("lab", "peer status") + log.text())
+                .contains("7.5")
+                .doesNotContain("4.5"));
     put("hub", "uni/U1", 1, "60.2,24.9", -14.5);
     eventually(
         "pulled rows arrive",
