@@ -1,7 +1,5 @@
 package org.mesohub.access;
 
-import org.mesohub.Internal;
-import org.mesohub.routing.NetworkAccess;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Collection;
@@ -17,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.Damage;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NetworkScope;
@@ -28,6 +27,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Ticket;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
@@ -39,20 +39,31 @@ import org.mesohub.station.Stamp;
  *
  * @param restricted what policies hide from this caller
  * @param access what policies and the grants of other owners leave to this caller
-*/ public record NetworkView(NetworkScope scope, SortedSet<String> restricted, @Internal(shared = true) NetworkAccess access) {
+ */
+public record NetworkView(
+    NetworkScope scope,
+    SortedSet<String> restricted,
+    @Internal(shared = true) NetworkAccess access) {
   public static final NetworkView ALL =
       new NetworkView(NetworkScope.ALL, Collections.emptySortedSet());
 
   static final Set<String> NO_NETWORK = Set.of(NetworkAccess.NO_NETWORK);
 
-@Internal(shared = true) public NetworkView {}
+  @Internal(shared = true)
+  public NetworkView {}
 
-/** For a cluster without partners. */
-public NetworkView(NetworkScope scope, SortedSet<String> restricted) { this(scope, restricted, NetworkAccess.allBut(restricted)); }
+  /** For a cluster without partners. */
+  public NetworkView(NetworkScope scope, SortedSet<String> restricted) {
+    this(scope, restricted, NetworkAccess.allBut(restricted));
+  }
 
   /** The view of a scope now. */
   public static NetworkView of(NetworkScope scope, @Nullable FederationApi federation) {
-    NetworkAccess access = scope.publicOnly() && federation != null ? federation.accessOf(Ticket.ANONYMOUS, false) : NetworkAccess.ALL; return new NetworkView(scope, access.denied(), access);
+    NetworkAccess access =
+        scope.publicOnly() && federation != null
+            ? federation.accessOf(Ticket.ANONYMOUS, false)
+            : NetworkAccess.ALL;
+    return new NetworkView(scope, access.denied(), access);
   }
 
   public boolean shows(String network) {
@@ -74,7 +85,8 @@ public NetworkView(NetworkScope scope, SortedSet<String> restricted) { this(scop
             + "\n"
             + String.join("\t", scope.networks())
             + "\n"
-            + String.join("\t", restricted) + (access.owners().isEmpty() ? "" : "\n" + access.owners() + access.granted());
+            + String.join("\t", restricted)
+            + (access.owners().isEmpty() ? "" : "\n" + access.owners() + access.granted());
     return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(UTF_8)), 0, 16);
   }
 

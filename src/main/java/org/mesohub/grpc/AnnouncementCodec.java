@@ -1,41 +1,63 @@
 package org.mesohub.grpc;
 
-import org.mesohub.routing.LinkNames;
-import org.mesohub.proto.v1.NetworkShare;
+import java.util.HashMap;
+import java.util.List;
+import org.mesohub.Internal;
+import org.mesohub.api.AnnouncedNetwork;
+import org.mesohub.proto.v1.Announcement;
 import org.mesohub.proto.v1.NetworksResponse;
 import org.mesohub.settings.Partner;
 import org.mesohub.station.NetworkDescription;
-import java.util.ArrayList;
-import java.util.List;
-import org.mesohub.api.AnnouncedNetwork;
-import org.mesohub.Internal;
-import java.util.HashMap;
-import org.mesohub.proto.v1.Announcement;
+
 /** Converts the networks that a cluster announces to and from their messages. */
 @Internal(shared = true)
 public final class AnnouncementCodec {
- private AnnouncementCodec() {}
+  private AnnouncementCodec() {}
 
- public static Announcement write(List<AnnouncedNetwork> networks) {
-  var message = Announcement.newBuilder();
-  for (AnnouncedNetwork one : networks) {
-   message.addShares(Partner.share(one.network(), one.grants()));
-   if (!one.description().equals(NetworkDescription.NONE)) { message.addDescriptions(write(one.network(), one.description())); }
+  public static Announcement write(List<AnnouncedNetwork> networks) {
+    var message = Announcement.newBuilder();
+    for (AnnouncedNetwork one : networks) {
+      message.addShares(Partner.share(one.network(), one.grants()));
+      if (!one.description().equals(NetworkDescription.NONE)) {
+        message.addDescriptions(write(one.network(), one.description()));
+      }
+    }
+    return message.build();
   }
-  return message.build();
- }
 
- public static List<AnnouncedNetwork> read(String peer, Announcement message) {
-  var descriptions = new HashMap<String, NetworkDescription>();
-  message.getDescriptionsList().forEach(one -> descriptions.put(one.getNetwork(), read(one)));
-  return message.getSharesList().stream().map(share -> new AnnouncedNetwork(share.getNetwork(), peer, Partner.grants(share), descriptions.getOrDefault(share.getNetwork(), NetworkDescription.NONE))).toList();
- }
+  public static List<AnnouncedNetwork> read(String peer, Announcement message) {
+    var descriptions = new HashMap<String, NetworkDescription>();
+    message.getDescriptionsList().forEach(one -> descriptions.put(one.getNetwork(), read(one)));
+    return message.getSharesList().stream()
+        .map(
+            share ->
+                new AnnouncedNetwork(
+                    share.getNetwork(),
+                    peer,
+                    Partner.grants(share),
+                    descriptions.getOrDefault(share.getNetwork(), NetworkDescription.NONE)))
+        .toList();
+  }
 
- public static NetworksResponse.Entry write(String network, NetworkDescription about) {
-  return NetworksResponse.Entry.newBuilder().setNetwork(network).setTitle(about.title()).setInstitution(about.institution()).setContact(about.contact()).setLicence(about.licence()).setCitation(about.citation()).setDoi(about.doi()).build();
- }
+  public static NetworksResponse.Entry write(String network, NetworkDescription about) {
+    return NetworksResponse.Entry.newBuilder()
+        .setNetwork(network)
+        .setTitle(about.title())
+        .setInstitution(about.institution())
+        .setContact(about.contact())
+        .setLicence(about.licence())
+        .setCitation(about.citation())
+        .setDoi(about.doi())
+        .build();
+  }
 
- public static NetworkDescription read(NetworksResponse.Entry one) {
-  return new NetworkDescription(one.getTitle(), one.getInstitution(), one.getContact(), one.getLicence(), one.getCitation(), one.getDoi());
- }
+  public static NetworkDescription read(NetworksResponse.Entry one) {
+    return new NetworkDescription(
+        one.getTitle(),
+        one.getInstitution(),
+        one.getContact(),
+        one.getLicence(),
+        one.getCitation(),
+        one.getDoi());
+  }
 }

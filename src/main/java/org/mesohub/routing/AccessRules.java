@@ -1,93 +1,138 @@
 package org.mesohub.routing;
 
-import java.util.SortedMap;
-import java.util.TreeSet;
-import org.mesohub.observation.QualifiedName;
-import org.mesohub.Internal;
-import java.util.Map;
 import java.util.Collection;
 import java.util.EnumSet;
-import java.util.TreeMap;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.mesohub.Internal;
+import org.mesohub.observation.QualifiedName;
+
 /**
  * Decides what other clusters and anonymous readers may read, at one moment.
  *
  * @param partners by partner, the networks that are shared with it
+ * @param removed former partners, which read only what a partner passes on to them
  * @param received the grants that other owners have announced for their networks
  * @param owners the clusters whose networks have qualified names here
- * @param unreached the owners whose grants are unknown, and of which no rows are stored here. Queries
- *     are forwarded to them, so that their absence is reported.
+ * @param unreached the owners whose grants are unknown, and of which no rows are stored here.
+ *     Queries are forwarded to them, so that their absence is reported.
  * @param transit whether peers that are not partners read through this cluster
  */
 @Internal(shared = true)
-public record AccessRules(Sharing policy, Map<String, Map<String, Set<Grant>>> partners, Map<String, Set<Grant>> received, Set<String> owners, Set<String> unreached, boolean transit) {
- /** For a cluster without partners. */
- public static AccessRules of(Sharing policy) { return new AccessRules(policy, Map.of(), Map.of(), Set.of(), Set.of(), false); }
+public record AccessRules(
+    Sharing policy,
+    Map<String, Map<String, Set<Grant>>> partners,
+    Set<String> removed,
+    Map<String, Set<Grant>> received,
+    Set<String> owners,
+    Set<String> unreached,
+    boolean transit) {
+  /** Prefix of the registers that mark former partners; the name follows. */
+  public static final String REMOVED = "former-partner/";
 
- public boolean isPartner(String cluster) { return partners.containsKey(cluster); }
-
- /** Whether a network belongs to another cluster alone. */
- public boolean isForeign(String network) { return owners.contains(QualifiedName.owner(network)); }
-
- /** What a request with the path of a {@link Ticket} may read: what every cluster on it may. */
- public NetworkAccess along(List<String> path) { return along(path, policy.denied(path)); }
-
- /** What the authenticated users of a cluster may read. */
- public NetworkAccess to(String cluster) { return along(List.of(cluster)); }
-
- /** What a cluster may pass on to at least one other. */
- public NetworkAccess beyond(String cluster) { return along(List.of(Sharing.PEERS, cluster), policy.deniedBeyond(cluster)); }
-
- private NetworkAccess along(List<String> path, SortedSet<String> denied) {
-  // Each cluster needs the grants for the readers that precede it, and so does this one.
-  var needed = EnumSet.noneOf(Grant.class);
-  SortedSet<String> only = null;
-  for (String reader : path) {
-   Map<String, Set<Grant>> shared = partners.get(reader);
-   if (shared != null) {
-    SortedSet<String> own = having(shared, needed);
-    if (only != null) { own.retainAll(only); }
-    only = own;
-   }
-   needed.add(reader.equals(Ticket.ANONYMOUS) ? Grant.ANONYMOUS : Grant.FORWARD);
+  /** For a cluster without partners. */
+  public static AccessRules of(Sharing policy) {
+    return new AccessRules(policy, Map.of(), Set.of(), Map.of(), Set.of(), Set.of(), false);
   }
-  SortedSet<String> granted = having(received, needed);
-  granted.removeIf(network -> path.contains(QualifiedName.owner(network)));
-  var withheld = new TreeSet<>(owners);
-  if (needed.contains(Grant.FORWARD)) {
-   if (transit || isPartner(path.get(path.size() - 1))) { withheld.removeAll(unreached); } else { granted.clear(); }
+
+  /** Whether a cluster is a current or former partner. */
+  public boolean isPartner(String cluster) {
+    return partners.containsKey(cluster) || removed.contains(cluster);
   }
-  return new NetworkAccess(only, denied, withheld, granted);
- }
 
- private static SortedSet<String> having(Map<String, Set<Grant>> networks, Set<Grant> needed) {
-  var having = new TreeSet<String>();
-  networks.forEach((network, grants) -> { if (grants.containsAll(needed)) { having.add(network); } });
-  return having;
- }
-
- /** Those of some networks that a peer may read, each with the grants that are in effect. */
- public SortedMap<String, Set<Grant>> grants(String peer, Collection<String> networks) {
-  NetworkAccess beyond = beyond(peer);
-  NetworkAccess anonymous = along(List.of(Ticket.ANONYMOUS, peer));
-  Map<String, Set<Grant>> shared = partners.get(peer);
-  var all = new TreeMap<String, Set<Grant>>();
-  for (String network : to(peer).among(networks)) {
-   var grants = EnumSet.allOf(Grant.class);
-   grants.removeIf(grant -> !switch (grant) {
-     case FORWARD -> beyond.allows(network);
-     case ANONYMOUS -> anonymous.allows(network);
-     case COPY, JOINT -> !isForeign(network) && (shared == null || shared.getOrDefault(network, Set.of()).contains(grant));
-   });
-   all.put(network, grants);
+  /** Whether a network belongs to another cluster alone. */
+  public boolean isForeign(String network) {
+    return owners.contains(QualifiedName.owner(network));
   }
-  return all;
- }
 
- /** The shares of a partner that are in effect and have some grants; none for any other peer. */
- public SortedSet<String> granted(String partner, Grant... needed) {
-  return having(grants(partner, partners.getOrDefault(partner, Map.of()).keySet()), Set.of(needed));
- }
+  /** What a request with the path of a {@link Ticket} may read: what every cluster on it may. */
+  public NetworkAccess along(List<String> path) {
+    return along(path, policy.denied(path));
+  }
+
+  /** What the authenticated users of a cluster may read. */
+  public NetworkAccess to(String cluster) {
+    return along(List.of(cluster));
+  }
+
+  /** What a cluster may pass on to at least one other. */
+  public NetworkAccess beyond(String cluster) {
+    return along(List.of(Sharing.PEERS, cluster), policy.deniedBeyond(cluster));
+  }
+
+  private NetworkAccess along(List<String> path, SortedSet<String> denied) {
+    // Each cluster needs the grants for the readers that precede it, and so does this one.
+    var needed = EnumSet.noneOf(Grant.class);
+    SortedSet<String> only = null;
+    for (String reader : path) {
+      Map<String, Set<Grant>> shared = partners.get(reader);
+      if (shared != null) {
+        SortedSet<String> own = having(shared, needed);
+        if (only != null) {
+          own.retainAll(only);
+        }
+        only = own;
+      }
+      needed.add(reader.equals(Ticket.ANONYMOUS) ? Grant.ANONYMOUS : Grant.FORWARD);
+    }
+    if (only == null && path.stream().anyMatch(removed::contains)) {
+      only = new TreeSet<>();
+    }
+    SortedSet<String> granted = having(received, needed);
+    granted.removeIf(network -> path.contains(QualifiedName.owner(network)));
+    var withheld = new TreeSet<>(owners);
+    if (needed.contains(Grant.FORWARD)) {
+      if (transit || isPartner(path.get(path.size() - 1))) {
+        withheld.removeAll(unreached);
+      } else {
+        granted.clear();
+      }
+    }
+    return new NetworkAccess(only, denied, withheld, granted);
+  }
+
+  private static SortedSet<String> having(Map<String, Set<Grant>> networks, Set<Grant> needed) {
+    var having = new TreeSet<String>();
+    networks.forEach(
+        (network, grants) -> {
+          if (grants.containsAll(needed)) {
+            having.add(network);
+          }
+        });
+    return having;
+  }
+
+  /** Those of some networks that a peer may read, each with the grants that are in effect. */
+  public SortedMap<String, Set<Grant>> grants(String peer, Collection<String> networks) {
+    NetworkAccess beyond = beyond(peer);
+    NetworkAccess anonymous = along(List.of(Ticket.ANONYMOUS, peer));
+    Map<String, Set<Grant>> shared = partners.get(peer);
+    var all = new TreeMap<String, Set<Grant>>();
+    for (String network : to(peer).among(networks)) {
+      var grants = EnumSet.allOf(Grant.class);
+      grants.removeIf(
+          grant ->
+              !switch (grant) {
+                case FORWARD -> beyond.allows(network);
+                case ANONYMOUS -> anonymous.allows(network);
+                case COPY, JOINT ->
+                    !isForeign(network)
+                        && (shared == null
+                            || shared.getOrDefault(network, Set.of()).contains(grant));
+              });
+      all.put(network, grants);
+    }
+    return all;
+  }
+
+  /** The shares of a partner that are in effect and have some grants; none for any other peer. */
+  public SortedSet<String> granted(String partner, Grant... needed) {
+    return having(
+        grants(partner, partners.getOrDefault(partner, Map.of()).keySet()), Set.of(needed));
+  }
 }

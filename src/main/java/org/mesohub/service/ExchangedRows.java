@@ -1,43 +1,51 @@
 package org.mesohub.service;
 
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
-import org.mesohub.catalog.SharedRows;
 import org.mesohub.catalog.Registers;
+import org.mesohub.catalog.SharedRows;
+import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.Sharing;
-import java.util.Set;
-import java.util.List;
-import org.mesohub.forward.sync.DeletionExchange;
-import java.util.SortedSet;
+
 /** The networks of which replication or overflow has moved rows between this cluster and a peer. */
 record ExchangedRows(Registers registers, String peer) {
- /** Those of which the peer's rows are stored here. */
- SortedSet<String> received() {
-  Registers.Value given = registers.get(Sharing.GIVEN + peer);
-  return new TreeSet<>(given == null ? List.of() : given.bytes().toStringUtf8().lines().toList());
- }
-
- /** Those with rows that only the peer stores, because this cluster was full. */
- SortedSet<String> overflowed() {
-  Registers.Value noted = registers.get(NotedDays.OVERFLOW + peer);
-  var networks = new TreeSet<String>();
-  NotedDays.read(noted == null ? null : noted.bytes().toByteArray()).days().values().forEach(networks::addAll);
-  return networks;
- }
-
- /** Whether the peer's last pull asked for a network. */
- boolean isPulled(String network) {
-  Registers.Value pull = registers.get(SharedRows.PULLED_BY + peer);
-  return pull != null && DeletionExchange.puller(pull).choice().has(network);
- }
-
- /** What remains at the peer after its access has ended, for the operator. */
- String remainingThere() {
-  Registers.Value pull = registers.get(SharedRows.PULLED_BY + peer);
-  if (pull == null && registers.get("push/" + peer) == null) {
-   return "no copy was replicated to " + peer + "; it keeps only what its users have downloaded";
+  /** Those of which the peer's rows are stored here. */
+  SortedSet<String> received() {
+    Registers.Value given = registers.get(Sharing.GIVEN + peer);
+    return new TreeSet<>(given == null ? List.of() : given.bytes().toStringUtf8().lines().toList());
   }
-  Set<String> networks = pull == null ? Set.of() : DeletionExchange.puller(pull).choice().networks();
-  return "%s keeps the rows that it has copied%s: only its operator can delete them".formatted(peer, networks.isEmpty() ? "" : " (most recently of " + String.join(", ", networks) + ")");
- }
+
+  /** Those with rows that only the peer stores, because this cluster was full. */
+  SortedSet<String> overflowed() {
+    Registers.Value noted = registers.get(NotedDays.OVERFLOW + peer);
+    var networks = new TreeSet<String>();
+    NotedDays.read(noted == null ? null : noted.bytes().toByteArray())
+        .days()
+        .values()
+        .forEach(networks::addAll);
+    return networks;
+  }
+
+  /** Whether the peer's last pull asked for a network. */
+  boolean isPulled(String network) {
+    Registers.Value pull = registers.get(SharedRows.PULLED_BY + peer);
+    return pull != null && DeletionExchange.puller(pull).choice().has(network);
+  }
+
+  /** What remains at the peer after its access has ended, for the operator. */
+  String remainingThere() {
+    Registers.Value pull = registers.get(SharedRows.PULLED_BY + peer);
+    if (pull == null && registers.get("push/" + peer) == null) {
+      return "no copy was replicated to " + peer + "; it keeps only what its users have downloaded";
+    }
+    Set<String> networks =
+        pull == null ? Set.of() : DeletionExchange.puller(pull).choice().networks();
+    return "%s keeps the rows that it has copied%s: only its operator can delete them"
+        .formatted(
+            peer,
+            networks.isEmpty() ? "" : " (most recently of " + String.join(", ", networks) + ")");
+  }
 }

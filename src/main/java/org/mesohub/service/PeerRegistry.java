@@ -1,10 +1,5 @@
 package org.mesohub.service;
 
-import org.mesohub.settings.Settings;
-import java.util.stream.Stream;
-import org.mesohub.settings.Partner;
-import java.util.Optional;
-import org.mesohub.proto.internal.v1.PartnerSetting;
 import static org.mesohub.api.ApiException.invalid;
 
 import com.google.protobuf.ByteString;
@@ -18,6 +13,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.IntSupplier;
@@ -38,9 +34,12 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.retrieval.ApiErrors;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.settings.Partner;
+import org.mesohub.settings.Settings;
 import org.mesohub.tls.ClusterTrust;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +67,8 @@ public final class PeerRegistry implements SharedPeers {
   private final CatalogueLog catalogue;
   private final Supplier<String> cluster;
   private final List<NodeConfig.Peer> configured;
-  private final IntSupplier featureLevel; private final Settings settings;
+  private final IntSupplier featureLevel;
+  private final Settings settings;
 
   /**
    * @param cluster name of this one
@@ -94,7 +94,8 @@ public final class PeerRegistry implements SharedPeers {
     this.catalogue = catalogue;
     this.cluster = cluster;
     this.configured = configured;
-    this.featureLevel = featureLevel; this.settings = new Settings(catalogue, featureLevel);
+    this.featureLevel = featureLevel;
+    this.settings = new Settings(catalogue, featureLevel);
   }
 
   /** Random, in hexadecimal: tells this cluster from others of its name. Empty: not made yet. */
@@ -188,10 +189,13 @@ public final class PeerRegistry implements SharedPeers {
       throw invalid(name + " is defined under peers in the nodes' configuration: change it there");
     }
     PartnerSetting partner = settings.all(Partner.KIND).get(name);
-if (partner != null && (partner.hasLink() || partner.hasInvitation() || peer.dial().equals("contract"))) {
- throw invalid("%1$s is the name of a partner or an invited cluster: choose another name, or first run mesohub peer remove %1$s".formatted(name));
-}
-List<NodeConfig.Peer> others = new ArrayList<>(configured);
+    if (partner != null
+        && (partner.hasLink() || partner.hasInvitation() || peer.dial().equals("contract"))) {
+      throw invalid(
+          "%1$s is the name of a partner or an invited cluster: choose another name, or first run mesohub peer remove %1$s"
+              .formatted(name));
+    }
+    List<NodeConfig.Peer> others = new ArrayList<>(configured);
     peers().stream().filter(other -> !other.cluster().equals(name)).forEach(others::add);
     read(peer, others);
     if (others.size() >= PEERS_MAX) {
@@ -206,7 +210,10 @@ List<NodeConfig.Peer> others = new ArrayList<>(configured);
     boolean known = set(PREFIX + name, FederationCodec.write(peer).toByteString());
     LOG.info("peer {} was {}", name, known ? "updated" : "added");
     return "%s %s; it knows this cluster as %s"
-        .formatted(name, known ? "was updated" : "is a peer", cluster.get()) + (!known && peer.dial().equals("in") ? "; it is not connected yet: it must add this cluster with --dial out, see mesohub peer status" : "");
+            .formatted(name, known ? "was updated" : "is a peer", cluster.get())
+        + (!known && peer.dial().equals("in")
+            ? "; it is not connected yet: it must add this cluster with --dial out, see mesohub peer status"
+            : "");
   }
 
   @Override
@@ -215,27 +222,50 @@ List<NodeConfig.Peer> others = new ArrayList<>(configured);
   }
 
   private String removing(String name) {
-PartnerSetting partner = settings.all(Partner.KIND).get(name);
-if (partner == null) { return removeAdded(name); }
-String result = catalogue.state().registers().get(PREFIX + name) == null ? name + " is no longer a peer" : removeAdded(name);
-// Without its setting, a configured peer would read everything again.
-PartnerSetting rest = isConfigured(name) ? PartnerSetting.newBuilder().setCluster(name).build() : null;
-PartnerSetting former = settings.update(Partner.KIND, name, stored -> rest);
-if (former != null && former.hasInvitation()) { return "the invitation of " + name + " is cancelled"; }
-ExchangedRows rows = exchangedWith(name);
-return (rest == null ? result : name + " can read nothing; it stays a partner until you remove it from peers in the nodes' configuration and repeat this command")
- + "\n" + rows.remainingThere()
- + (rows.received().isEmpty() ? "" : "\nits rows of " + String.join(", ", rows.received()) + " remain here: see mesohub delete --help");
-}
+    PartnerSetting partner = settings.all(Partner.KIND).get(name);
+    if (partner == null) {
+      return removeAdded(name);
+    }
+    if (!partner.hasInvitation()) {
+      set(AccessRules.REMOVED + name, ByteString.copyFromUtf8("1"));
+    }
+    String result =
+        catalogue.state().registers().get(PREFIX + name) == null
+            ? name + " is no longer a peer"
+            : removeAdded(name);
+    // Without its setting, a configured peer would read everything again.
+    PartnerSetting rest =
+        isConfigured(name) ? PartnerSetting.newBuilder().setCluster(name).build() : null;
+    PartnerSetting former = settings.update(Partner.KIND, name, stored -> rest);
+    if (former != null && former.hasInvitation()) {
+      return "the invitation of " + name + " is cancelled";
+    }
+    ExchangedRows rows = exchangedWith(name);
+    return (rest == null
+            ? result
+            : name
+                + " can read nothing; it stays a partner until you remove it from peers in the nodes' configuration and repeat this command")
+        + "\n"
+        + rows.remainingThere()
+        + (rows.received().isEmpty()
+            ? ""
+            : "\nits rows of "
+                + String.join(", ", rows.received())
+                + " remain here: see mesohub delete --help");
+  }
 
-/** The configured or added peer of a name. */
-Optional<NodeConfig.Peer> find(String name) {
- return Stream.concat(configured.stream(), peers().stream()).filter(peer -> peer.cluster().equals(name)).findFirst();
-}
+  /** The configured or added peer of a name. */
+  Optional<NodeConfig.Peer> find(String name) {
+    return Stream.concat(configured.stream(), peers().stream())
+        .filter(peer -> peer.cluster().equals(name))
+        .findFirst();
+  }
 
-ExchangedRows exchangedWith(String name) { return new ExchangedRows(catalogue.state().registers(), name); }
+  ExchangedRows exchangedWith(String name) {
+    return new ExchangedRows(catalogue.state().registers(), name);
+  }
 
-private String removeAdded(String name) {
+  private String removeAdded(String name) {
     String overflow = NotedDays.OVERFLOW + name;
     boolean overflowed = catalogue.state().registers().get(overflow) != null;
     if (catalogue.state().registers().get(PREFIX + name) == null) {

@@ -1,213 +1,294 @@
 package org.mesohub.service;
 
-import org.mesohub.proto.v1.NetworkShare;
+import static org.mesohub.api.ApiException.invalid;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.NodeApi;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.proto.v1.NetworkShare;
+import org.mesohub.proto.v1.PeerNetworks;
+import org.mesohub.proto.v1.ShareRequest;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.Grant;
-import org.mesohub.observation.QualifiedName;
 import org.mesohub.settings.Partner;
-import org.mesohub.api.FederationApi;
-import java.util.TreeSet;
-import org.mesohub.observation.StationKey;
-import java.util.function.Consumer;
-import java.util.TreeMap;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.api.ApiException;
-import java.util.List;
-import java.util.Set;
-import java.util.Map;
-import org.mesohub.proto.internal.v1.PartnerSetting;
-import org.mesohub.routing.AccessRules;
-import java.util.SortedSet;
-import org.mesohub.query.Selection;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.api.NodeApi;
-import org.mesohub.Internal;
-import java.util.HashSet;
-import org.mesohub.proto.v1.ShareRequest;
-import org.mesohub.proto.v1.PeerNetworks;
 import org.mesohub.settings.Settings;
-import static org.mesohub.api.ApiException.invalid;
+
 /** Changes what partners may read. Thread-safe; its methods block. */
 @Internal(shared = true)
 public final class PeerShares {
- /** Time for a change to reach a connected partner, so that a script can read there next. */
- private static final long ANNOUNCE_MS = 400;
+  /** Time for a change to reach a connected partner, so that a script can read there next. */
+  private static final long ANNOUNCE_MS = 400;
 
- private final Settings settings;
- private final PeerRegistry registry;
- private final NodeApi local;
- private final FederationApi federation;
+  private final Settings settings;
+  private final PeerRegistry registry;
+  private final NodeApi local;
+  private final FederationApi federation;
 
- public PeerShares(Settings settings, PeerRegistry registry, NodeApi local, FederationApi federation) {
-  this.settings = settings; this.registry = registry; this.local = local; this.federation = federation;
- }
-
- public void addTo(SettingsCalls calls) {
-  calls.addChange("SeparatePeer", ShareRequest.parser(), this::separate);
-  calls.addChange("Share", ShareRequest.parser(), this::share);
-  calls.addChange("Unshare", PeerNetworks.parser(), this::unshare);
- }
-
- /** The shares by the stored names of their networks; fails as INVALID if one is impossible. */
- public List<NetworkShare> validated(String peer, List<NetworkShare> requested) {
-  AccessRules now = federation.shares();
-  Set<String> forbidden = federation.policies().forbiddenTo(peer);
-  var known = new HashSet<>(stored());
-  known.addAll(now.received().keySet());
-  // A partner's network of the same name is no candidate for sharing with that partner.
-  known.removeIf(network -> QualifiedName.owner(network).equals(peer));
-  var shares = new TreeMap<String, NetworkShare>();
-  for (NetworkShare share : requested) {
-   String network = resolve(share.getNetwork(), share.getJoint() ? Set.of() : known);
-   if (forbidden.contains(network)) {
-    throw invalid("a policy withholds %s from %s, and takes precedence: change federation.policies, here or where its rows came from".formatted(network, peer));
-   }
-   if (!QualifiedName.owner(network).isEmpty() && (now.isForeign(network) || !known.contains(network))) {
-    requirePassable(peer, network, share, now.received().getOrDefault(network, Set.of()));
-   } else if (!share.getJoint() && StationKey.isTooLong(QualifiedName.of(network, federation.cluster()))) {
-    throw invalid("%s would be longer than %d bytes: see mesohub network rename".formatted(QualifiedName.of(network, federation.cluster()), StationKey.ID_BYTES_MAX));
-   }
-   shares.merge(network, share.toBuilder().setNetwork(network).build(), PeerShares::regranted);
+  public PeerShares(
+      Settings settings, PeerRegistry registry, NodeApi local, FederationApi federation) {
+    this.settings = settings;
+    this.registry = registry;
+    this.local = local;
+    this.federation = federation;
   }
-  return List.copyOf(shares.values());
- }
 
- private static void requirePassable(String peer, String network, NetworkShare share, Set<Grant> received) {
-  String owner = QualifiedName.owner(network);
-  if (owner.equals(peer)) { throw invalid(network + " belongs to " + peer + " itself: name another network"); }
-  if (share.getJoint() || share.getCopy()) {
-   throw invalid("only its owner can let %s copy %s or hold it jointly: share it without that".formatted(peer, network));
+  public void addTo(SettingsCalls calls) {
+    calls.addChange("SeparatePeer", ShareRequest.parser(), this::separate);
+    calls.addChange("Share", ShareRequest.parser(), this::share);
+    calls.addChange("Unshare", PeerNetworks.parser(), this::unshare);
   }
-  if (!received.contains(Grant.FORWARD) || !received.containsAll(Partner.grants(share))) {
-   throw invalid("%s cannot be passed on like this: ask %s to share it with --allow forward%s".formatted(network, owner, share.getAnonymous() ? ",anonymous" : ""));
-  }
- }
 
- /** A bare name means the own network, else the only qualified one among those known. */
- private String resolve(String name, Set<String> known) {
-  if (name.isBlank() || name.equals("*") || name.chars().anyMatch(Character::isISOControl)) {
-   throw invalid("'" + name + "' is not the name of a network: name each one");
-  }
-  var selection = new Selection(TimeRange.ALL, List.of(), Set.of(name), null, List.of());
-  String network = local.canonical(selection).networks().iterator().next();
-  List<String> qualified = known.stream().filter(one -> QualifiedName.bare(one).equals(network)).sorted().toList();
-  if (known.contains(network) || qualified.isEmpty()) { return network; }
-  if (qualified.size() > 1) { throw invalid("network " + name + " is ambiguous: name one of " + qualified); }
-  return qualified.get(0);
- }
-
- private Set<String> stored() { return local.networks().toCompletionStage().toCompletableFuture().join(); }
-
- /** What a partner with these shares can read, for the operator. */
- public String describe(String peer, List<NetworkShare> shares) {
-  Set<String> stored = stored();
-  AccessRules now = federation.shares();
-  var text = new StringBuilder(peer + " can read " + Partner.describe(shares));
-  for (NetworkShare share : shares) {
-   String network = share.getNetwork();
-   if (now.isForeign(network)) {
-    text.append("\n%s is passed on only as far as its owner allows".formatted(network));
-   } else if (now.policy().closed().containsKey(network)) {
-    text.append("\na policy restricts %s further: see mesohub peer status".formatted(network));
-   } else if (!stored.contains(network) && !network.equals(Digest.OBJECTS)) {
-    text.append("\nnetwork %s has no rows here yet: check its name".formatted(network));
-   }
-  }
-  return text.toString();
- }
-
- private String separate(ShareRequest request) {
-  String name = request.getCluster();
-  if (settings.all(Partner.KIND).containsKey(name)) {
-   throw invalid(name + " is already a partner or invited: use mesohub peer share and unshare");
-  }
-  NodeConfig.Peer peer = registry.find(name).orElseThrow(() -> noPartner(name));
-  if (peer.dial() == NodeConfig.Peer.Dial.CONTRACT) { throw noPartner(name); }
-  if (name.contains("@") || name.contains("/")) {
-   throw invalid(name + " cannot qualify network names, because it has '@' or '/': restrict it with federation.policies");
-  }
-  List<NetworkShare> requested = validated(name, request.getSharesList());
-  SortedSet<String> replicated = replicated(peer);
-  String text = change(name, PartnerSetting.newBuilder().setCluster(name).build(), shares -> {
-    requested.forEach(share -> shares.put(share.getNetwork(), share));
-    for (String network : replicated) {
-     NetworkShare share = shares.getOrDefault(network, Partner.share(network, Set.of()));
-     shares.put(network, share.toBuilder().setJoint(true).setCopy(true).build());
+  /** The shares by the stored names of their networks; fails as INVALID if one is impossible. */
+  public List<NetworkShare> validated(String peer, List<NetworkShare> requested) {
+    AccessRules now = federation.shares();
+    Set<String> forbidden = federation.policies().forbiddenTo(peer);
+    var known = new HashSet<>(stored());
+    known.addAll(now.received().keySet());
+    // A partner's network of the same name is no candidate for sharing with that partner.
+    known.removeIf(network -> QualifiedName.owner(network).equals(peer));
+    var shares = new TreeMap<String, NetworkShare>();
+    for (NetworkShare share : requested) {
+      String network = resolve(share.getNetwork(), share.getJoint() ? Set.of() : known);
+      if (forbidden.contains(network)) {
+        throw invalid(
+            "a policy withholds %s from %s, and takes precedence: change federation.policies, here or where its rows came from"
+                .formatted(network, peer));
+      }
+      if (!QualifiedName.owner(network).isEmpty()
+          && (now.isForeign(network) || !known.contains(network))) {
+        requirePassable(peer, network, share, now.received().getOrDefault(network, Set.of()));
+      } else if (!share.getJoint()
+          && StationKey.isTooLong(QualifiedName.of(network, federation.cluster()))) {
+        throw invalid(
+            "%s would be longer than %d bytes: see mesohub network rename"
+                .formatted(
+                    QualifiedName.of(network, federation.cluster()), StationKey.ID_BYTES_MAX));
+      }
+      shares.merge(network, share.toBuilder().setNetwork(network).build(), PeerShares::regranted);
     }
-  });
-  return "%1$s is a partner: its networks are named NETWORK@%1$s here, unless they are joint\n%2$s".formatted(name, text)
-   + (replicated.isEmpty() ? "" : "\nthese stay joint because of push, pull or overflow: " + String.join(", ", replicated));
- }
+    return List.copyOf(shares.values());
+  }
 
- /** The networks whose rows would be missed, or appear twice, if they were kept apart. */
- private SortedSet<String> replicated(NodeConfig.Peer peer) {
-  ExchangedRows rows = registry.exchangedWith(peer.cluster());
-  NodeConfig.Chosen push = peer.push();
-  List<String> pushed = push == null ? null : push.networks().stream().map(name -> resolve(name, Set.of())).toList();
-  SortedSet<String> networks = federation.shares().to(peer.cluster()).among(stored());
-  networks.removeIf(name -> !rows.isPulled(name) && (pushed == null || !(pushed.isEmpty() || pushed.contains(name))));
-  networks.addAll(rows.received());
-  networks.addAll(rows.overflowed());
-  networks.removeIf(federation.shares()::isForeign);
-  return networks;
- }
-
- private String share(ShareRequest request) {
-  List<NetworkShare> added = validated(request.getCluster(), request.getSharesList());
-  Set<String> copyable = federation.shares().granted(request.getCluster(), Grant.COPY);
-  String text = change(request.getCluster(), null, shares -> added.forEach(one -> shares.merge(one.getNetwork(), one, PeerShares::regranted)));
-  return added.stream().anyMatch(one -> !one.getCopy() && copyable.contains(one.getNetwork())) ? text + "\ncopying ends; " + registry.exchangedWith(request.getCluster()).remainingThere() : text;
- }
-
- /** A network stays joint when its other grants are replaced. */
- private static NetworkShare regranted(NetworkShare before, NetworkShare after) {
-  return after.toBuilder().setJoint(before.getJoint() || after.getJoint()).build();
- }
-
- private String unshare(PeerNetworks request) {
-  String peer = request.getCluster();
-  ExchangedRows rows = registry.exchangedWith(peer);
-  var notes = new TreeSet<String>();
-  String text = change(peer, null, shares -> {
-   var before = new TreeMap<>(shares);
-   for (String name : request.getNetworksList()) {
-    String network = before.containsKey(name) ? name : resolve(name, before.keySet());
-    NetworkShare share = before.get(network);
-    if (share == null) {
-     throw invalid("%s is not shared with %s, so nothing was changed; shared: %s".formatted(name, peer, before.keySet()));
+  private static void requirePassable(
+      String peer, String network, NetworkShare share, Set<Grant> received) {
+    String owner = QualifiedName.owner(network);
+    if (owner.equals(peer)) {
+      throw invalid(network + " belongs to " + peer + " itself: name another network");
     }
-    if (rows.overflowed().contains(network)) {
-     throw invalid("%s stores overflow rows of %s, which queries would miss: move them here first, or remove the peer".formatted(peer, network));
+    if (share.getJoint() || share.getCopy()) {
+      throw invalid(
+          "only its owner can let %s copy %s or hold it jointly: share it without that"
+              .formatted(peer, network));
     }
-    if (share.getJoint()) {
-     notes.add("\n%1$s is no longer joint: the rows at %2$s are %1$s@%2$s, and any that were replicated here remain in %1$s".formatted(network, peer));
+    if (!received.contains(Grant.FORWARD) || !received.containsAll(Partner.grants(share))) {
+      throw invalid(
+          "%s cannot be passed on like this: ask %s to share it with --allow forward%s"
+              .formatted(network, owner, share.getAnonymous() ? ",anonymous" : ""));
     }
-    shares.remove(network);
-   }
-  });
-  return text + String.join("", notes) + "\n" + rows.remainingThere();
- }
+  }
 
- /** @param initial the setting of a peer that has none; null to refuse such a peer */
- private String change(String peer, @Nullable PartnerSetting initial, Consumer<Map<String, NetworkShare>> edit) {
-  var shares = new TreeMap<String, NetworkShare>();
-  settings.update(Partner.KIND, peer, stored -> {
-    PartnerSetting before = stored == null ? initial : stored;
-    if (before == null) { throw noPartner(peer); }
-    shares.clear();
-    before.getSharesList().forEach(share -> shares.put(share.getNetwork(), share));
-    edit.accept(shares);
-    return before.toBuilder().clearShares().addAllShares(shares.values()).build();
-  });
-  try { Thread.sleep(ANNOUNCE_MS); } catch (InterruptedException e) { Thread.currentThread().interrupt(); }
-  return describe(peer, List.copyOf(shares.values()));
- }
+  /** A bare name means the own network, else the only qualified one among those known. */
+  private String resolve(String name, Set<String> known) {
+    if (name.isBlank() || name.equals("*") || name.chars().anyMatch(Character::isISOControl)) {
+      throw invalid("'" + name + "' is not the name of a network: name each one");
+    }
+    var selection = new Selection(TimeRange.ALL, List.of(), Set.of(name), null, List.of());
+    String network = local.canonical(selection).networks().iterator().next();
+    List<String> qualified =
+        known.stream().filter(one -> QualifiedName.bare(one).equals(network)).sorted().toList();
+    if (known.contains(network) || qualified.isEmpty()) {
+      return network;
+    }
+    if (qualified.size() > 1) {
+      throw invalid("network " + name + " is ambiguous: name one of " + qualified);
+    }
+    return qualified.get(0);
+  }
 
- private ApiException noPartner(String name) {
-  return invalid(registry.find(name).map(peer -> peer.dial() == NodeConfig.Peer.Dial.CONTRACT
-    ? "%1$s supports only the 2018 contract, and cannot be a partner: restrict it with federation.policies"
-    : "%1$s is not a partner, and reads all that no policy withholds: run mesohub peer separate %1$s --share NETWORK,...")
-   .orElse("there is no peer %1$s: see mesohub peer status, or run mesohub peer invite %1$s").formatted(name));
- }
+  private Set<String> stored() {
+    return local.networks().toCompletionStage().toCompletableFuture().join();
+  }
+
+  /** What a partner with these shares can read, for the operator. */
+  public String describe(String peer, List<NetworkShare> shares) {
+    Set<String> stored = stored();
+    AccessRules now = federation.shares();
+    var text = new StringBuilder(peer + " can read " + Partner.describe(shares));
+    for (NetworkShare share : shares) {
+      String network = share.getNetwork();
+      if (now.isForeign(network)) {
+        text.append("\n%s is passed on only as far as its owner allows".formatted(network));
+      } else if (now.policy().closed().containsKey(network)) {
+        text.append("\na policy restricts %s further: see mesohub peer status".formatted(network));
+      } else if (!stored.contains(network) && !network.equals(Digest.OBJECTS)) {
+        text.append("\nnetwork %s has no rows here yet: check its name".formatted(network));
+      }
+    }
+    return text.toString();
+  }
+
+  private String separate(ShareRequest request) {
+    String name = request.getCluster();
+    if (settings.all(Partner.KIND).containsKey(name)) {
+      throw invalid(name + " is already a partner or invited: use mesohub peer share and unshare");
+    }
+    NodeConfig.Peer peer = registry.find(name).orElseThrow(() -> noPartner(name));
+    if (peer.dial() == NodeConfig.Peer.Dial.CONTRACT) {
+      throw noPartner(name);
+    }
+    if (name.contains("@") || name.contains("/")) {
+      throw invalid(
+          name
+              + " cannot qualify network names, because it has '@' or '/': restrict it with federation.policies");
+    }
+    List<NetworkShare> requested = validated(name, request.getSharesList());
+    SortedSet<String> replicated = replicated(peer);
+    String text =
+        change(
+            name,
+            PartnerSetting.newBuilder().setCluster(name).build(),
+            shares -> {
+              requested.forEach(share -> shares.put(share.getNetwork(), share));
+              for (String network : replicated) {
+                NetworkShare share = shares.getOrDefault(network, Partner.share(network, Set.of()));
+                shares.put(network, share.toBuilder().setJoint(true).setCopy(true).build());
+              }
+            });
+    return "%1$s is a partner: its networks are named NETWORK@%1$s here, unless they are joint\n%2$s"
+            .formatted(name, text)
+        + (replicated.isEmpty()
+            ? ""
+            : "\nthese stay joint because of push, pull or overflow: "
+                + String.join(", ", replicated));
+  }
+
+  /** The networks whose rows would be missed, or appear twice, if they were kept apart. */
+  private SortedSet<String> replicated(NodeConfig.Peer peer) {
+    ExchangedRows rows = registry.exchangedWith(peer.cluster());
+    NodeConfig.Chosen push = peer.push();
+    List<String> pushed =
+        push == null
+            ? null
+            : push.networks().stream().map(name -> resolve(name, Set.of())).toList();
+    SortedSet<String> networks = federation.shares().to(peer.cluster()).among(stored());
+    networks.removeIf(
+        name ->
+            !rows.isPulled(name)
+                && (pushed == null || !(pushed.isEmpty() || pushed.contains(name))));
+    networks.addAll(rows.received());
+    networks.addAll(rows.overflowed());
+    networks.removeIf(federation.shares()::isForeign);
+    return networks;
+  }
+
+  private String share(ShareRequest request) {
+    List<NetworkShare> added = validated(request.getCluster(), request.getSharesList());
+    Set<String> copyable = federation.shares().granted(request.getCluster(), Grant.COPY);
+    String text =
+        change(
+            request.getCluster(),
+            null,
+            shares ->
+                added.forEach(one -> shares.merge(one.getNetwork(), one, PeerShares::regranted)));
+    return added.stream().anyMatch(one -> !one.getCopy() && copyable.contains(one.getNetwork()))
+        ? text + "\ncopying ends; " + registry.exchangedWith(request.getCluster()).remainingThere()
+        : text;
+  }
+
+  /** A network stays joint when its other grants are replaced. */
+  private static NetworkShare regranted(NetworkShare before, NetworkShare after) {
+    return after.toBuilder().setJoint(before.getJoint() || after.getJoint()).build();
+  }
+
+  private String unshare(PeerNetworks request) {
+    String peer = request.getCluster();
+    ExchangedRows rows = registry.exchangedWith(peer);
+    var notes = new TreeSet<String>();
+    String text =
+        change(
+            peer,
+            null,
+            shares -> {
+              var before = new TreeMap<>(shares);
+              for (String name : request.getNetworksList()) {
+                String network = before.containsKey(name) ? name : resolve(name, before.keySet());
+                NetworkShare share = before.get(network);
+                if (share == null) {
+                  throw invalid(
+                      "%s is not shared with %s, so nothing was changed; shared: %s"
+                          .formatted(name, peer, before.keySet()));
+                }
+                if (rows.overflowed().contains(network)) {
+                  throw invalid(
+                      "%s stores overflow rows of %s, which queries would miss: move them here first, or remove the peer"
+                          .formatted(peer, network));
+                }
+                if (share.getJoint()) {
+                  notes.add(
+                      "\n%1$s is no longer joint: the rows at %2$s are %1$s@%2$s, and any that were replicated here remain in %1$s"
+                          .formatted(network, peer));
+                }
+                shares.remove(network);
+              }
+            });
+    return text + String.join("", notes) + "\n" + rows.remainingThere();
+  }
+
+  /**
+   * @param initial the setting of a peer that has none; null to refuse such a peer
+   */
+  private String change(
+      String peer, @Nullable PartnerSetting initial, Consumer<Map<String, NetworkShare>> edit) {
+    var shares = new TreeMap<String, NetworkShare>();
+    settings.update(
+        Partner.KIND,
+        peer,
+        stored -> {
+          PartnerSetting before = stored == null ? initial : stored;
+          if (before == null) {
+            throw noPartner(peer);
+          }
+          shares.clear();
+          before.getSharesList().forEach(share -> shares.put(share.getNetwork(), share));
+          edit.accept(shares);
+          return before.toBuilder().clearShares().addAllShares(shares.values()).build();
+        });
+    try {
+      Thread.sleep(ANNOUNCE_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return describe(peer, List.copyOf(shares.values()));
+  }
+
+  private ApiException noPartner(String name) {
+    return invalid(
+        registry
+            .find(name)
+            .map(
+                peer ->
+                    peer.dial() == NodeConfig.Peer.Dial.CONTRACT
+                        ? "%1$s supports only the 2018 contract, and cannot be a partner: restrict it with federation.policies"
+                        : "%1$s is not a partner, and reads all that no policy withholds: run mesohub peer separate %1$s --share NETWORK,...")
+            .orElse(
+                "there is no peer %1$s: see mesohub peer status, or run mesohub peer invite %1$s")
+            .formatted(name));
+  }
 }

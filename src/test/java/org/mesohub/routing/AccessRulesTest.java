@@ -27,6 +27,7 @@ class AccessRulesTest {
                 "objects", Set.of()),
             "lab",
             Map.of("f@lab", all)),
+        Set.of("gone"),
         Map.of("a@lab", Set.of(ANONYMOUS), "f@lab", Set.of(FORWARD, COPY)),
         Set.of("lab", "farm"),
         Set.of(),
@@ -41,6 +42,9 @@ class AccessRulesTest {
     "farm other, false, open plain",
     "lab farm, true, ''",
     "lab, true, ''",
+    "gone, true, ''",
+    "gone other, true, ''",
+    "gone farm, true, f@lab open",
     "other, false, new open plain",
     "other, true, f@lab new open plain",
     "(anonymous) other, true, new open plain",
@@ -60,7 +64,8 @@ class AccessRulesTest {
   void objects_must_be_shared_and_never_include_input_files() {
     assertThat(rules(false).to("lab").allowsObject("radar/1")).isFalse();
     var rules =
-        new AccessRules(Sharing.OPEN, rules(false).partners(), Map.of(), Set.of(), Set.of(), false);
+        new AccessRules(
+            Sharing.OPEN, rules(false).partners(), Set.of(), Map.of(), Set.of(), Set.of(), false);
     assertThat(rules.to("farm").allowsObject("radar/1")).isTrue();
     assertThat(rules.to("farm").allowsObject("sources/1")).isFalse();
   }

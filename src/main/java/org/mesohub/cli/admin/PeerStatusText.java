@@ -1,6 +1,5 @@
 package org.mesohub.cli.admin;
 
-import org.mesohub.settings.Partner;
 import java.util.List;
 import java.util.Locale;
 import org.mesohub.cli.terminal.Numbers;
@@ -10,6 +9,7 @@ import org.mesohub.proto.v1.OverflowStatus;
 import org.mesohub.proto.v1.PassStatus;
 import org.mesohub.proto.v1.PeerStatus;
 import org.mesohub.proto.v1.PeersResponse;
+import org.mesohub.settings.Partner;
 
 /**
  * Formats a node's view of its peers as human-readable text: the topology, then query statistics,
@@ -33,7 +33,8 @@ final class PeerStatusText {
         + ")\n"
         + tree(peers.getPeersList())
         + "\n"
-        + shares(peers.getPeersList()) + counts(peers.getPeersList())
+        + shares(peers.getPeersList())
+        + counts(peers.getPeersList())
         + replication(peers.getPeersList())
         + overflow(peers.getPeersList())
         + notices(peers.getNoticesList());
@@ -117,18 +118,25 @@ final class PeerStatusText {
   }
 
   /** What each peer can read here and this cluster there; empty if the node reports nothing. */
-private static String shares(List<PeerStatus> peers) {
- var out = new StringBuilder();
- for (PeerStatus peer : peers) {
-  if (peer.getPartner() || peer.getSharedCount() + peer.getReceivedCount() > 0) {
-   out.append("%s (%s)\n  can read here: %s\n  shares with us: %s\n".formatted(peer.getCluster(), peer.getPartner() ? "partner" : "not a partner: it also reads new networks", Partner.describe(peer.getSharedList()),
-    peer.getReceivedCount() == 0 && (peer.getNetworks() > 0 || !peer.getCurrent()) ? "not announced" : Partner.describe(peer.getReceivedList())));
+  private static String shares(List<PeerStatus> peers) {
+    var out = new StringBuilder();
+    for (PeerStatus peer : peers) {
+      if (peer.getPartner() || peer.getSharedCount() + peer.getReceivedCount() > 0) {
+        out.append(
+            "%s (%s)\n  can read here: %s\n  shares with us: %s\n"
+                .formatted(
+                    peer.getCluster(),
+                    peer.getPartner() ? "partner" : "not a partner: it also reads new networks",
+                    Partner.describe(peer.getSharedList()),
+                    peer.getReceivedCount() == 0 && (peer.getNetworks() > 0 || !peer.getCurrent())
+                        ? "not announced"
+                        : Partner.describe(peer.getReceivedList())));
+      }
+    }
+    return out.isEmpty() ? "" : out + "\n";
   }
- }
- return out.isEmpty() ? "" : out + "\n";
-}
 
-private static String counts(List<PeerStatus> peers) {
+  private static String counts(List<PeerStatus> peers) {
     var table = new TextTable(true);
     table.row("peer", "queries", "skipped", "false positives", "failed", "rows", "filter");
     for (PeerStatus peer : peers) {

@@ -1,37 +1,35 @@
 package org.mesohub.forward.digest;
 
-import java.util.stream.Collectors;
-import org.mesohub.routing.RenamedFilter;
-import java.util.Set;
-import org.mesohub.routing.NetworkAccess;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import org.mesohub.routing.AccessRules;
-import java.util.HashSet;
-import org.mesohub.api.AnnouncedNetwork;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.FederationApi.Subscription;
 import org.mesohub.api.FederationApi.Told;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.DayFilter;
 import org.mesohub.routing.Digest;
-import org.mesohub.routing.Sharing;
+import org.mesohub.routing.NetworkAccess;
+import org.mesohub.routing.RenamedFilter;
 
 /**
  * Publishes digests of this cluster's holdings to other clusters. Changes are batched briefly, and
@@ -54,12 +52,18 @@ public final class DigestPublisher {
   private long firstGeneration;
   private final Supplier<AccessRules> sharing;
 
-  /** The digests by what their readers may read. The full one is also used locally. */ private final Map<NetworkAccess, LocalDigest> holdings = new HashMap<>();
+  /** The digests by what their readers may read. The full one is also used locally. */
+  private final Map<NetworkAccess, LocalDigest> holdings = new HashMap<>();
 
   /** Downstream digests as subscribers get them, by the instance of the original filter. */
-private final Map<DayFilter, Map<NetworkAccess, Digest>> narrowed = Caffeine.newBuilder().weakKeys().executor(Runnable::run).<DayFilter, Map<NetworkAccess, Digest>>build().asMap();
+  private final Map<DayFilter, Map<NetworkAccess, Digest>> narrowed =
+      Caffeine.newBuilder()
+          .weakKeys()
+          .executor(Runnable::run)
+          .<DayFilter, Map<NetworkAccess, Digest>>build()
+          .asMap();
 
-private final List<Listener> listeners = new ArrayList<>();
+  private final List<Listener> listeners = new ArrayList<>();
   private final Downstream downstream;
   private boolean confirming;
   private long downstreamFilters;
@@ -78,12 +82,17 @@ private final List<Listener> listeners = new ArrayList<>();
     List<Reachable> at(String subscriber, long nowNanos);
 
     /** The networks to announce to a subscriber, from those that are held here and its routes. */
-default List<AnnouncedNetwork> offered(String subscriber, Set<String> held, List<Reachable> routes) { return List.of(); }
+    default List<AnnouncedNetwork> offered(
+        String subscriber, Set<String> held, List<Reachable> routes) {
+      return List.of();
+    }
 
-/** Whether a subscriber pulls without naming networks. */
-default boolean mirrorsAll(String subscriber) { return false; }
+    /** Whether a subscriber pulls without naming networks. */
+    default boolean mirrorsAll(String subscriber) {
+      return false;
+    }
 
-/** A number that changes when the filter of a downstream cluster does. */
+    /** A number that changes when the filter of a downstream cluster does. */
     default long filters() {
       return 0;
     }
@@ -98,7 +107,8 @@ default boolean mirrorsAll(String subscriber) { return false; }
     final Consumer<Told> onUpdate;
     final Consumer<Throwable> onEnd;
     final String subscriber;
-    NetworkAccess access; NetworkAccess ofThirdParties;
+    NetworkAccess access;
+    NetworkAccess ofThirdParties;
 
     long version = -1;
     Map<String, Long> downstreamVersions = Map.of();
@@ -108,7 +118,8 @@ default boolean mirrorsAll(String subscriber) { return false; }
     Listener(
         String subscriber, AccessRules shares, Consumer<Told> onUpdate, Consumer<Throwable> onEnd) {
       this.subscriber = subscriber;
-      this.access = shares.to(subscriber); this.ofThirdParties = shares.beyond(subscriber);
+      this.access = shares.to(subscriber);
+      this.ofThirdParties = shares.beyond(subscriber);
       this.onUpdate = onUpdate;
       this.onEnd = onEnd;
     }
@@ -219,29 +230,34 @@ default boolean mirrorsAll(String subscriber) { return false; }
   }
 
   /** Brings the subscriptions up to date with the current shares, and returns those. */
-private AccessRules applyShares() {
- AccessRules shares = sharing.get();
- AccessRules before = appliedPolicy;
- appliedPolicy = shares;
- if (shares.equals(before)) { return shares; }
- var used = new HashSet<>(Set.of(NetworkAccess.ALL));
- for (Listener listener : listeners) {
-  NetworkAccess access = shares.to(listener.subscriber);
-  // Only a new stream makes a subscriber distrust its mirror.
-  if (!listener.cancelled && (!access.denied().equals(listener.access.denied()) || (!access.equals(listener.access) && downstream.mirrorsAll(listener.subscriber)))) {
-   listener.cancel();
-   listener.onEnd.accept(ApiException.unavailable("policies have changed"));
+  private AccessRules applyShares() {
+    AccessRules shares = sharing.get();
+    AccessRules before = appliedPolicy;
+    appliedPolicy = shares;
+    if (shares.equals(before)) {
+      return shares;
+    }
+    var used = new HashSet<>(Set.of(NetworkAccess.ALL));
+    for (Listener listener : listeners) {
+      NetworkAccess access = shares.to(listener.subscriber);
+      // Only a new stream makes a subscriber distrust its mirror.
+      if (!listener.cancelled
+          && (!access.denied().equals(listener.access.denied())
+              || (!access.equals(listener.access) && downstream.mirrorsAll(listener.subscriber)))) {
+        listener.cancel();
+        listener.onEnd.accept(ApiException.unavailable("policies have changed"));
+      }
+      listener.access = access;
+      listener.ofThirdParties = shares.beyond(listener.subscriber);
+      listener.version = -1;
+      used.addAll(List.of(access, listener.ofThirdParties));
+    }
+    holdings.keySet().retainAll(used);
+    return shares;
   }
-  listener.access = access;
-  listener.ofThirdParties = shares.beyond(listener.subscriber);
-  listener.version = -1;
-  used.addAll(List.of(access, listener.ofThirdParties));
- }
- holdings.keySet().retainAll(used);
- return shares;
-}
 
-private void poll() { applyShares();
+  private void poll() {
+    applyShares();
     listeners.removeIf(listener -> listener.cancelled);
     hasListeners = !listeners.isEmpty();
     if (listeners.isEmpty() || confirming) {
@@ -287,7 +303,8 @@ private void poll() { applyShares();
    * @param sinceNanos when the confirmation was requested
    */
   private void publish(CatalogueState state, long completeToMicros, long sinceNanos) {
-    applyShares(); last = digest(NetworkAccess.ALL, state, completeToMicros);
+    applyShares();
+    last = digest(NetworkAccess.ALL, state, completeToMicros);
     long nanos = System.nanoTime();
     long age = (nanos - sinceNanos) / 1_000_000;
     for (Listener listener : List.copyOf(listeners)) {
@@ -295,29 +312,67 @@ private void poll() { applyShares();
         listener.version = state.commit();
         listener.lastSentNanos = nanos;
         Digest own = digest(listener.access, state, completeToMicros);
-List<Reachable> routes = downstream.at(listener.subscriber, nanos).stream().map(other -> new Reachable(other.cluster(), other.hops(), other.version(), other.ageMillis(), visible(other.digest(), listener.access), other.about())).toList();
-listener.onUpdate.accept(new Told(state.commit(), age, own, listener.access.equals(listener.ofThirdParties) ? null : digest(listener.ofThirdParties, state, completeToMicros), routes, downstream.copied(listener.subscriber), downstream.offered(listener.subscriber, own.networks(), routes)));
+        List<Reachable> routes =
+            downstream.at(listener.subscriber, nanos).stream()
+                .map(
+                    other ->
+                        new Reachable(
+                            other.cluster(),
+                            other.hops(),
+                            other.version(),
+                            other.ageMillis(),
+                            visible(other.digest(), listener.access),
+                            other.about()))
+                .toList();
+        listener.onUpdate.accept(
+            new Told(
+                state.commit(),
+                age,
+                own,
+                listener.access.equals(listener.ofThirdParties)
+                    ? null
+                    : digest(listener.ofThirdParties, state, completeToMicros),
+                routes,
+                downstream.copied(listener.subscriber),
+                downstream.offered(listener.subscriber, own.networks(), routes)));
       }
     }
   }
 
   /** A downstream digest for a subscriber. A partner gets no filter bits of other networks. */
-private @Nullable Digest visible(@Nullable Digest digest, NetworkAccess access) {
- if (digest == null) { return null; }
- Digest permitted = digest.without(access.denied());
- if (access.only() == null && permitted.networks().stream().allMatch(access::allows)) { return permitted; }
- return narrowed.computeIfAbsent(digest.filter(), filter -> new HashMap<>()).computeIfAbsent(access, key -> narrow(digest, access)).at(digest.version());
-}
+  private @Nullable Digest visible(@Nullable Digest digest, NetworkAccess access) {
+    if (digest == null) {
+      return null;
+    }
+    Digest permitted = digest.without(access.denied());
+    if (access.only() == null && permitted.networks().stream().allMatch(access::allows)) {
+      return permitted;
+    }
+    return narrowed
+        .computeIfAbsent(digest.filter(), filter -> new HashMap<>())
+        .computeIfAbsent(access, key -> narrow(digest, access))
+        .at(digest.version());
+  }
 
   private static Digest narrow(Digest all, NetworkAccess access) {
- SortedSet<String> networks = access.among(all.networks());
- var names = networks.stream().collect(Collectors.toMap(name -> name, name -> name));
- boolean objects = all.objects() && access.only() == null && access.allows(Digest.OBJECTS);
- DayFilter filter = new RenamedFilter(all.filter(), all.firstDay(), all.lastDay(), objects, names).build();
- return new Digest(all.cluster(), all.generation(), all.version(), all.completeToMicros(), all.firstDay(), all.lastDay(), networks, filter, objects);
-}
+    SortedSet<String> networks = access.among(all.networks());
+    var names = networks.stream().collect(Collectors.toMap(name -> name, name -> name));
+    boolean objects = all.objects() && access.only() == null && access.allows(Digest.OBJECTS);
+    DayFilter filter =
+        new RenamedFilter(all.filter(), all.firstDay(), all.lastDay(), objects, names).build();
+    return new Digest(
+        all.cluster(),
+        all.generation(),
+        all.version(),
+        all.completeToMicros(),
+        all.firstDay(),
+        all.lastDay(),
+        networks,
+        filter,
+        objects);
+  }
 
-private static boolean isDue(Listener listener, long commit, long nanos) {
+  private static boolean isDue(Listener listener, long commit, long nanos) {
     return listener.version != commit || nanos - listener.lastSentNanos >= HEARTBEAT_NANOS;
   }
 

@@ -1,6 +1,5 @@
 package org.mesohub.forward.digest;
 
-import org.mesohub.routing.NetworkAccess;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -18,6 +17,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.FilterKeeper;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.Wanted;
 import org.mesohub.segment.Tombstone;

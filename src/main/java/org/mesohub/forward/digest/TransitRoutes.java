@@ -1,112 +1,145 @@
 package org.mesohub.forward.digest;
 
-import org.mesohub.catalog.CatalogueState;
-import java.util.stream.Stream;
-import org.mesohub.forward.peer.SharingPolicies;
-import org.mesohub.observation.QualifiedName;
-import java.util.Set;
-import org.mesohub.routing.NetworkAccess;
-import org.mesohub.routing.AccessRules;
-import org.mesohub.station.NetworkDescription;
-import org.mesohub.routing.Grant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.HashMap;
-import org.mesohub.api.AnnouncedNetwork;
-import java.util.SortedSet;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Reachable;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.forward.peer.SharingPolicies;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.routing.About;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Digest;
+import org.mesohub.routing.Grant;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PeerView;
+import org.mesohub.station.NetworkDescription;
 
 /**
- * What this cluster advertises to a subscriber besides its digest: the networks that it may read, the peers that it forwards queries to, and the
- * clusters behind them.
+ * What this cluster advertises to a subscriber besides its digest: the networks that it may read,
+ * the peers that it forwards queries to, and the clusters behind them.
  */
 public final class TransitRoutes implements DigestPublisher.Downstream {
   private final FederationSettings settings;
   private final Supplier<List<PeerTracker>> trackers;
 
   private final SharingPolicies policies;
-private final Predicate<String> mirrorsAll;
-private volatile Supplier<Map<String, NetworkDescription>> descriptions = Map::of;
+  private final Predicate<String> mirrorsAll;
+  private volatile Supplier<Map<String, NetworkDescription>> descriptions = Map::of;
 
-/** @param mirrorsAll tests whether a cluster pulls without naming networks */
-public TransitRoutes(FederationSettings settings, Supplier<List<PeerTracker>> trackers, SharingPolicies policies, Predicate<String> mirrorsAll) { this.policies = policies; this.mirrorsAll = mirrorsAll;
+  /**
+   * @param mirrorsAll tests whether a cluster pulls without naming networks
+   */
+  public TransitRoutes(
+      FederationSettings settings,
+      Supplier<List<PeerTracker>> trackers,
+      SharingPolicies policies,
+      Predicate<String> mirrorsAll) {
+    this.policies = policies;
+    this.mirrorsAll = mirrorsAll;
     this.settings = settings;
     this.trackers = trackers;
   }
 
   /** Sets the source of the descriptions of own networks. */
-public void describe(Supplier<Map<String, NetworkDescription>> own) { descriptions = own; }
-
-@Override public boolean mirrorsAll(String subscriber) { return mirrorsAll.test(subscriber); }
-
-/** The networks that a subscriber would be offered in a state. */
-public List<AnnouncedNetwork> offered(String subscriber, CatalogueState state) {
- var held = new HashSet<String>();
- state.days().values().forEach(day -> held.addAll(day.present()));
- return offered(subscriber, held, at(subscriber, System.nanoTime()));
-}
-
-/** Removes from some clusters those of which a partner must not learn. */
-public void retainKnown(String subscriber, Set<String> clusters) {
- if (policies.now().isPartner(subscriber)) {
-  clusters.retainAll(at(subscriber, System.nanoTime()).stream().map(Reachable::cluster).toList());
- }
-}
-
-@Override
-public List<AnnouncedNetwork> offered(String subscriber, Set<String> held, List<Reachable> routes) {
- AccessRules shares = policies.now();
- var own = new HashSet<>(held);
- own.addAll(shares.granted(subscriber));
- var networks = new HashSet<>(own);
- routes.stream().flatMap(route -> Stream.ofNullable(route.digest())).forEach(digest -> networks.addAll(digest.networks()));
- var passedOn = new HashMap<String, AnnouncedNetwork>();
- for (PeerTracker source : policies.sources(List.of(subscriber))) {
-  for (AnnouncedNetwork one : source.announced()) {
-   if (one.grants().contains(Grant.FORWARD)) {
-    passedOn.putIfAbsent(one.network(), one);
-    // Otherwise only the digests count: an announcement could circulate among hubs for ever.
-    if (shares.isForeign(one.network()) || source.view().digest() == null) { networks.add(one.network()); }
-   }
+  public void describe(Supplier<Map<String, NetworkDescription>> own) {
+    descriptions = own;
   }
- }
- Set<String> reached = routes.stream().map(Reachable::cluster).collect(Collectors.toSet());
- networks.removeIf(name -> shares.isForeign(name) && !reached.contains(QualifiedName.owner(name)));
- Map<String, NetworkDescription> described = descriptions.get();
- var offered = new ArrayList<AnnouncedNetwork>();
- shares.grants(subscriber, networks).forEach((network, grants) -> {
-   AnnouncedNetwork source = passedOn.get(network);
-   NetworkDescription description = source == null ? NetworkDescription.NONE : source.description();
-   if (shares.isForeign(network) || !own.contains(network)) {
-    grants.remove(Grant.COPY);
-    if (source == null || !source.grants().contains(Grant.ANONYMOUS)) { grants.remove(Grant.ANONYMOUS); }
-   } else {
-    description = described.getOrDefault(network, description);
-   }
-   offered.add(new AnnouncedNetwork(network, settings.cluster(), grants, description));
- });
- return offered;
-}
 
-@Override
+  @Override
+  public boolean mirrorsAll(String subscriber) {
+    return mirrorsAll.test(subscriber);
+  }
+
+  /** The networks that a subscriber would be offered in a state. */
+  public List<AnnouncedNetwork> offered(String subscriber, CatalogueState state) {
+    var held = new HashSet<String>();
+    state.days().values().forEach(day -> held.addAll(day.present()));
+    return offered(subscriber, held, at(subscriber, System.nanoTime()));
+  }
+
+  /** Removes from some clusters those of which a partner must not learn. */
+  public void retainKnown(String subscriber, Set<String> clusters) {
+    if (policies.now().isPartner(subscriber)) {
+      clusters.retainAll(
+          at(subscriber, System.nanoTime()).stream().map(Reachable::cluster).toList());
+    }
+  }
+
+  @Override
+  public List<AnnouncedNetwork> offered(
+      String subscriber, Set<String> held, List<Reachable> routes) {
+    AccessRules shares = policies.now();
+    var own = new HashSet<>(held);
+    own.addAll(shares.granted(subscriber));
+    var networks = new HashSet<>(own);
+    routes.stream()
+        .flatMap(route -> Stream.ofNullable(route.digest()))
+        .forEach(digest -> networks.addAll(digest.networks()));
+    var passedOn = new HashMap<String, AnnouncedNetwork>();
+    for (PeerTracker source : policies.sources(List.of(subscriber))) {
+      for (AnnouncedNetwork one : source.announced()) {
+        if (one.grants().contains(Grant.FORWARD)) {
+          passedOn.putIfAbsent(one.network(), one);
+          // Otherwise only the digests count: an announcement could circulate among hubs for ever.
+          if (shares.isForeign(one.network()) || source.view().digest() == null) {
+            networks.add(one.network());
+          }
+        }
+      }
+    }
+    Set<String> reached = routes.stream().map(Reachable::cluster).collect(Collectors.toSet());
+    networks.removeIf(
+        name -> shares.isForeign(name) && !reached.contains(QualifiedName.owner(name)));
+    Map<String, NetworkDescription> described = descriptions.get();
+    var offered = new ArrayList<AnnouncedNetwork>();
+    shares
+        .grants(subscriber, networks)
+        .forEach(
+            (network, grants) -> {
+              AnnouncedNetwork source = passedOn.get(network);
+              NetworkDescription description =
+                  source == null ? NetworkDescription.NONE : source.description();
+              if (shares.isForeign(network) || !own.contains(network)) {
+                grants.remove(Grant.COPY);
+                if (source == null || !source.grants().contains(Grant.ANONYMOUS)) {
+                  grants.remove(Grant.ANONYMOUS);
+                }
+              } else {
+                description = described.getOrDefault(network, description);
+              }
+              offered.add(new AnnouncedNetwork(network, settings.cluster(), grants, description));
+            });
+    return offered;
+  }
+
+  @Override
   public @Nullable Copied copied(String subscriber) {
     return trackers.get().stream()
         .filter(tracker -> tracker.cluster().equals(subscriber))
         .findFirst()
-        .map(PeerTracker::pushProgress).map(pushed -> new Copied(pushed.commit(), policies.replicable(subscriber, pushed.choice()), pushed.taker(), pushed.gaps()))
+        .map(PeerTracker::pushProgress)
+        .map(
+            pushed ->
+                new Copied(
+                    pushed.commit(),
+                    policies.replicable(subscriber, pushed.choice()),
+                    pushed.taker(),
+                    pushed.gaps()))
         .orElse(null);
   }
 
@@ -124,42 +157,53 @@ public List<AnnouncedNetwork> offered(String subscriber, Set<String> held, List<
   @Override
   public List<Reachable> at(String subscriber, long nowNanos) {
     Map<String, Reachable> reachable = new LinkedHashMap<>();
-    List<PeerTracker> sources = policies.sources(List.of(subscriber)); NetworkAccess access = policies.now().to(subscriber); for (PeerTracker tracker : sources) {
+    List<PeerTracker> sources = policies.sources(List.of(subscriber));
+    NetworkAccess access = policies.now().to(subscriber);
+    for (PeerTracker tracker : sources) {
+      add(
+          tracker.view(),
+          tracker.transitDigest(),
+          tracker.about(),
+          1,
+          subscriber,
+          nowNanos,
+          reachable);
+    }
+    for (PeerTracker tracker : sources) {
+      Map<String, About> identities = tracker.identityLog().downstream();
+      for (PeerView.Behind downstream : tracker.view().behind()) {
+        String cluster = downstream.view().peer();
+        if (sources.stream().anyMatch(peer -> peer.cluster().equals(cluster))
+            || !concerns(downstream.view(), access)) {
+          continue;
+        }
+        About about = identities.get(cluster);
         add(
-            tracker.view(),
-            tracker.transitDigest(),
-            tracker.about(),
-            1,
+            downstream.view(),
+            downstream.view().digest(),
+            about,
+            1 + downstream.hops(),
             subscriber,
             nowNanos,
             reachable);
       }
-      for (PeerTracker tracker : sources) {
-        Map<String, About> identities = tracker.identityLog().downstream();
-        for (PeerView.Behind downstream : tracker.view().behind()) {
-          String cluster = downstream.view().peer();
-          if (sources.stream().anyMatch(peer -> peer.cluster().equals(cluster)) || !concerns(downstream.view(), access)) {
-            continue;
-          }
-          About about = identities.get(cluster);
-          add(
-              downstream.view(),
-              downstream.view().digest(),
-              about,
-              1 + downstream.hops(),
-              subscriber,
-              nowNanos,
-              reachable);
-        }
-      }
-    return List.copyOf(reachable.values()); }
+    }
+    return List.copyOf(reachable.values());
+  }
 
-/** Whether a subscriber may learn of a cluster: a partner only if it could get rows from it. */
-private boolean concerns(PeerView cluster, NetworkAccess access) {
- SortedSet<String> only = access.only();
- Digest digest = cluster.digest();
- return only == null || access.among(only).stream().anyMatch(network -> QualifiedName.owner(network).equals(cluster.peer()) || (digest == null ? settings.transit() : digest.networks().contains(network)));
-}
+  /** Whether a subscriber may learn of a cluster: a partner only if it could get rows from it. */
+  private boolean concerns(PeerView cluster, NetworkAccess access) {
+    SortedSet<String> only = access.only();
+    Digest digest = cluster.digest();
+    return only == null
+        || access.among(only).stream()
+            .anyMatch(
+                network ->
+                    QualifiedName.owner(network).equals(cluster.peer())
+                        || (digest == null
+                            ? settings.transit()
+                            : digest.networks().contains(network)));
+  }
 
   /** Adds a route within the hop limit. Of several to one cluster, the freshest wins. */
   private void add(

@@ -1,10 +1,7 @@
 package org.mesohub.forward.objects;
 
-import org.mesohub.forward.peer.PeerTracker;
-import org.mesohub.routing.NetworkAccess;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.FederationApi.FoundObject;
 import org.mesohub.api.NodeApi;
@@ -16,8 +13,9 @@ import org.mesohub.api.RelayedObjects;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.objects.ObjectLocator.Requester;
 import org.mesohub.forward.peer.InboundPeerGuard;
+import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.SharingPolicies;
-import org.mesohub.routing.Sharing;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Ticket;
 
 /** Serves object requests forwarded by other clusters, restricted to what they may read. */
@@ -73,7 +71,9 @@ public record ForwardedObjectHandler(
         .list(request.filter())
         .map(
             localList ->
-                forwards(requester) ? withoutPartners(peers).list(requester, request.filter(), localList) : localList)
+                forwards(requester)
+                    ? withoutPartners(peers).list(requester, request.filter(), localList)
+                    : localList)
         .map(all -> access.allowsAll() ? all : new FilteredListing(all, access));
   }
 
@@ -84,16 +84,21 @@ public record ForwardedObjectHandler(
     return new Requester(ticket, settings.patience(timeoutMillis), deadlineNanos);
   }
 
-  private NetworkAccess access(Requester requester) { return policies.now().along(requester.ticket().path()); }
+  private NetworkAccess access(Requester requester) {
+    return policies.now().along(requester.ticket().path());
+  }
 
-/** Objects are not passed on to partners. */
-private boolean forwards(Requester requester) { return settings.transit() && access(requester).only() == null; }
+  /** Objects are not passed on to partners. */
+  private boolean forwards(Requester requester) {
+    return settings.transit() && access(requester).only() == null;
+  }
 
-/** Objects of partners are not passed on. */
-private static ObjectLocator withoutPartners(ObjectLocator all) {
- List<PeerTracker> peers = all.trackers().stream().filter(one -> one.peer().joint() == null).toList();
- return new ObjectLocator(all.vertx(), all.settings(), all.workers(), peers, all.lists());
-}
+  /** Objects of partners are not passed on. */
+  private static ObjectLocator withoutPartners(ObjectLocator all) {
+    List<PeerTracker> peers =
+        all.trackers().stream().filter(one -> one.peer().joint() == null).toList();
+    return new ObjectLocator(all.vertx(), all.settings(), all.workers(), peers, all.lists());
+  }
 
   private record FilteredListing(Listing all, NetworkAccess access) implements Listing {
     @Override
@@ -103,7 +108,7 @@ private static ObjectLocator withoutPartners(ObjectLocator all) {
               page ->
                   page == null
                       ? null
-                      : page.stream().filter(item -> access.allowsObject( item.id())).toList());
+                      : page.stream().filter(item -> access.allowsObject(item.id())).toList());
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -102,6 +103,17 @@ public final class SharingPolicies implements PassedPolicies {
     settings.partners().get().forEach((name, partner) -> partners.put(name, partner.shares()));
     var received = new HashMap<String, Set<Grant>>();
     var unreached = new HashSet<String>();
+    var removed = new HashSet<String>();
+    commits
+        .now()
+        .registers()
+        .startingWith(AccessRules.REMOVED)
+        .keySet()
+        .forEach(name -> removed.add(name.substring(AccessRules.REMOVED.length())));
+    peers.stream()
+        .filter(peer -> peer.peer().joint() == null)
+        .map(PeerTracker::cluster)
+        .forEach(removed::remove);
     owners.addAll(partners.keySet());
     for (PeerTracker peer : peers) {
       boolean partner = partners.containsKey(peer.cluster());
@@ -122,14 +134,19 @@ public final class SharingPolicies implements PassedPolicies {
     return new AccessRules(
         effective(peers.stream().map(PeerTracker::cluster).toList(), ""),
         partners,
+        removed,
         received,
         Set.copyOf(owners),
         unreached,
         settings.transit());
   }
 
+  /** Whether nothing is known of what a peer lets this cluster pass on. */
   private static boolean isUnknown(PeerTracker peer) {
-    return peer.view().digest() == null && peer.announced().isEmpty();
+    return peer.view().digest() == null
+        && peer.announced().isEmpty()
+        && (peer.peer().joint() == null
+            || peer.holdings().stream().anyMatch(one -> one.networks() == null));
   }
 
   /** The networks of current and former partners of which rows are stored here. */
@@ -430,27 +447,31 @@ public final class SharingPolicies implements PassedPolicies {
             });
     for (PeerTracker peer : trackers.get()) {
       Set<String> joint = peer.peer().joint();
+      if (peer.announced().isEmpty()) {
+        continue;
+      }
+      var onlyHere = new TreeSet<String>(joint == null ? Set.of() : joint);
+      var onlyThere = new TreeSet<String>();
       for (AnnouncedNetwork one : peer.announced()) {
-        boolean here =
-            joint == null ? !now().isForeign(one.network()) : joint.contains(one.network());
-        if (here != one.grants().contains(Grant.JOINT)) {
-          remarks.add(
-              "only %s merges network %s with the other cluster's: declare it --joint on both sides, or separate it on both"
-                  .formatted(
-                      here ? "this cluster, not " + peer.cluster() + "," : peer.cluster(),
-                      QualifiedName.bare(one.network())));
+        if (!one.grants().contains(Grant.JOINT)) {
+          if (!now().isForeign(one.network())) {
+            onlyHere.add(one.network());
+          }
+        } else if (joint != null && !onlyHere.remove(one.network())) {
+          onlyThere.add(QualifiedName.bare(one.network()));
         }
       }
-      if (joint != null && !peer.announced().isEmpty()) {
-        var absent = new TreeSet<>(joint);
-        peer.announced().forEach(one -> absent.remove(one.network()));
-        absent.forEach(
-            network ->
-                remarks.add(
-                    "network %s is joint here, but %s shares none of that name"
-                        .formatted(network, peer.cluster())));
-      }
+      oneSided(onlyHere, settings.cluster(), peer.cluster()).ifPresent(remarks::add);
+      oneSided(onlyThere, peer.cluster(), settings.cluster()).ifPresent(remarks::add);
     }
     return remarks;
+  }
+
+  private static Optional<String> oneSided(Set<String> networks, String merging, String other) {
+    return networks.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "%s holds %s jointly with %s, which has not declared that: use peer share --joint on both sides, or peer separate on both"
+                .formatted(merging, String.join(", ", networks), other));
   }
 }

@@ -1,10 +1,8 @@
 package org.mesohub.forward.query;
 
-import org.mesohub.routing.NetworkAccess;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
@@ -18,6 +16,7 @@ import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.VersionRead;
 import org.mesohub.routing.DaysPart;
+import org.mesohub.routing.NetworkAccess;
 
 /**
  * Restricts a result whose rows carry their origins to the requested days and permitted networks,

@@ -1,18 +1,17 @@
 package org.mesohub.grpc.peer;
 
-import java.util.SortedSet;
-import org.mesohub.grpc.AnnouncementCodec;
-import org.mesohub.api.AnnouncedNetwork;
-import java.util.List;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.Caller;
+import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.FederationApi.Told;
+import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.wire.DigestBacklog;
@@ -42,10 +41,12 @@ final class DigestCall {
   private final Call call;
   private final PeerScope scope;
   private final FederationApi federation;
-  private final String subscriber; private final int protocol;
+  private final String subscriber;
+  private final int protocol;
   private final DigestBacklog backlog;
   private final Map<String, About> sentIdentities = new HashMap<>();
-  private @Nullable List<AnnouncedNetwork> sentNetworks; private @Nullable Told latest;
+  private @Nullable List<AnnouncedNetwork> sentNetworks;
+  private @Nullable Told latest;
   private long latestNanos;
   private long lastResyncNanos = System.nanoTime();
 
@@ -59,7 +60,12 @@ final class DigestCall {
   private boolean full;
 
   private DigestCall(
-      Call call, FederationApi federation, String subscriber, int protocol, Map<Subject, Integer> known) { this.subscriber = subscriber;
+      Call call,
+      FederationApi federation,
+      String subscriber,
+      int protocol,
+      Map<Subject, Integer> known) {
+    this.subscriber = subscriber;
     this.call = call;
     this.scope = new PeerScope(call);
     this.federation = federation;
@@ -82,7 +88,7 @@ final class DigestCall {
   }
 
   private void onUpdate(Told state) {
-    
+
     latest = state;
     latestNanos = System.nanoTime();
     heartbeatDue = true;
@@ -160,10 +166,10 @@ final class DigestCall {
       heartbeat.setCopied(FederationCodec.write(copied));
     }
     if (!state.networks().equals(sentNetworks)) {
- sentNetworks = state.networks();
- heartbeat.setAnnouncement(AnnouncementCodec.write(scope.announced(state.networks())));
-}
-About about = ifChanged(federation.about());
+      sentNetworks = state.networks();
+      heartbeat.setAnnouncement(AnnouncementCodec.write(scope.announced(state.networks())));
+    }
+    About about = ifChanged(federation.about());
     if (about != null) {
       heartbeat.setAbout(FederationCodec.write(about));
     }
@@ -221,8 +227,9 @@ About about = ifChanged(federation.about());
 
   /** Records a cluster's identity as sent and returns it; null if it was already sent. */
   private @Nullable About ifChanged(About all) {
-SortedSet<String> owned = all.owned().isEmpty() ? all.owned() : federation.shares().to(subscriber).among(all.owned());
-var about = new About(all.cluster(), all.identity(), owned);
+    SortedSet<String> owned =
+        all.owned().isEmpty() ? all.owned() : federation.shares().to(subscriber).among(all.owned());
+    var about = new About(all.cluster(), all.identity(), owned);
     return about.equals(sentIdentities.put(about.cluster(), about)) ? null : about;
   }
 }

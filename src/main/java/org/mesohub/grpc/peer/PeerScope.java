@@ -1,34 +1,34 @@
 package org.mesohub.grpc.peer;
 
-import java.util.stream.Collectors;
-import org.mesohub.grpc.AnnouncementCodec;
-import org.mesohub.proto.v1.GiveRequest;
-import org.mesohub.proto.v1.PeersResponse;
-import org.mesohub.proto.v1.PeerStatus;
-import org.mesohub.routing.NetworkAccess;
-import org.mesohub.routing.AccessRules;
-import org.mesohub.api.ApiException;
-import org.mesohub.routing.Grant;
-import org.mesohub.api.FederationApi;
-import org.mesohub.api.AnnouncedNetwork;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.mesohub.access.NetworkView;
+import org.mesohub.api.AnnouncedNetwork;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.FederationApi;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.catalog.DayEntry;
+import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.proto.v1.GiveRequest;
+import org.mesohub.proto.v1.PeerStatus;
+import org.mesohub.proto.v1.PeersResponse;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Digest;
+import org.mesohub.routing.Grant;
+import org.mesohub.routing.NetworkAccess;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.station.Change;
@@ -93,57 +93,76 @@ final class PeerScope {
   }
 
   /** Objects are shared like a network, but are not announced as one. */
-List<AnnouncedNetwork> announced(List<AnnouncedNetwork> all) {
- return all.stream().filter(one -> scope.permits(one.network()) && !one.network().equals(Digest.OBJECTS)).toList();
-}
-
-/** Fails a call once its path loses access to one of some networks; empty stands for all. */
-static void endOnRevocation(Call call, FederationApi federation, List<String> path, Collection<String> networks) {
- NetworkAccess before = federation.shares().along(path);
- call.recheck(() -> {
-  if (before.isRevokedBy(federation.shares().along(path), networks)) {
-   throw new ApiException(ApiException.Reason.FORBIDDEN, federation.cluster() + " has stopped sharing a network of this request: see mesohub peer status");
+  List<AnnouncedNetwork> announced(List<AnnouncedNetwork> all) {
+    return all.stream()
+        .filter(one -> scope.permits(one.network()) && !one.network().equals(Digest.OBJECTS))
+        .toList();
   }
- });
-}
 
-/**
- * Fails a partner's pull, now or later, unless it may copy all that it requests. It would take a
- * filtered copy for complete.
- */
-static void requireCopy(Call call, FederationApi federation, String puller, Set<String> networks) {
- Set<String> requested = networks.isEmpty() ? federation.shares().granted(puller) : networks;
- Runnable check = () -> {
-  AccessRules shares = federation.shares();
-  var refused = new TreeSet<>(requested);
-  refused.removeAll(shares.granted(puller, Grant.COPY));
-  if (shares.isPartner(puller) && !refused.isEmpty()) {
-   throw new ApiException(ApiException.Reason.FORBIDDEN, "%1$s does not allow a copy of %2$s: its operator can run mesohub peer share %3$s %2$s --allow copy".formatted(federation.cluster(), String.join(",", refused), puller));
+  /** Fails a call once its path loses access to one of some networks; empty stands for all. */
+  static void endOnRevocation(
+      Call call, FederationApi federation, List<String> path, Collection<String> networks) {
+    NetworkAccess before = federation.shares().along(path);
+    call.recheck(
+        () -> {
+          if (before.isRevokedBy(federation.shares().along(path), networks)) {
+            throw new ApiException(
+                ApiException.Reason.FORBIDDEN,
+                federation.cluster()
+                    + " has stopped sharing a network of this request: see mesohub peer status");
+          }
+        });
   }
- };
- check.run();
- call.recheck(check);
- endOnRevocation(call, federation, List.of(puller), networks);
-}
 
-/** The networks whose policies a puller gets. A partner keeps the last ones of those it has lost. */
-static Collection<String> withPolicies(FederationApi federation, GiveRequest request) {
- Set<String> shared = federation.shares().to(request.getCluster()).only();
- return request.getGivenList().stream().filter(name -> shared == null || shared.contains(name)).toList();
-}
+  /**
+   * Fails a partner's pull, now or later, unless it may copy all that it requests. It would take a
+   * filtered copy for complete.
+   */
+  static void requireCopy(
+      Call call, FederationApi federation, String puller, Set<String> networks) {
+    Set<String> requested = networks.isEmpty() ? federation.shares().granted(puller) : networks;
+    Runnable check =
+        () -> {
+          AccessRules shares = federation.shares();
+          var refused = new TreeSet<>(requested);
+          refused.removeAll(shares.granted(puller, Grant.COPY));
+          if (shares.isPartner(puller) && !refused.isEmpty()) {
+            throw new ApiException(
+                ApiException.Reason.FORBIDDEN,
+                "%1$s does not allow a copy of %2$s: its operator can run mesohub peer share %3$s %2$s --allow copy"
+                    .formatted(federation.cluster(), String.join(",", refused), puller));
+          }
+        };
+    check.run();
+    call.recheck(check);
+    endOnRevocation(call, federation, List.of(puller), networks);
+  }
 
-/** Adds to a status what each peer may read here, and this cluster there. */
-static void addShares(FederationApi federation, PeersResponse.Builder status) {
- var received = federation.announced().stream().collect(Collectors.groupingBy(AnnouncedNetwork::peer));
- for (PeerStatus.Builder peer : status.getPeersBuilderList()) {
-  String name = peer.getCluster();
-  peer.setPartner(federation.shares().isPartner(name)).addAllShared(AnnouncementCodec.write(federation.offeredTo(name)).getSharesList())
-   .addAllReceived(AnnouncementCodec.write(received.getOrDefault(name, List.of())).getSharesList());
- }
- status.addAllNotices(federation.remarks());
-}
+  /**
+   * The networks whose policies a puller gets. A partner keeps the last ones of those it has lost.
+   */
+  static Collection<String> withPolicies(FederationApi federation, GiveRequest request) {
+    Set<String> shared = federation.shares().to(request.getCluster()).only();
+    return request.getGivenList().stream()
+        .filter(name -> shared == null || shared.contains(name))
+        .toList();
+  }
 
-Digest digest(Digest unfiltered) {
+  /** Adds to a status what each peer may read here, and this cluster there. */
+  static void addShares(FederationApi federation, PeersResponse.Builder status) {
+    var received =
+        federation.announced().stream().collect(Collectors.groupingBy(AnnouncedNetwork::peer));
+    for (PeerStatus.Builder peer : status.getPeersBuilderList()) {
+      String name = peer.getCluster();
+      peer.setPartner(federation.shares().isPartner(name))
+          .addAllShared(AnnouncementCodec.write(federation.offeredTo(name)).getSharesList())
+          .addAllReceived(
+              AnnouncementCodec.write(received.getOrDefault(name, List.of())).getSharesList());
+    }
+    status.addAllNotices(federation.remarks());
+  }
+
+  Digest digest(Digest unfiltered) {
     if (scope.isAll()) {
       return unfiltered;
     }

@@ -1,6 +1,5 @@
 package org.mesohub.forward.digest;
 
-import org.mesohub.routing.AccessRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.FederationApi.Told;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.FilterKeeper;
 import org.mesohub.routing.Sharing;

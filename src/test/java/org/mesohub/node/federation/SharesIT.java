@@ -7,10 +7,12 @@ import static org.mesohub.node.NodeFixture.eventually;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.SocketAddress;
-import io.vertx.grpc.client.GrpcClient;
-import io.vertx.grpc.common.GrpcStatus;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.grpc.common.ServiceMethod;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -39,8 +41,8 @@ import org.mesohub.proto.v1.Ticket;
 @Tag("long")
 class SharesIT {
   private static final QueryRequest ALL = FederationIT.query(Scope.SCOPE_AUTO);
-  private static final String UNI = "uni@hub/U 0: 1.0";
-  private static final String VALLEY = "valley@lab/V 0: 3.0";
+  private static final String UNI = "uni@hub/U";
+  private static final String VALLEY = "valley@lab/V";
   private static Organisations all;
   private static NodeFixture hub;
 
@@ -81,11 +83,12 @@ class SharesIT {
             value));
   }
 
+  private static List<String> stationsRead(String at) {
+    return all.node(at).rows(ALL).stream().map(row -> row.replaceFirst("@[0-9].*", "")).toList();
+  }
+
   private static void farmReads(String... rows) throws InterruptedException {
-    eventually(
-        "rows at farm",
-        15,
-        () -> assertThat(FederationIT.rows(all.node("farm"), ALL)).containsExactly(rows));
+    eventually("rows at farm", 15, () -> assertThat(stationsRead("farm")).containsExactly(rows));
   }
 
   private static Ticket ticket(String... path) {
@@ -154,10 +157,10 @@ class SharesIT {
     String stations = "/erddap/tabledap/allDatasets.csv";
     assertThat(all.node("farm").page(stations)).doesNotContain("fresh");
     assertThat(all.run("hub", "peer share farm fresh")).isEqualTo("farm can read fresh, uni\n");
-    farmReads("fresh@hub/FRESH 0: 2.0", UNI);
+    farmReads("fresh@hub/FRESH", UNI);
     eventually("listed", 15, () -> assertThat(all.node("farm").page(stations)).contains("fresh"));
     assertThat(all.run("hub", "peer unshare farm fresh")).contains("farm can read uni\n");
-    assertThat(FederationIT.rows(all.node("farm"), ALL)).containsExactly(UNI);
+    assertThat(stationsRead("farm")).containsExactly(UNI);
     eventually(
         "not listed",
         15,
@@ -231,23 +234,35 @@ class SharesIT {
             .build();
     Vertx vertx = Vertx.vertx();
     try {
-      var client = GrpcClient.client(vertx);
+      // A gRPC client would buffer the whole result.
+      var client =
+          vertx.createHttpClient(
+              new HttpClientOptions()
+                  .setProtocolVersion(HttpVersion.HTTP_2)
+                  .setHttp2ClearTextUpgrade(false));
+      Buffer frame =
+          Buffer.buffer(new byte[1])
+              .appendInt(query.getSerializedSize())
+              .appendBytes(query.toByteArray());
       var stream =
           await(
               client
                   .request(
-                      SocketAddress.inetSocketAddress(hub.port(), "127.0.0.1"),
-                      FederationServiceGrpcClient.Query)
+                      HttpMethod.POST,
+                      hub.port(),
+                      "127.0.0.1",
+                      "/mesohub.v1.FederationService/Query")
                   .compose(
-                      call -> {
-                        call.end(query);
-                        return call.response().andThen(opened -> opened.result().pause());
-                      }));
+                      call ->
+                          call.putHeader("content-type", "application/grpc")
+                              .send(frame)
+                              .map(opened -> opened.pause())));
       all.run("hub", "peer unshare farm bulk");
       Thread.sleep(2_000); // open calls are checked once a second
-      stream.handler(part -> {}).resume();
-      await(stream.end().otherwiseEmpty());
-      assertThat(stream.status()).isEqualTo(GrpcStatus.PERMISSION_DENIED);
+      var ended = stream.end();
+      stream.resume();
+      await(ended);
+      assertThat(stream.getTrailer("grpc-status")).isEqualTo("7");
       await(client.close());
     } finally {
       await(vertx.close());
@@ -282,12 +297,50 @@ class SharesIT {
     eventually(
         "reported",
         15,
-        () -> assertThat(all.run("hub", "peer status")).contains("only farm merges network both"));
+        () ->
+            assertThat(all.run("hub", "peer status")).contains("farm holds both jointly with hub"));
     eventually(
         "reported",
         15,
-        () -> assertThat(all.run("farm", "peer status")).contains("both is joint here"));
+        () ->
+            assertThat(all.run("farm", "peer status"))
+                .contains("farm holds both jointly with hub"));
     assertThat(all.run("farm", "peer unshare hub both")).contains("no longer joint");
     all.awaitCurrent("farm", "hub");
+  }
+
+  @Test
+  void anonymous_readers_of_a_partner_need_the_grant() throws Exception {
+    String token = "0123456789abcdef0123456789abcdef";
+    String admin = " --token " + token;
+    all.start(
+        "site",
+        "security: {anonymous: [read], tokens: [{principal: ops, token: %s, rights: [read, admin]}]}"
+            .formatted(token));
+    all.run("lab", "peer add site --dial in");
+    all.run("lab", "peer separate site --share valley");
+    all.run("site", "peer add lab -e 127.0.0.1:" + all.node("lab").port() + admin);
+    all.run("site", "peer separate lab" + admin);
+    eventually(
+        "shared", 15, () -> assertThat(all.run("site", "get" + admin)).contains("valley@lab"));
+    assertThat(stationsRead("site")).isEmpty();
+    assertThat(all.refused("site", "get --network valley@lab")).contains("no anonymous access");
+    assertThat(all.run("site", "peer status --json")).doesNotContain("valley");
+
+    all.run("lab", "peer share site valley --allow anonymous");
+    eventually("granted", 15, () -> assertThat(stationsRead("site")).containsExactly(VALLEY));
+
+    assertThat(all.run("lab", "peer remove site")).contains("no copy was replicated");
+    assertThat(all.attempt("site", ("get --scope all" + admin).split(" ")).out())
+        .doesNotContain("@lab");
+  }
+
+  @Test
+  void objects_are_private_until_they_are_shared(@TempDir Path folder) throws Exception {
+    all.run("hub", "put --object radar " + Files.writeString(folder.resolve("radar"), "echo"));
+    assertThat(all.run("farm", "objects")).doesNotContain("radar");
+    all.run("hub", "peer share farm objects");
+    eventually("shared", 15, () -> assertThat(all.run("farm", "objects")).contains("radar"));
+    all.run("hub", "peer unshare farm objects");
   }
 }
