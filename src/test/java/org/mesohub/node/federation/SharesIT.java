@@ -337,7 +337,7 @@ class SharesIT {
 
   @Test
   void objects_are_private_until_they_are_shared(@TempDir Path folder) throws Exception {
-    all.run("hub", "put --object radar " + Files.writeString(folder.resolve("radar"), "echo"));
+    all.run("hub", "put --id radar --object " + Files.writeString(folder.resolve("radar"), "echo"));
     assertThat(all.run("farm", "objects")).doesNotContain("radar");
     all.run("hub", "peer share farm objects");
     eventually("shared", 15, () -> assertThat(all.run("farm", "objects")).contains("radar"));
