@@ -96,4 +96,24 @@ class SecurityConfigTest {
                     parse("security: {anonymous: [read]}\nfederation: {policies: {a: private}}")))
         .hasMessageContaining("federation.policies");
   }
+
+  @Test
+  void a_reload_fails_rather_than_leave_a_policy_unapplied() {
+    assertThatThrownBy(
+            () ->
+                Reconfiguration.of(
+                    parse(READER), parse(READER + "federation: {policies: {a: private}}")))
+        .hasMessageContaining("federation.policies has changed");
+  }
+
+  @Test
+  void a_reload_may_drop_all_tokens_once_an_administrator_has_a_stored_one() throws Exception {
+    assertThat(Reconfiguration.of(parse(READER), parse(""), true).effective().tokens()).isEmpty();
+  }
+
+  @Test
+  void a_default_policy_is_refused_with_the_alternative() {
+    assertThatThrownBy(() -> parse("federation: {policies: {'*': private}}"))
+        .hasMessageContaining("peer separate");
+  }
 }

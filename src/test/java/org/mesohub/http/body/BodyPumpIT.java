@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.admission.SendBudget;
+import org.mesohub.api.Caller;
+import org.mesohub.api.NetworkScope;
 
 /** Clients that read slowly, and such that go away. */
 class BodyPumpIT {
@@ -31,6 +33,8 @@ class BodyPumpIT {
   private final CountDownLatch gone = new CountDownLatch(1);
   private volatile long allowedMillis = 60_000;
   private HttpServer server;
+
+  private volatile boolean revoked;
 
   /** Makes a piece whenever one is asked for. */
   private final class Counted implements BodySource {
@@ -68,7 +72,8 @@ class BodyPumpIT {
                             new Counted(),
                             () -> {},
                             failure -> {})
-                        .start())
+                        .start(
+                            vertx, new Caller("", Long.MAX_VALUE, NetworkScope.ALL, () -> revoked)))
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()
@@ -131,6 +136,16 @@ class BodyPumpIT {
       assertThat(socket.getInputStream().read()).isEqualTo('H');
       assertThat(gone.await(60, TimeUnit.SECONDS)).isTrue();
       assertThat(closed.await(60, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+
+  @Test
+  void a_revocation_aborts_a_download_that_waits_for_its_client() throws Exception {
+    try (Socket socket = ask()) {
+      socket.getInputStream().readNBytes(PIECE_BYTES);
+      revoked = true;
+      assertThat(closed.await(20, TimeUnit.SECONDS)).isTrue();
+      assertThat(socket.getInputStream().readAllBytes()).asString().doesNotEndWith("0\r\n\r\n");
     }
   }
 }

@@ -1,0 +1,234 @@
+package org.mesohub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mesohub.node.NodeFixture.eventually;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.FreePorts;
+import org.mesohub.config.ConfigException;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.config.HostPort;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.node.access.Client;
+import org.mesohub.placement.Member;
+import org.mesohub.tls.Authority;
+import org.mesohub.tls.Certified;
+
+/** Stored tokens and the credentials of peers, through the command line. */
+@Tag("long")
+@Timeout(300)
+class TokensIT {
+  private static final String ROWS = "station,time,TMPF\nROOF,2018-03-01T00:00:00Z,1\n";
+  private static final String CREATE_ADMIN = "token create ops --rights read,put,admin";
+  private static final String GET = "get --from 2018-03-01 --to 2018-03-02";
+  private static final String TABLE = "/erddap/tabledap/observations.csv";
+
+  @TempDir Path folder;
+  private final List<NodeFixture> nodes = new CopyOnWriteArrayList<>();
+
+  @AfterEach
+  void stop() {
+    NodeFixture.closeAll(nodes);
+  }
+
+  private NodeConfig config(String name, String yaml) {
+    try {
+      return ConfigFile.parse(name, "data: " + folder.resolve(name) + "\n" + yaml, folder);
+    } catch (ConfigException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  private NodeFixture start(String name, int port, String yaml) {
+    var node = new NodeFixture(config(name, "listen: 127.0.0.1:" + port + "\n" + yaml));
+    nodes.add(node);
+    return node;
+  }
+
+  private static Client client(NodeFixture node, String token, String... options) {
+    return new Client(node.port(), token.strip(), List.of(options));
+  }
+
+  private static HttpProbe.Reply get(Client client, String path) {
+    return new HttpProbe(client.port()).get(path, "authorization", "Bearer " + client.token());
+  }
+
+  /** Writes an authority and a certificate, and returns the keys of the latter. */
+  private String certificate(String name) throws IOException {
+    var authority = Authority.create(name, Instant.now(), Duration.ofDays(90), new SecureRandom());
+    Certified node = authority.node(name, List.of("127.0.0.1"), Instant.now(), Duration.ofDays(60));
+    Files.writeString(folder.resolve(name + ".ca"), authority.certified().certificatePem());
+    Files.writeString(folder.resolve(name + ".pem"), node.certificatePem());
+    Files.writeString(folder.resolve(name + ".key"), node.keyPem());
+    return "certificate: %1$s.pem, key: %1$s.key".formatted(name);
+  }
+
+  @Test
+  void the_first_token_closes_a_node_for_good() throws Exception {
+    NodeFixture node = start("one", FreePorts.one(), "");
+    Client nobody = client(node, "");
+    nobody.ok("put - --network a", ROWS);
+    assertThatThrownBy(() -> config("one", "listen: 0.0.0.0:80"))
+        .hasMessageContaining("token create");
+    assertThat(nobody.refused("token create feed --rights put", "")).contains("the right admin");
+    assertThat(nobody.refused(CREATE_ADMIN + " --network a", "")).contains("networks: given with");
+    assertThat(nobody.refused(CREATE_ADMIN + ",fly", "")).contains("one of read, put");
+    Client ops;
+    try (var log = new CapturedLog()) {
+      ops = client(node, nobody.ok(CREATE_ADMIN));
+      assertThat(log.text()).contains("CreateToken").doesNotContain(ops.token());
+    }
+    assertThat(nobody.refused(GET, "")).contains("wants a token");
+    assertThat(config("one", "listen: 0.0.0.0:80").listen().isLoopback()).isFalse();
+    Client feed = client(node, ops.ok("token create feed --rights read,put --network b"));
+    assertThat(ops.refused("token create feed --rights put", "")).contains("other rights");
+    assertThat(ops.refused("token revoke ops", "")).contains("first create another");
+    assertThat(ops.ok("token list")).contains(",feed,read put,b,stored,").doesNotContain("mht_");
+
+    node.stop();
+    start("one", node.port(), "metrics: {requireToken: true}");
+    assertThat(nobody.refused(GET, "")).contains("wants a token");
+    get(nobody, "/metrics").expect(401);
+    get(ops, "/metrics").expect(200);
+    assertThat(get(ops, TABLE).text()).contains("ROOF");
+    assertThat(feed.refused("put - --network a", ROWS)).contains("limited to the networks [b]");
+    var http = new HttpProbe(node.port());
+    http.send(
+            http.request("/write?db=b", "authorization", "Token " + feed.token())
+                .POST(HttpRequest.BodyPublishers.ofString("weather,station=S TMPF=1")))
+        .expect(204);
+  }
+
+  @Test
+  void all_members_apply_a_token_and_its_revocation_ends_proxied_streams() throws Exception {
+    List<Member> members = NodeFixture.three();
+    String shared =
+        "tls: {%s, authority: n.ca}\ncluster: {id: three, members: %s}"
+            .formatted(
+                certificate("n"),
+                members.stream()
+                    .map(
+                        one ->
+                            "{id: %s, number: %d, host: 127.0.0.1, public: '%s', discoveryPort: %d, busPort: %d, internalPort: %d}"
+                                .formatted(
+                                    one.id(),
+                                    one.number(),
+                                    one.publicAddress(),
+                                    one.discoveryPort(),
+                                    one.busPort(),
+                                    one.internalPort()))
+                    .toList());
+    List<NodeFixture> all =
+        NodeFixture.startAll(
+            members,
+            one ->
+                start(
+                    one.id(),
+                    HostPort.parse(one.publicAddress()).orElseThrow().port(),
+                    "node: {id: %s, number: %d}\n%s".formatted(one.id(), one.number(), shared)));
+    Client nobody = client(all.get(0), "");
+    eventually("a put", () -> nobody.ok("put - --network a", ROWS));
+    Client ops = client(all.get(0), eventually("the first token", () -> nobody.ok(CREATE_ADMIN)));
+    String reader = ops.ok("token create reader --rights read,put").strip();
+    var events = new ArrayList<InputStream>();
+    var uploads = new ArrayList<Socket>();
+    for (NodeFixture member : all) {
+      client(member, reader).ok("peer status");
+      assertThat(client(member, "").refused("peer status", "")).contains("wants a token");
+      assertThat(client(member, reader).ok(GET)).contains("ROOF");
+      var upload = new Socket("127.0.0.1", member.port());
+      uploads.add(upload);
+      String head =
+          "POST /observations?network=b HTTP/1.1\r\nhost: x\r\nauthorization: Bearer %s\r\ncontent-type: text/csv\r\ncontent-length: 9999999\r\n\r\n";
+      upload
+          .getOutputStream()
+          .write((head.formatted(reader) + ROWS).getBytes(StandardCharsets.UTF_8));
+      events.add(new HttpProbe(member.port()).open("/events?&token=" + reader));
+    }
+
+    ops.ok("token revoke reader");
+
+    for (InputStream stream : events) {
+      assertThatThrownBy(stream::readAllBytes).isInstanceOf(IOException.class);
+    }
+    for (Socket upload : uploads) {
+      try (upload) {
+        assertThat(upload.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 401");
+      }
+    }
+    for (NodeFixture member : all) {
+      get(client(member, reader), TABLE).expect(401);
+    }
+    all.get(2).restart();
+    assertThat(client(all.get(2), "").refused("peer status", "")).contains("wants a token");
+    assertThat(client(all.get(2), ops.token()).ok(GET)).contains("ROOF");
+  }
+
+  @Test
+  void a_certificate_does_not_replace_a_token_that_was_taken_away() throws Exception {
+    String tls = "cluster: {id: %s}\ntls: {public: {%s}}\n";
+    String labYaml =
+        tls.formatted("lab", certificate("lab"))
+            + "security: {tokens: [{principal: ops, token: ops-token, rights: [read, put, admin]}%s]}";
+    NodeFixture labNode = start("lab", FreePorts.one(), labYaml.formatted(""));
+    NodeFixture hubNode = start("hub", FreePorts.one(), tls.formatted("hub", certificate("hub")));
+    Client lab = client(labNode, "ops-token", "--ca=" + folder.resolve("lab.ca"));
+    Client hub = client(hubNode, "", "--ca=" + folder.resolve("hub.ca"));
+    String add = "peer add %1$s -e 127.0.0.1:%2$d --authority %3$s/%1$s.ca";
+    String addHub = add.formatted("hub", hub.port(), folder);
+    String addLab = add.formatted("lab", lab.port(), folder);
+    lab.ok("put - --network valley", ROWS);
+    lab.ok(addHub);
+    hub.ok(addLab);
+    awaitOutput(hub, GET, "ROOF");
+    awaitOutput(lab, "peer status", "security.certificateAccess: false");
+
+    labNode
+        .node()
+        .reload(
+            config(
+                "lab", labYaml.formatted(", {principal: hub, token: hub-token, rights: [peer]}")));
+    awaitOutput(hub, "peer status", "hub was given a token");
+    hub.ok(
+        addLab + " --peer-token-file " + Files.writeString(folder.resolve("token"), "hub-token"));
+    awaitOutput(hub, GET, "ROOF");
+
+    assertThat(lab.ok("peer remove hub")).contains("suspended");
+    awaitOutput(hub, "peer status", "hub was removed");
+    lab.ok(addHub);
+    awaitOutput(hub, GET, "ROOF");
+    eventually(
+        "the token is recorded",
+        () ->
+            assertThat(labNode.node().security().principals().unrecordedHolders())
+                .doesNotContain("hub"));
+
+    labNode.restart(); // with the first configuration, which has no token for hub
+    hub.ok(addLab);
+    awaitOutput(hub, "peer status", "hub was given a token");
+    assertThat(hub.refused(GET, "")).contains("lab");
+  }
+
+  private static void awaitOutput(Client client, String command, String text)
+      throws InterruptedException {
+    eventually(text, () -> assertThat(client.ok(command)).contains(text));
+  }
+}
