@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Right;
 import org.mesohub.config.ConfigException;
@@ -100,9 +101,11 @@ public record StoredTokens(
     }
   }
 
+  /** A bare name may mean a partner's network, except that puts always go to an own one. */
   private Set<String> resolved(NodeConfig.Token token) {
-    return node.canonical(
-            new Selection(TimeRange.ALL, List.of(), token.networks(), null, List.of()))
+    NodeApi names = token.rights().contains(Right.PUT) ? node : node.calledBy(Caller.ANYBODY);
+    return names
+        .canonical(new Selection(TimeRange.ALL, List.of(), token.networks(), null, List.of()))
         .networks();
   }
 

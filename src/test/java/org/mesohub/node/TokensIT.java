@@ -23,12 +23,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.backup.folder.Generations;
+import org.mesohub.catalog.Registers;
+import org.mesohub.catalog.Snapshots;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.access.Client;
+import org.mesohub.node.federation.Organisations;
 import org.mesohub.placement.Member;
+import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.settings.Partner;
 import org.mesohub.tls.Authority;
 import org.mesohub.tls.Certified;
 
@@ -230,5 +236,61 @@ class TokensIT {
   private static void awaitOutput(Client client, String command, String text)
       throws InterruptedException {
     eventually(text, () -> assertThat(client.ok(command)).contains(text));
+  }
+
+  @Test
+  void a_restore_keeps_names_and_partners_but_no_access() throws Exception {
+    try (var all = new Organisations(folder)) {
+      Client open = client(all.start("hub"), "");
+      client(all.start("lab"), "").ok("put - --network valley", ROWS.replace("ROOF", "VALE"));
+      open.ok("put - --network old", ROWS);
+      open.ok("network rename old uni");
+      all.partners("hub", "--share uni", "lab", "--share valley --allow copy,anonymous,forward");
+      eventually("the share", () -> open.ok("peer copy lab valley"));
+      awaitOutput(open, GET + " --scope local", "VALE");
+      open.ok("peer invite farm");
+      Client ops = client(all.node("hub"), open.ok(CREATE_ADMIN));
+      Client guest =
+          client(all.node("hub"), ops.ok("token create guest --rights read --network valley"));
+      ops.ok("token create feed --rights put --network valley");
+      assertThat(ops.ok("token list")).contains(",guest,read,valley@lab,", ",feed,put,valley,");
+      assertThat(guest.ok(GET)).contains("VALE").doesNotContain("ROOF");
+      Path backup = folder.resolve("backup");
+      assertThat(ops.ok("backup " + backup)).contains("no tokens");
+      Path catalogue = Generations.readExisting(backup).newest().orElseThrow().catalogue();
+      Registers saved = Snapshots.decode(Files.readAllBytes(catalogue)).registers();
+      assertThat(saved.startingWith(Registers.SETTINGS))
+          .containsOnlyKeys("setting/network-name/old", "setting/partner/lab");
+      assertThat(Partner.KIND.in(saved).values())
+          .containsExactly(PartnerSetting.newBuilder().setCluster("lab").build());
+
+      NodeFixture target =
+          all.start(
+              "target",
+              "security: {anonymous: [read], tokens: [{principal: root, token: root-token, rights: [admin]}]}");
+      Client own = client(target, client(target, "root-token").ok(CREATE_ADMIN));
+      own.ok("put - --network old", ROWS.replace("ROOF", "YARD"));
+      assertThat(own.refused("restore --merge " + backup, "")).contains("network rename old uni");
+      own.ok("network rename old uni");
+      assertThat(own.ok("restore --merge " + backup)).contains("no tokens");
+
+      assertThat(own.ok(GET + " --network old")).contains("ROOF", "YARD");
+      assertThat(own.ok(GET + " --scope local")).contains("VALE");
+      assertThat(client(target, ops.token()).refused(GET, "")).contains("unknown token");
+      assertThat(client(target, "").ok(GET)).contains("ROOF").doesNotContain("VALE");
+      Client third = client(all.start("third"), "");
+      for (String peer : List.of("third", "lab")) {
+        Path token =
+            Files.writeString(
+                folder.resolve("token"), own.ok("token create " + peer + " --rights peer"));
+        all.run(
+            peer, "peer add target -e 127.0.0.1:" + target.port() + " --peer-token-file " + token);
+        all.awaitCurrent(peer, "target");
+      }
+      assertThat(third.ok(GET + " --scope all")).contains("ROOF").doesNotContain("VALE");
+      assertThat(all.attempt("lab", (GET + " --scope all").split(" ")).out())
+          .contains("VALE")
+          .doesNotContain("YARD");
+    }
   }
 }
