@@ -45,7 +45,7 @@ data: ./data
 # Folder of your own format profiles (*.map; see docs/formats/mappings.md), read at start. Empty: only the shipped ones.
 profiles:
 
-# Address for clients: gRPC and HTTP on one port. Anything but a loopback address needs security.tokens.
+# Address for clients: gRPC and HTTP on one port. Anything but a loopback address needs security.tokens or a stored token.
 listen: 127.0.0.1:8080
 
 # If listen uses TLS: an additional plaintext address that serves only the 2018 contract. Empty: none.
@@ -81,6 +81,8 @@ security:
     burst: 100
   # Reverse proxies whose X-Forwarded-For header names the client: addresses or CIDR ranges.
   trustedProxies: []
+  # Whether a peer that was never given a token may query this cluster by its trusted certificate.
+  certificateAccess: true
   # Without tokens, HTTP requests must address the node by a loopback name, an IP address, a name in cluster.members or in the certificate of
   # tls.public, or one of these: a web page could otherwise reach it through the browser (DNS rebinding). List the name that a reverse proxy
   # forwards, such as [wx.example.org, "*.example.org"]; "*" turns the check off. Not used when there are tokens.

@@ -51,6 +51,11 @@ public final class PeerCredentials implements SharedPeers {
         && !Partner.all(Partner.KIND.in(registers)).containsKey(cluster)) {
       return peers.remove(cluster);
     }
+    boolean invited = principals.stored().invited().containsValue(cluster);
+    String open =
+        invited || principals.requiresTokens()
+            ? ""
+            : "\nthis node requires no token, so whoever reaches its port can read everything: see mesohub token create";
     // The mark comes first: it has no effect until the peer is gone, and then leaves no gap.
     return set(StoredAccess.REMOVED + cluster, true)
         .compose(marked -> peers.remove(cluster))
@@ -58,7 +63,7 @@ public final class PeerCredentials implements SharedPeers {
             text ->
                 principals.stored().removed().contains(cluster)
                     ? set(StoredAccess.TOKEN_HOLDER + cluster, false)
-                        .map(text + remainingAccess(cluster))
+                        .map(text + open + remainingAccess(cluster))
                     : Future.succeededFuture(text));
   }
 

@@ -183,7 +183,10 @@ class TokensIT {
     for (NodeFixture member : all) {
       get(client(member, reader), TABLE).expect(401);
     }
-    all.get(2).restart();
+    all.get(2).stop();
+    Files.move(folder.resolve(members.get(2).id()), folder.resolve("lost"));
+    eventually("a leader", () -> ops.ok(GET));
+    all.get(2).start();
     assertThat(client(all.get(2), "").refused("peer status", "")).contains("wants a token");
     assertThat(client(all.get(2), ops.token()).ok(GET)).contains("ROOF");
   }
