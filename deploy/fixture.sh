@@ -104,6 +104,26 @@ edit_stations() {
   mesohub get --qc mark -f csv >fixture/expected/marked.csv
 }
 
+# Names the cluster, and renames a network with a correction and a deletion.
+rename_network() {
+  { echo 'network,station,time,air_temperature (degC)'; printf 'former,F,2018-03-18T0%s:00:00Z,10\n' 0 1 2; } >former.csv
+  mesohub put former.csv
+  sed 's/,10$/,11/' former.csv | mesohub put -
+  mesohub delete --network former --from '2018-03-18 02:00' --yes
+  mesohub network rename former valley
+  mesohub cluster name utah
+}
+
+# A partner and a token would change every read, so they get a folder of their own.
+restrict_access() {
+  start
+  mesohub peer add farm --dial in
+  mesohub peer separate farm --share valley --allow copy
+  mesohub token create ops --rights read,admin >fixture/expected/token.txt
+  stop KILL
+  cp -r data fixture/restricted
+}
+
 mesohub generate -q --stations 6 --networks 2 --interval 60 --days 2 --daily -o first
 mesohub generate -q --stations 6 --networks 2 --interval 60 --days 1 --daily --from 2018-03-18 -o second
 printf '# id,name,mesonet,lat,lon,elevation,agl,cit,state,country,active\nROOF,Roof,lab,40.5,-111.5,1400,2,null,UT,US,true\n' >stations.csv
@@ -131,6 +151,9 @@ if mesohub --help | grep -w revert >/dev/null; then
   fi
   mesohub revert --source wrong.csv --yes
 fi
+if mesohub --help | grep '^  network ' >/dev/null; then
+  rename_network
+fi
 if mesohub --help | grep -w adjust >/dev/null; then
   edit_stations
 fi
@@ -144,6 +167,9 @@ cp -r data fixture/killed
 start
 stop TERM
 cp -r data fixture/graceful
+if mesohub --help | grep '^  token ' >/dev/null; then
+  restrict_access
+fi
 rm -f fixture/*/spare fixture/*/raft/*/in_use.lock # ballast, and the name of this machine
 
 mkdir -p "$(dirname "$target")"

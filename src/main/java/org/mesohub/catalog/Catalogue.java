@@ -101,7 +101,7 @@ public final class Catalogue {
       case SET_REGISTER -> Registers.set(now, entry.getSetRegister());
       case SET_SETTING -> Registers.set(now, entry.getSetSetting());
       case RENAME_NETWORK -> NetworkRename.apply(now, entry.getRenameNetwork());
-case SAVE_UPLOAD -> ObjectTransitions.save(now, entry.getSaveUpload());
+      case SAVE_UPLOAD -> ObjectTransitions.save(now, entry.getSaveUpload());
       case COMMIT_OBJECT -> ObjectTransitions.commit(now, entry.getCommitObject());
       case DELETE_OBJECT -> ObjectTransitions.delete(now, entry.getDeleteObject());
       case FOLD_OBJECTS -> ObjectTransitions.fold(now, entry.getFoldObjects());
@@ -121,7 +121,8 @@ case SAVE_UPLOAD -> ObjectTransitions.save(now, entry.getSaveUpload());
     };
   }
 
-  private static Transition commitRows(CatalogueState state, CommitRows command, CommitRecord record) {
+  private static Transition commitRows(
+      CatalogueState state, CommitRows command, CommitRecord record) {
     Set<String> names = new HashSet<>();
     for (int i = 0; i < command.getPutsCount(); i++) {
       Put put = command.getPuts(i);
@@ -136,9 +137,14 @@ case SAVE_UPLOAD -> ObjectTransitions.save(now, entry.getSaveUpload());
         }
       }
     }
-    String outdated = NameRegisters.outdated(state.registers(), command.hasBody() ? command.getNetworksList() : record.getNetworksList());
-if (outdated != null) { return refused(state, "UNAVAILABLE", "nothing was stored: " + outdated); }
-boolean changes = command.hasBody() || command.hasStations() || command.hasEdits();
+    String outdated =
+        NameRegisters.outdated(
+            state.registers(),
+            command.hasBody() ? command.getNetworksList() : record.getNetworksList());
+    if (outdated != null) {
+      return refused(state, "UNAVAILABLE", "nothing was stored: " + outdated);
+    }
+    boolean changes = command.hasBody() || command.hasStations() || command.hasEdits();
     if (changes && command.getCondemnEpoch() != state.condemnEpoch()) {
       return conflict(state, "chunks were concurrently marked for garbage collection");
     }

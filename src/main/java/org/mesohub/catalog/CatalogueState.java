@@ -1,7 +1,5 @@
 package org.mesohub.catalog;
 
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,7 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -159,14 +159,18 @@ public record CatalogueState(
   }
 
   /** The days that list each run. */
-@Internal(shared = true)
-public Map<RunRef, SortedSet<Day>> daysByRun() {
-  Map<RunRef, SortedSet<Day>> listing = new HashMap<>();
-  days.forEach((day, entry) -> entry.runs().forEach(run -> listing.computeIfAbsent(run, k -> new TreeSet<>()).add(day)));
-  return listing;
-}
+  @Internal(shared = true)
+  public Map<RunRef, SortedSet<Day>> daysByRun() {
+    Map<RunRef, SortedSet<Day>> listing = new HashMap<>();
+    days.forEach(
+        (day, entry) ->
+            entry
+                .runs()
+                .forEach(run -> listing.computeIfAbsent(run, k -> new TreeSet<>()).add(day)));
+    return listing;
+  }
 
-/** Version of a day; 0 when nothing is there. */
+  /** Version of a day; 0 when nothing is there. */
   public long dayVersion(Day day) {
     DayEntry entry = days.get(day);
     return entry == null ? 0 : entry.version();
@@ -308,9 +312,16 @@ public Map<RunRef, SortedSet<Day>> daysByRun() {
         .forEach(batch -> pages.addAll(Catalogue.ids(batch.getPagesList())));
     CatalogueState next =
         pages.equals(Set.copyOf(stationPages)) ? this : withStationPages(List.copyOf(pages));
-    return next.withEdits(changed); }
+    return next.withEdits(changed);
+  }
 
-CatalogueState withEdits(Edits newEdits) { return with(next -> { next.edits = newEdits; next.runsEpoch++; }); }
+  CatalogueState withEdits(Edits newEdits) {
+    return with(
+        next -> {
+          next.edits = newEdits;
+          next.runsEpoch++;
+        });
+  }
 
   CatalogueState withRestore(RestoreParts parts) {
     return with(next -> next.restore = parts);

@@ -34,7 +34,7 @@ final class CommitRecords {
       case COMMIT_OBJECT -> record.setKind(Kind.OBJECT).getPutsBuilder(0).setStored(1);
       case DELETE_OBJECT -> record.setKind(Kind.OBJECT).getPutsBuilder(0).setDeleted(1);
       case RENAME_NETWORK -> record.setKind(Kind.RENAME);
-default -> record.setKind(Kind.REPAIR);
+      default -> record.setKind(Kind.REPAIR);
     }
     return record.build();
   }

@@ -1,30 +1,30 @@
 package org.mesohub.catalog;
 
-import java.util.ArrayList;
-import org.mesohub.proto.internal.v1.StationPage;
-import org.mesohub.station.Edit;
-import org.mesohub.proto.internal.v1.Reversal;
-import java.util.TreeMap;
-import java.util.Collection;
-import org.pcollections.TreePVector;
-import java.util.Iterator;
-import org.mesohub.proto.internal.v1.Repeats;
-import org.pcollections.TreePMap;
-import org.mesohub.observation.StationKey;
-import org.pcollections.PVector;
-import org.mesohub.segment.ChunkId;
-import java.util.HashMap;
-import org.mesohub.proto.internal.v1.SetRegister;
-import java.util.List;
-import org.mesohub.Internal;
-import java.util.function.UnaryOperator;
 import com.google.protobuf.ByteString;
-import org.mesohub.proto.internal.v1.CommitRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import org.mesohub.proto.internal.v1.StoredEdits;
-import org.mesohub.proto.internal.v1.RenameNetwork;
-import org.mesohub.proto.internal.v1.Tombstone;
+import java.util.function.UnaryOperator;
+import org.mesohub.Internal;
 import org.mesohub.catalog.Catalogue.Transition;
+import org.mesohub.observation.StationKey;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.RenameNetwork;
+import org.mesohub.proto.internal.v1.Repeats;
+import org.mesohub.proto.internal.v1.Reversal;
+import org.mesohub.proto.internal.v1.SetRegister;
+import org.mesohub.proto.internal.v1.StationPage;
+import org.mesohub.proto.internal.v1.StoredEdits;
+import org.mesohub.proto.internal.v1.Tombstone;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.station.Edit;
+import org.pcollections.PVector;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePVector;
 
 /**
  * The part of the catalogue's transition function that renames a network. It swaps the two names,
@@ -34,19 +34,26 @@ import org.mesohub.catalog.Catalogue.Transition;
 public record NetworkRename(String from, String to) {
   /** The runs of the days that have the network, in the order of the log entry. */
   public List<RunRef> runs(CatalogueState state) {
-    return state.days().values().stream().filter(day -> day.networks().contains(from)).flatMap(day -> day.runs().stream()).distinct().toList();
+    return state.days().values().stream()
+        .filter(day -> day.networks().contains(from))
+        .flatMap(day -> day.runs().stream())
+        .distinct()
+        .toList();
   }
 
   /** A stored page of descriptions or edits after the rename. */
   public byte[] page(byte[] stored, boolean hasEdits) {
-    StationPage.Builder page = StationPages.parse(stored, hasEdits ? StationPages.EDITS_FORMAT : StationPages.FORMAT).toBuilder();
+    StationPage.Builder page =
+        StationPages.parse(stored, hasEdits ? StationPages.EDITS_FORMAT : StationPages.FORMAT)
+            .toBuilder();
     page.getStationsBuilderList().forEach(one -> one.setNetwork(name(one.getNetwork())));
     page.getEditsBuilderList().forEach(one -> one.setNetwork(name(one.getNetwork())));
     return DeflatedPage.encode(page.build());
   }
 
   static Transition apply(CatalogueState state, RenameNetwork command) {
-    if (command.getRunsEpoch() != state.runsEpoch() || command.getCondemnEpoch() != state.condemnEpoch()) {
+    if (command.getRunsEpoch() != state.runsEpoch()
+        || command.getCondemnEpoch() != state.condemnEpoch()) {
       return Catalogue.conflict(state, "references to chunks changed concurrently");
     }
     var rename = new NetworkRename(command.getNetwork(), command.getNewName());
@@ -63,7 +70,8 @@ public record NetworkRename(String from, String to) {
     next = rename.days(next, command.getManifestsList());
     next = rename.stations(next, Catalogue.ids(command.getPagesList()));
     // A new epoch invalidates every commit that was prepared under the former name.
-    return Catalogue.done(rename.history(next).withCondemned(next.condemned(), next.condemnEpoch() + 1));
+    return Catalogue.done(
+        rename.history(next).withCondemned(next.condemned(), next.condemnEpoch() + 1));
   }
 
   private CatalogueState days(CatalogueState state, List<ByteString> manifests) {
@@ -78,11 +86,17 @@ public record NetworkRename(String from, String to) {
     }
     var references = new InlineChunks.Change();
     var days = new TreeMap<>(state.days());
-    days.replaceAll((day, old) -> {
-      old.runs().stream().filter(replaced::containsKey).forEach(run -> references.add(run, -1));
-      return new DayEntry(old.networks().contains(from) ? state.commit() : old.version(),
-         map(old.runs(), run -> replaced.getOrDefault(run, run)), old.rows(), new TreeSet<>(names(old.networks())), old.superseded(), new TreeSet<>(names(old.emptied())));
-    });
+    days.replaceAll(
+        (day, old) -> {
+          old.runs().stream().filter(replaced::containsKey).forEach(run -> references.add(run, -1));
+          return new DayEntry(
+              old.networks().contains(from) ? state.commit() : old.version(),
+              map(old.runs(), run -> replaced.getOrDefault(run, run)),
+              old.rows(),
+              new TreeSet<>(names(old.networks())),
+              old.superseded(),
+              new TreeSet<>(names(old.emptied())));
+        });
     return state.withDays(TreePMap.from(days), references);
   }
 
@@ -94,7 +108,8 @@ public record NetworkRename(String from, String to) {
     var batches = new ArrayList<StoredEdits>();
     for (EditBatch old : state.edits().batches()) {
       List<ChunkId> own = map(old.pages(), page -> replaced.getOrDefault(page, page));
-      batches.add(new EditBatch(old.stamp(), map(old.inline(), this::edit), own, old.size()).toProto());
+      batches.add(
+          new EditBatch(old.stamp(), map(old.inline(), this::edit), own, old.size()).toProto());
     }
     return state.withStationPages(pages).withEdits(Edits.fromProto(batches));
   }
@@ -107,8 +122,12 @@ public record NetworkRename(String from, String to) {
     Retention old = state.retention();
     Journal journal = Journal.of(old.journal().all().map(this::record).toList());
     var reversals = new Reversals(map(old.reversals().list(), this::reversal));
-    return state.withRetention(new Retention(old.floor(), old.marks(), journal, reversals))
-      .withTombstones(map(state.tombstones(), one -> Tombstones.fromProto(tombstone(Tombstones.toProto(one)), one.commit())));
+    return state
+        .withRetention(new Retention(old.floor(), old.marks(), journal, reversals))
+        .withTombstones(
+            map(
+                state.tombstones(),
+                one -> Tombstones.fromProto(tombstone(Tombstones.toProto(one)), one.commit())));
   }
 
   private ByteString record(CommitRecord old) {

@@ -54,13 +54,13 @@ public record Registers(long epoch, TreePMap<String, Value> byName) {
   }
 
   /** The command that replaces the current value of a register. */
-@Internal(shared = true)
-public SetRegister change(String name, ByteString value) {
-  Value old = byName.get(name);
-  return entry(name, old == null ? 0 : old.version, value).getSetRegister();
-}
+  @Internal(shared = true)
+  public SetRegister change(String name, ByteString value) {
+    Value old = byName.get(name);
+    return entry(name, old == null ? 0 : old.version, value).getSetRegister();
+  }
 
-/** The value of a register; null: there is none. */
+  /** The value of a register; null: there is none. */
   public @Nullable Value get(String name) {
     return byName.get(name);
   }

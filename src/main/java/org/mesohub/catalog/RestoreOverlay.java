@@ -1,11 +1,11 @@
 package org.mesohub.catalog;
 
-import java.util.TreeMap;
 import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -61,10 +61,13 @@ public final class RestoreOverlay {
           + " restore into a new cluster";
     }
     String rename = pendingRename(here, backup);
-if (rename != null) {
- return prefix + "a network under another name than the backup; nothing was changed: first run 'mesohub network rename " + rename + "'";
-}
-String foreign = confirmed ? null : foreignContent(here, backup);
+    if (rename != null) {
+      return prefix
+          + "a network under another name than the backup; nothing was changed: first run 'mesohub network rename "
+          + rename
+          + "'";
+    }
+    String foreign = confirmed ? null : foreignContent(here, backup);
     return foreign == null
         ? null
         : prefix
@@ -74,14 +77,16 @@ String foreign = confirmed ? null : foreignContent(here, backup);
   }
 
   /** The arguments of a rename without which an alias would hide restored or kept rows. */
-private static @Nullable String pendingRename(CatalogueState here, CatalogueState backup) {
-  var toBackup = new TreeMap<>(NameRegisters.former(backup.registers()));
-  toBackup.keySet().retainAll(networks(here));
-  NameRegisters.former(here.registers()).entrySet().stream().filter(name -> networks(backup).contains(name.getKey())).forEach(name -> toBackup.put(name.getValue(), name.getKey()));
-  return toBackup.isEmpty() ? null : toBackup.firstKey() + " " + toBackup.firstEntry().getValue();
-}
+  private static @Nullable String pendingRename(CatalogueState here, CatalogueState backup) {
+    var toBackup = new TreeMap<>(NameRegisters.former(backup.registers()));
+    toBackup.keySet().retainAll(networks(here));
+    NameRegisters.former(here.registers()).entrySet().stream()
+        .filter(name -> networks(backup).contains(name.getKey()))
+        .forEach(name -> toBackup.put(name.getValue(), name.getKey()));
+    return toBackup.isEmpty() ? null : toBackup.firstKey() + " " + toBackup.firstEntry().getValue();
+  }
 
-/** What distinguishes a catalogue from a replacement that the backup's feeds have reached. */
+  /** What distinguishes a catalogue from a replacement that the backup's feeds have reached. */
   private static @Nullable String foreignContent(CatalogueState here, CatalogueState backup) {
     List<Retention.Mark> marks = here.retention().marks();
     if (marks.isEmpty()
@@ -177,9 +182,15 @@ private static @Nullable String pendingRename(CatalogueState here, CatalogueStat
         .concat(ByteString.copyFrom(snapshot.hash()));
   }
 
-  /** Whether a restore, or a rename of a network, after a commit may have added keys with lower commit numbers. */
+  /**
+   * Whether a restore, or a rename of a network, after a commit may have added keys with lower
+   * commit numbers.
+   */
   public static boolean mayFollow(CatalogueState state, long commit) {
     Registers.Value permit = state.registers().get(REGISTER);
-    return commit < NameRegisters.lastRename(state.registers()) || (permit != null && commit < state.commit() && commit <= permit.bytes().asReadOnlyByteBuffer().getLong());
+    return commit < NameRegisters.lastRename(state.registers())
+        || (permit != null
+            && commit < state.commit()
+            && commit <= permit.bytes().asReadOnlyByteBuffer().getLong());
   }
 }

@@ -1,6 +1,5 @@
 package org.mesohub.coordination;
 
-import org.mesohub.catalog.NameRegisters;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ClusterApi;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.RatisLog;
@@ -285,7 +285,8 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     Info own = own();
     Members members = membership.now();
     String leader = leadership.leaderId();
-    return new ClusterStatus(NameRegisters.cluster(machine.state().registers(), identity.clusterId()),
+    return new ClusterStatus(
+        NameRegisters.cluster(machine.state().registers(), identity.clusterId()),
         identity.nodeId(),
         status.term(),
         leader,

@@ -1,6 +1,5 @@
 package org.mesohub.deletion;
 
-import org.mesohub.ingest.NetworkRules;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import org.mesohub.catalog.TokenWindow;
 import org.mesohub.catalog.Tombstones;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Optimistic;
+import org.mesohub.ingest.NetworkRules;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.Applied;
@@ -147,7 +147,7 @@ public final class Deletion {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState state = pinned.state();
       NetworkRules.requireCurrent(state, selection.namedNetworks());
-DeleteOutcome earlier = remembered(state, selection, token);
+      DeleteOutcome earlier = remembered(state, selection, token);
       if (earlier != null) {
         return earlier;
       }

@@ -45,7 +45,10 @@ public record NodeIdentity(String clusterId, String nodeId) {
 
   private static NodeIdentity checked(
       Path folder, FolderOwner owner, @Nullable String clusterId, String nodeId) {
-    if (!owner.node().equals(nodeId) || (clusterId != null && !owner.cluster().equals(clusterId) && !owner.mayBeNamed(clusterId))) {
+    if (!owner.node().equals(nodeId)
+        || (clusterId != null
+            && !owner.cluster().equals(clusterId)
+            && !owner.mayBeNamed(clusterId))) {
       throw new IllegalStateException(
           "%s belongs to %s, not to node %s%s: correct node.id and cluster.id, or set another folder under 'data'. %s"
               .formatted(

@@ -1,8 +1,5 @@
 package org.mesohub.ingest;
 
-import java.util.concurrent.CompletionException;
-import org.mesohub.catalog.NameRegisters;
-import org.mesohub.observation.NetworkAliases;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -38,6 +36,7 @@ import org.mesohub.api.PutSession;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Journal;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Threads;
@@ -72,6 +71,7 @@ import org.mesohub.ingest.station.EditService;
 import org.mesohub.ingest.station.EditWriter;
 import org.mesohub.ingest.undo.CommitService;
 import org.mesohub.ingest.undo.Reverter;
+import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.IdleThreads;
@@ -388,15 +388,22 @@ public final class Ingest implements AutoCloseable {
   /** Commits the rows of a received put, and closes them. */
   @Internal
   public CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows) {
-    return spellings.commitRows(info, rows.networks(), checked -> puts.put(checked, rows)).exceptionallyCompose(failure -> afterRename(info, rows, failure)); }
+    return spellings
+        .commitRows(info, rows.networks(), checked -> puts.put(checked, rows))
+        .exceptionallyCompose(failure -> afterRename(info, rows, failure));
+  }
 
-/** Repeats a put that a rename of its network has overtaken; the client repeats a spilled one. */
-private CompletableFuture<PutOutcome> afterRename(PutInfo info, PutRows rows, Throwable failure) {
-  Map<String, String> former = NameRegisters.former(catalogue.state().registers());
-  Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-  return cause instanceof ApiException refused && refused.reason() == ApiException.Reason.UNAVAILABLE && !(rows instanceof PutRows.Spilled) && rows.networks().stream().anyMatch(former::containsKey)
-    ? put(info, rows.renamed(former, origin(info.options()))) : CompletableFuture.failedFuture(failure);
-}
+  /** Repeats a put that a rename of its network has overtaken; the client repeats a spilled one. */
+  private CompletableFuture<PutOutcome> afterRename(PutInfo info, PutRows rows, Throwable failure) {
+    Map<String, String> former = NameRegisters.former(catalogue.state().registers());
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof ApiException refused
+            && refused.reason() == ApiException.Reason.UNAVAILABLE
+            && !(rows instanceof PutRows.Spilled)
+            && rows.networks().stream().anyMatch(former::containsKey)
+        ? put(info, rows.renamed(former, origin(info.options())))
+        : CompletableFuture.failedFuture(failure);
+  }
 
   /**
    * Lists and reverts commits.

@@ -1,14 +1,13 @@
 package org.mesohub.ingest;
 
-import org.mesohub.api.ApiException;
-import java.util.Set;
-import org.mesohub.catalog.NameRegisters;
-import org.mesohub.catalog.CatalogueState;
-import java.util.function.Supplier;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.Selection;
@@ -32,10 +31,11 @@ public record NetworkRules(
     licences = Map.copyOf(licences);
   }
 
-/** Creates rules without former names. */
-public NetworkRules(String defaultNetwork, Map<String, String> aliases, Map<String, String> licences) {
- this(defaultNetwork, aliases, licences, () -> aliases);
-}
+  /** Creates rules without former names. */
+  public NetworkRules(
+      String defaultNetwork, Map<String, String> aliases, Map<String, String> licences) {
+    this(defaultNetwork, aliases, licences, () -> aliases);
+  }
 
   /** The licences by current network name. One that is configured under that name comes first. */
   Map<String, String> currentLicences() {
@@ -73,21 +73,29 @@ public NetworkRules(String defaultNetwork, Map<String, String> aliases, Map<Stri
     return NetworkAliases.resolve(batch, allAliases.get());
   }
 
-/** The rules for one request of another cluster, which has its own use for former names. */
-@Internal(shared = true)
-public NetworkRules forPeer() {
-  Map<String, String> atStart = allAliases.get();
-  return new NetworkRules(defaultNetwork, aliases, licences, () -> {
-    // The caller's access was decided under the names at the start.
-    if (!allAliases.get().equals(atStart)) { throw ApiException.unavailable("a network was renamed meanwhile; try again"); }
-    return aliases;
-  });
-}
+  /** The rules for one request of another cluster, which has its own use for former names. */
+  @Internal(shared = true)
+  public NetworkRules forPeer() {
+    Map<String, String> atStart = allAliases.get();
+    return new NetworkRules(
+        defaultNetwork,
+        aliases,
+        licences,
+        () -> {
+          // The caller's access was decided under the names at the start.
+          if (!allAliases.get().equals(atStart)) {
+            throw ApiException.unavailable("a network was renamed meanwhile; try again");
+          }
+          return aliases;
+        });
+  }
 
-/** Fails as UNAVAILABLE if a network was renamed after a request had resolved its name. */
-@Internal(shared = true)
-public static void requireCurrent(CatalogueState state, Set<String> networks) {
-  String outdated = NameRegisters.outdated(state.registers(), networks);
-  if (outdated != null) { throw ApiException.unavailable(outdated); }
-}
+  /** Fails as UNAVAILABLE if a network was renamed after a request had resolved its name. */
+  @Internal(shared = true)
+  public static void requireCurrent(CatalogueState state, Set<String> networks) {
+    String outdated = NameRegisters.outdated(state.registers(), networks);
+    if (outdated != null) {
+      throw ApiException.unavailable(outdated);
+    }
+  }
 }

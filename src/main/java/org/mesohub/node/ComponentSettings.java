@@ -1,18 +1,18 @@
 package org.mesohub.node;
 
-import org.mesohub.routing.Sharing;
-import org.mesohub.settings.Names;
-import java.util.stream.Collectors;
-import java.util.Map;
 import java.util.HashMap;
-import java.util.function.Supplier;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.query.TileSettings;
+import org.mesohub.routing.Sharing;
+import org.mesohub.settings.Names;
 import org.mesohub.upkeep.Upkeep;
 
 /** Converts the node's configuration to the settings of its components. */
@@ -23,14 +23,20 @@ final class ComponentSettings {
     return new NetworkRules(
         Objects.requireNonNullElse(networks.defaultNetwork(), ReaderOptions.NETWORK_DEFAULT),
         networks.aliases(),
-        networks.licences(), () -> names.get().aliases()); }
+        networks.licences(),
+        () -> names.get().aliases());
+  }
 
-/** The names as the configuration has them. */
-static Names names(NodeConfig config, String clusterId) {
-  var closed = new HashMap<>(config.federation().closed());
-  closed.replaceAll((network, clusters) -> clusters.stream().map(name -> name.equals(NodeConfig.Federation.MEMBERS) ? Sharing.PEERS : name).collect(Collectors.toSet()));
-  return new Names(clusterId, config.networks().aliases(), Map.of(), closed, config.owned());
-}
+  /** The names as the configuration has them. */
+  static Names names(NodeConfig config, String clusterId) {
+    var closed = new HashMap<>(config.federation().closed());
+    closed.replaceAll(
+        (network, clusters) ->
+            clusters.stream()
+                .map(name -> name.equals(NodeConfig.Federation.MEMBERS) ? Sharing.PEERS : name)
+                .collect(Collectors.toSet()));
+    return new Names(clusterId, config.networks().aliases(), Map.of(), closed, config.owned());
+  }
 
   static IngestLimits ingest(NodeConfig.Limits limits) {
     return IngestLimits.of(

@@ -6,9 +6,9 @@ import org.mesohub.Internal;
 @Internal(shared = true)
 public final class QualifiedName {
   /** What {@link #isPart} accepts, for messages. */
-public static final String PART_SYNTAX = "1 to 64 letters, digits, or . _ - / +";
+  public static final String PART_SYNTAX = "1 to 64 letters, digits, or . _ - / +";
 
-private static final char SEPARATOR = '@';
+  private static final char SEPARATOR = '@';
 
   private QualifiedName() {}
 
@@ -28,6 +28,8 @@ private static final char SEPARATOR = '@';
     return separator < 0 ? name : name.substring(0, separator);
   }
 
-/** Whether a text may be chosen as the name of a cluster or of an own network. */
-public static boolean isPart(String name) { return name.matches("[\\p{L}\\p{N}._/+-]{1,64}"); }
+  /** Whether a text may be chosen as the name of a cluster or of an own network. */
+  public static boolean isPart(String name) {
+    return name.matches("[\\p{L}\\p{N}._/+-]{1,64}");
+  }
 }

@@ -1,11 +1,11 @@
 package org.mesohub.query;
 
-import java.util.function.Supplier;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
@@ -63,12 +63,18 @@ public final class QueryEngine {
       ListedStations listed,
       @Nullable Executor workers,
       int lookAhead) {
-    this(chunks, () -> rank, listed, workers, lookAhead); }
+    this(chunks, () -> rank, listed, workers, lookAhead);
+  }
 
-/** An engine for a cluster whose name, and those of its networks, may change. */
-@Internal(shared = true)
-public QueryEngine(ChunkSource chunks, Supplier<VersionRank> rank, ListedStations listed, @Nullable Executor workers, int lookAhead) {
-this(new Scans(chunks, rank, listed, workers, lookAhead));
+  /** An engine for a cluster whose name, and those of its networks, may change. */
+  @Internal(shared = true)
+  public QueryEngine(
+      ChunkSource chunks,
+      Supplier<VersionRank> rank,
+      ListedStations listed,
+      @Nullable Executor workers,
+      int lookAhead) {
+    this(new Scans(chunks, rank, listed, workers, lookAhead));
   }
 
   private QueryEngine(Scans scans) {

@@ -1,6 +1,5 @@
 package org.mesohub.recovery;
 
-import org.mesohub.Internal;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Properties;
+import org.mesohub.Internal;
 import org.mesohub.disk.DurableFile;
 
 /**
@@ -28,18 +28,18 @@ public record FolderOwner(String cluster, String node) {
   private static final int FORMAT = 1;
 
   /** Whether a cluster id has the form of those that a node generates. */
-@Internal(shared = true)
-public static boolean isGenerated(String id) {
- return id.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-}
+  @Internal(shared = true)
+  public static boolean isGenerated(String id) {
+    return id.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+  }
 
-/** Whether a configured id can only be a name for this cluster, which the log has to confirm. */
-@Internal(shared = true)
-public boolean mayBeNamed(String configured) {
- return isGenerated(cluster) && !isGenerated(configured);
-}
+  /** Whether a configured id can only be a name for this cluster, which the log has to confirm. */
+  @Internal(shared = true)
+  public boolean mayBeNamed(String configured) {
+    return isGenerated(cluster) && !isGenerated(configured);
+  }
 
-/** Whether a data folder has the file, intact or not. */
+  /** Whether a data folder has the file, intact or not. */
   public static boolean isRecorded(Path data) {
     return Files.exists(data.resolve(FILE));
   }

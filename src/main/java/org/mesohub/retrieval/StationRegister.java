@@ -1,6 +1,5 @@
 package org.mesohub.retrieval;
 
-import java.util.function.Supplier;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
@@ -97,10 +97,13 @@ public final class StationRegister implements ListedStations {
    * @param restricted networks that a sharing policy names, see {@link DescribedStations}
    */
   public StationRegister(ChunkStore store, Set<String> restricted) {
-    this(store, () -> restricted); }
+    this(store, () -> restricted);
+  }
 
-@Internal(shared = true)
-public StationRegister(ChunkStore store, Supplier<Set<String>> restricted) { this.store = store; this.restricted = restricted;
+  @Internal(shared = true)
+  public StationRegister(ChunkStore store, Supplier<Set<String>> restricted) {
+    this.store = store;
+    this.restricted = restricted;
   }
 
   /** The current descriptions of a pinned state, ascending; blocks. */

@@ -60,6 +60,7 @@ public record ClusterName(
     if (config.cluster().members() == null) {
       return vertx.executeBlocking(this::adoptConfiguration);
     }
+    requireSameOrNone(get());
     vertx.setPeriodic(
         ADOPT_INTERVAL_MS,
         timer -> {
@@ -73,14 +74,17 @@ public record ClusterName(
   }
 
   private @Nullable Void adoptConfiguration() {
-    String stored = NameRegisters.cluster(catalogue.confirmed().registers(), id);
+    requireSameOrNone(NameRegisters.cluster(catalogue.confirmed().registers(), id));
+    set(configured()).lines().forEach(LOG::info);
+    return null;
+  }
+
+  private void requireSameOrNone(String stored) {
     if (!stored.equals(id) && !stored.equals(configured())) {
       throw new IllegalStateException(
           "%s belongs to cluster %s, not to %s: correct cluster.id, or set another folder under 'data'. To change the name, start with the cluster.id %s and run 'mesohub cluster name'"
               .formatted(config.data(), stored, configured(), id));
     }
-    set(configured()).lines().forEach(LOG::info);
-    return null;
   }
 
   /** Changes the name and describes the result. Blocks; call it on the leader. */

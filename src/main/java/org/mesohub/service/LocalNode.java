@@ -1,8 +1,5 @@
 package org.mesohub.service;
 
-import java.util.function.Function;
-import java.util.function.Consumer;
-import org.mesohub.catalog.NameRegisters;
 import static org.mesohub.retrieval.ApiErrors.translated;
 
 import io.vertx.core.Future;
@@ -16,6 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -36,6 +35,7 @@ import org.mesohub.api.PutSession;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.deletion.Deletion;
@@ -157,7 +157,8 @@ public final class LocalNode implements NodeApi {
           damage,
           place,
           backups,
-          otherObjects, names,
+          otherObjects,
+          names,
           diskBytes,
           commits);
     }
@@ -330,7 +331,8 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
-    return resolved(() -> parts.retrieval.count(canonical(selection), asOfCommit, quality), counted -> {});
+    return resolved(
+        () -> parts.retrieval.count(canonical(selection), asOfCommit, quality), counted -> {});
   }
 
   @Override
@@ -354,7 +356,10 @@ public final class LocalNode implements NodeApi {
   private static List<?> lists(CatalogueState state) {
     return state.edits().isEmpty()
         ? state.stationPages()
-        : List.of(state.stationPages(), state.edits().commit(), NameRegisters.lastRename(state.registers()));
+        : List.of(
+            state.stationPages(),
+            state.edits().commit(),
+            NameRegisters.lastRename(state.registers()));
   }
 
   @Override
@@ -449,7 +454,8 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public NodeApi relayed(int clusters) {
-    return with(parts.reading(parts.retrieval.relayed(clusters), parts.objects, parts.networks.forPeer()));
+    return with(
+        parts.reading(parts.retrieval.relayed(clusters), parts.objects, parts.networks.forPeer()));
   }
 
   @Override
@@ -585,21 +591,27 @@ public final class LocalNode implements NodeApi {
         : Future.succeededFuture();
   }
 
-  /** Repeats a read if a network was renamed between resolving its names and taking its snapshot. */
-private <T> Future<T> resolved(Supplier<Future<T>> read, Consumer<T> discard) {
-  long before = NameRegisters.lastRename(parts.catalogue.state().registers());
-  return translated(read.get()).compose(result -> {
-    if (before == NameRegisters.lastRename(parts.catalogue.state().registers())) { return Future.succeededFuture(result); }
-    discard.accept(result);
-    return resolved(read, discard);
-  });
-}
+  /**
+   * Repeats a read if a network was renamed between resolving its names and taking its snapshot.
+   */
+  private <T> Future<T> resolved(Supplier<Future<T>> read, Consumer<T> discard) {
+    long before = NameRegisters.lastRename(parts.catalogue.state().registers());
+    return translated(read.get())
+        .compose(
+            result -> {
+              if (before == NameRegisters.lastRename(parts.catalogue.state().registers())) {
+                return Future.succeededFuture(result);
+              }
+              discard.accept(result);
+              return resolved(read, discard);
+            });
+  }
 
-private <T> Future<T> listed(Function<CatalogueState, T> list) {
-  return resolved(() -> parts.retrieval.pinned(list), outdated -> {});
-}
+  private <T> Future<T> listed(Function<CatalogueState, T> list) {
+    return resolved(() -> parts.retrieval.pinned(list), outdated -> {});
+  }
 
-private Query canonical(Query query) {
+  private Query canonical(Query query) {
     return query
         .of(parts.networks.canonical(query.selection()), query.limit())
         .hinting(query.hint());

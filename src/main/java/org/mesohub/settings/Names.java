@@ -1,15 +1,19 @@
 package org.mesohub.settings;
 
-import org.mesohub.Internal;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import org.mesohub.catalog.Registers;
-import org.mesohub.catalog.NameRegisters;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.mesohub.Internal;
+import org.mesohub.catalog.NameRegisters;
+import org.mesohub.catalog.Registers;
+import org.mesohub.observation.QualifiedName;
+
 /**
  * The current names of this cluster and its networks, and the configuration that refers to them.
  *
@@ -20,10 +24,25 @@ import java.util.function.Supplier;
  * @param owned (network, cluster) pairs written {@code network + "\t" + cluster}
  */
 @Internal(shared = true)
-public record Names(String cluster, Map<String, String> aliases, Map<String, String> former, Map<String, Set<String>> closed, Set<String> owned) {
+public record Names(
+    String cluster,
+    Map<String, String> aliases,
+    Map<String, String> former,
+    Map<String, Set<String>> closed,
+    Set<String> owned) {
   /** The stored name for any name of a network. */
   public String network(String name) {
     return aliases.getOrDefault(name, name);
+  }
+
+  /** {@link #closed}, and the parts of formerly joint networks that remain at some peers. */
+  public Map<String, Set<String>> closedWith(List<String> peers) {
+    var all = new HashMap<>(closed);
+    for (String old : former.keySet()) {
+      peers.forEach(
+          peer -> all.computeIfAbsent(QualifiedName.of(old, peer), absent -> closed.get(old)));
+    }
+    return all;
   }
 
   /** Supplies these configured names as the registers change them: one instance until they do. */
@@ -33,7 +52,7 @@ public record Names(String cluster, Map<String, String> aliases, Map<String, Str
     var cache = new AtomicReference<>(Map.entry(first, in(first)));
     return () -> {
       Registers now = registers.get();
-      Map.Entry<Registers, Names> last = cache.get();
+      Map.Entry<Registers, Names> last = Objects.requireNonNull(cache.get());
       if (last.getKey() != now) {
         Names next = in(now);
         last = Map.entry(now, next.equals(last.getValue()) ? last.getValue() : next);
@@ -49,20 +68,29 @@ public record Names(String cluster, Map<String, String> aliases, Map<String, Str
     var all = new HashMap<>(renamed);
     aliases.forEach((alias, network) -> all.put(alias, renamed.getOrDefault(network, network)));
     Map<String, Set<String>> restricted = restrictions(closed, all);
-    renamed.forEach((old, current) -> restricted.computeIfAbsent(old, absent -> restricted.get(current)));
+    renamed.forEach(
+        (old, current) -> restricted.computeIfAbsent(old, absent -> restricted.get(current)));
     var owners = new HashSet<String>();
     for (String pair : owned) {
       String[] parts = pair.split("\t", 2);
-      owners.add(renamed.getOrDefault(network(parts[0]), parts[0]) + "\t" + (parts[1].equals(cluster) ? name : parts[1]));
+      owners.add(
+          renamed.getOrDefault(network(parts[0]), parts[0])
+              + "\t"
+              + (parts[1].equals(cluster) ? name : parts[1]));
     }
     return new Names(name, Map.copyOf(all), renamed, Map.copyOf(restricted), Set.copyOf(owners));
   }
 
   /** A network with policies under several names is open only to the clusters that all allow. */
-  private static Map<String, Set<String>> restrictions(Map<String, Set<String>> policies, Map<String, String> aliases) {
+  private static Map<String, Set<String>> restrictions(
+      Map<String, Set<String>> policies, Map<String, String> aliases) {
     Map<String, Set<String>> restricted = new HashMap<>();
-    policies.forEach((network, clusters) -> restricted.merge(aliases.getOrDefault(network, network), clusters,
-       (one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet())));
+    policies.forEach(
+        (network, clusters) ->
+            restricted.merge(
+                aliases.getOrDefault(network, network),
+                clusters,
+                (one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet())));
     return restricted;
   }
 }

@@ -1,12 +1,11 @@
 package org.mesohub.upkeep;
 
-import java.util.SortedSet;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
@@ -79,7 +78,7 @@ record Erasure(Tombstone selector, List<Tombstone> deletions) {
    * @param between runs after each batch
    */
   Survey survey(CatalogueState state, QueryEngine engine, Runnable between) {
-    
+
     Set<Day> days = new HashSet<>();
     var sources = new TreeSet<String>();
     long count = 0;

@@ -1,37 +1,37 @@
 package org.mesohub.upkeep;
 
-import java.util.SortedSet;
-import org.mesohub.observation.Day;
-import org.mesohub.retrieval.Blocking;
-import org.mesohub.catalog.NetworkRename;
-import org.mesohub.catalog.CatalogueState;
-import org.mesohub.query.QueryEngine;
-import java.util.Objects;
-import org.mesohub.segment.VersionCursor;
+import com.google.protobuf.ByteString;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import org.mesohub.heap.HeapPlan;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Function;
-import org.mesohub.ingest.RunUpload;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.NetworkRename;
+import org.mesohub.catalog.RunRef;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
+import org.mesohub.ingest.RunUpload;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.segment.VersionBatch;
-import org.mesohub.segment.ChunkId;
-import java.util.Set;
-import java.util.HashMap;
-import java.util.function.Supplier;
-import org.mesohub.query.ChunkSource;
-import java.util.stream.IntStream;
-import org.mesohub.segment.Merge;
-import org.mesohub.segment.ChunkLimits;
-import java.util.List;
-import com.google.protobuf.ByteString;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.store.ChunkStore;
-import org.mesohub.segment.Batches;
-import org.mesohub.observation.NetworkAliases;
 import org.mesohub.proto.internal.v1.RenameNetwork;
-import org.mesohub.catalog.RunRef;
+import org.mesohub.query.ChunkSource;
+import org.mesohub.query.QueryEngine;
+import org.mesohub.retrieval.Blocking;
+import org.mesohub.segment.Batches;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.segment.ChunkLimits;
+import org.mesohub.segment.Merge;
+import org.mesohub.segment.VersionBatch;
+import org.mesohub.segment.VersionCursor;
+import org.mesohub.store.ChunkStore;
 
 /**
  * Copies runs and station pages under a network's new name, with all versions. The copies need no
@@ -48,8 +48,17 @@ final class NetworkRewrite {
   private final Map<RunRef, ByteString> manifests = new HashMap<>();
   private final Map<ChunkId, ByteString> pages = new HashMap<>();
 
-  NetworkRewrite(NetworkRename rename, QueryEngine engine, ChunkSource chunks, ChunkStore store, Supplier<RunUpload> uploads) {
-    this.rename = rename; this.engine = engine; this.chunks = chunks; this.store = store; this.uploads = uploads;
+  NetworkRewrite(
+      NetworkRename rename,
+      QueryEngine engine,
+      ChunkSource chunks,
+      ChunkStore store,
+      Supplier<RunUpload> uploads) {
+    this.rename = rename;
+    this.engine = engine;
+    this.chunks = chunks;
+    this.store = store;
+    this.uploads = uploads;
   }
 
   /**
@@ -62,11 +71,19 @@ final class NetworkRewrite {
     Map<RunRef, SortedSet<Day>> days = state.daysByRun();
     for (RunRef run : rename.runs(state)) {
       SortedSet<Day> listing = Objects.requireNonNull(days.get(run));
-      command.addManifests(manifests.computeIfAbsent(run, absent -> hasNetwork(run) ? stored(upload -> copy(run, listing, upload, between)) : ByteString.EMPTY));
+      command.addManifests(
+          manifests.computeIfAbsent(
+              run,
+              absent ->
+                  hasNetwork(run)
+                      ? stored(upload -> copy(run, listing, upload, between))
+                      : ByteString.EMPTY));
     }
     Set<ChunkId> ofEdits = state.edits().pages();
     for (ChunkId page : state.stationPages()) {
-      command.addPages(pages.computeIfAbsent(page, absent -> stored(upload -> copy(page, ofEdits.contains(page), upload))));
+      command.addPages(
+          pages.computeIfAbsent(
+              page, absent -> stored(upload -> copy(page, ofEdits.contains(page), upload))));
     }
     return command.setRunsEpoch(state.runsEpoch());
   }
@@ -75,7 +92,8 @@ final class NetworkRewrite {
     RunUpload upload = uploads.get();
     try {
       long bytes = 2 * CompactionPlan.heapBytes(ChunkLimits.ROWS_MAX);
-      return ByteString.copyFrom(HeapPool.PROCESS.run(HeapPlan.COMPACTION, bytes, () -> copy.apply(upload)));
+      return ByteString.copyFrom(
+          HeapPool.PROCESS.run(HeapPlan.COMPACTION, bytes, () -> copy.apply(upload)));
     } finally {
       upload.release();
     }
@@ -83,9 +101,12 @@ final class NetworkRewrite {
 
   private boolean hasNetwork(RunRef run) {
     if (run.body() instanceof RunRef.Body.Inline inline) {
-      return chunks.inline(inline.id(), inline.chunk()).stations().stream().anyMatch(key -> key.network().equals(rename.from()));
+      return chunks.inline(inline.id(), inline.chunk()).stations().stream()
+          .anyMatch(key -> key.network().equals(rename.from()));
     }
-    return chunks.manifest(((RunRef.Body.Stored) run.body()).manifest()).runs().stream().flatMap(List::stream).anyMatch(chunk -> chunk.networks().contains(rename.from()));
+    return chunks.manifest(((RunRef.Body.Stored) run.body()).manifest()).runs().stream()
+        .flatMap(List::stream)
+        .anyMatch(chunk -> chunk.networks().contains(rename.from()));
   }
 
   private byte[] copy(ChunkId page, boolean hasEdits, RunUpload upload) {
@@ -100,23 +121,34 @@ final class NetworkRewrite {
     var range = new TimeRange(days.first().startMicros(), days.last().endMicros());
     try (VersionCursor own = engine.versions(List.of(run), range);
         VersionCursor others = engine.versions(List.of(run), range);
-        var merged = new Merge(List.<VersionCursor>of(() -> next(own, days, true), () -> next(others, days, false)))) {
+        var merged =
+            new Merge(
+                List.<VersionCursor>of(
+                    () -> next(own, days, true), () -> next(others, days, false)))) {
       for (VersionBatch batch = merged.next(); batch != null; batch = merged.next()) {
         upload.add(batch);
         between.run();
       }
     }
     upload.endChunk();
-    return upload.finish(0) instanceof RunRef.Body.Stored body ? body.manifest().hash() : new byte[0];
+    return upload.finish(0) instanceof RunRef.Body.Stored body
+        ? body.manifest().hash()
+        : new byte[0];
   }
 
   private @Nullable VersionBatch next(VersionCursor versions, Set<Day> days, boolean ofNetwork) {
     for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
       ObservationBatch all = batch.rows();
-      int[] rows = IntStream.range(0, all.rows()).filter(row -> all.stationAt(row).network().equals(rename.from()) == ofNetwork).filter(row -> days.contains(Day.of(all.timeMicros()[row]))).toArray();
+      int[] rows =
+          IntStream.range(0, all.rows())
+              .filter(row -> all.stationAt(row).network().equals(rename.from()) == ofNetwork)
+              .filter(row -> days.contains(Day.of(all.timeMicros()[row])))
+              .toArray();
       if (rows.length > 0) {
         VersionBatch part = Batches.gather(batch, rows, rows.length);
-        ObservationBatch renamed = NetworkAliases.resolve(Batches.withOwnStations(part.rows()), Map.of(rename.from(), rename.to()));
+        ObservationBatch renamed =
+            NetworkAliases.resolve(
+                Batches.withOwnStations(part.rows()), Map.of(rename.from(), rename.to()));
         return new VersionBatch(renamed, part.origins(), part.origin());
       }
     }

@@ -1,14 +1,5 @@
 package org.mesohub.upkeep;
 
-import org.mesohub.catalog.NetworkRename;
-import org.mesohub.proto.internal.v1.Entry;
-import org.mesohub.concurrent.Optimistic;
-import java.util.function.Function;
-import org.mesohub.ingest.RunUpload;
-import org.mesohub.ingest.NetworkRules;
-import org.mesohub.proto.internal.v1.SetRegister;
-import org.mesohub.proto.internal.v1.Applied;
-import org.mesohub.proto.internal.v1.CommitRecord;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +22,19 @@ import org.mesohub.api.NodeApi.CompactOutcome;
 import org.mesohub.api.NodeApi.Erased;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.NetworkRename;
 import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.concurrent.Optimistic;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.ingest.Committer;
 import org.mesohub.ingest.Leases;
+import org.mesohub.ingest.NetworkRules;
+import org.mesohub.ingest.RunUpload;
 import org.mesohub.observation.Day;
+import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.internal.v1.SetRegister;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.Selection;
@@ -76,15 +76,15 @@ public final class Upkeep implements AutoCloseable {
   private static final int SWEEPS_MAX = 64;
 
   /** Passes of a rename beside the commits; each copies what was put during the one before. */
-private static final int RENAME_PASSES = 4;
+  private static final int RENAME_PASSES = 4;
 
-private static final BooleanSupplier ALWAYS = () -> true;
+  private static final BooleanSupplier ALWAYS = () -> true;
 
   private final CatalogueLog catalogue;
   private final QueryEngine engine;
   private final Pins pins;
-private final Committer committer;
-private final Supplier<RunUpload> uploads;
+  private final Committer committer;
+  private final Supplier<RunUpload> uploads;
   private final ChunkSource chunks;
   private final ChunkStore store;
   private final Compaction compaction;
@@ -158,7 +158,9 @@ private final Supplier<RunUpload> uploads;
     this.policy = new CompactionPolicy(heapBytesMax, committer::queriesWait);
     this.catalogue = catalogue;
     this.engine = engine;
-    this.pins = pins; this.committer = committer; this.uploads = () -> new RunUpload(store, leases, catalogue::state, Runnable::run);
+    this.pins = pins;
+    this.committer = committer;
+    this.uploads = () -> new RunUpload(store, leases, catalogue::state, Runnable::run);
     this.chunks = chunks;
     this.store = store;
     this.candidates = new CoalescingCandidates(chunks);
@@ -215,7 +217,7 @@ private final Supplier<RunUpload> uploads;
     return onRequest(
         () -> {
           NetworkRules.requireCurrent(catalogue.rows(), selection.namedNetworks());
-Erasure.Survey found =
+          Erasure.Survey found =
               dryRun
                   ? survey(Erasure.ofAll(selection))
                   : purge(Erasure.ofDeleted(selection, catalogue.rows()));
@@ -224,50 +226,63 @@ Erasure.Survey found =
   }
 
   /**
- * Renames a network; completes with the commit.
- *
- * @param settings gives those that change with it in a pinned state, and refuses by throwing
- */
-@Internal(shared = true)
-public CompletableFuture<Long> rename(NetworkRename rename, CommitRecord record, Function<CatalogueState, List<SetRegister>> settings) {
-  return onRequest(() -> {
-    collected(collection.resume(ALWAYS));
-    collectionDue = true;
-    long epoch = catalogue.confirmed().condemnEpoch();
-    var rewrite = new NetworkRewrite(rename, engine, chunks, store, uploads);
-    Function<Runnable, Entry.Builder> pass = between -> {
-      try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
-        List<SetRegister> changes = settings.apply(pinned.state());
-        var command = rewrite.prepare(pinned.state(), between).addAllSettings(changes);
-        return Entry.newBuilder().setRenameNetwork(command.setCondemnEpoch(epoch)).setRecord(record);
-      }
-    };
-    for (int i = 0; i < RENAME_PASSES; i++) {
-      MinorCompaction minor = minorAfter(catalogue.rows());
-      var unused = pass.apply(() -> betweenRenamedBatches(minor));
+   * Renames a network; completes with the commit.
+   *
+   * @param settings gives those that change with it in a pinned state, and refuses by throwing
+   */
+  @Internal(shared = true)
+  public CompletableFuture<Long> rename(
+      NetworkRename rename,
+      CommitRecord record,
+      Function<CatalogueState, List<SetRegister>> settings) {
+    return onRequest(
+        () -> {
+          collected(collection.resume(ALWAYS));
+          collectionDue = true;
+          long epoch = catalogue.confirmed().condemnEpoch();
+          var rewrite = new NetworkRewrite(rename, engine, chunks, store, uploads);
+          Function<Runnable, Entry.Builder> pass =
+              between -> {
+                try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
+                  List<SetRegister> changes = settings.apply(pinned.state());
+                  var command = rewrite.prepare(pinned.state(), between).addAllSettings(changes);
+                  return Entry.newBuilder()
+                      .setRenameNetwork(command.setCondemnEpoch(epoch))
+                      .setRecord(record);
+                }
+              };
+          for (int i = 0; i < RENAME_PASSES; i++) {
+            MinorCompaction minor = minorAfter(catalogue.rows());
+            var unused = pass.apply(() -> betweenRenamedBatches(minor));
+          }
+          return committer.exclusively(() -> commitRename(() -> pass.apply(() -> {}))).join();
+        });
+  }
+
+  private void betweenRenamedBatches(MinorCompaction minor) {
+    requireLeadership();
+    if (cluster.isFull()) {
+      throw ApiException.overloaded(
+          "a rename needs disk space for a copy of the network's days; nothing was changed: free space, then try again");
     }
-    return committer.exclusively(() -> commitRename(() -> pass.apply(() -> {}))).join();
-  });
-}
-
-private void betweenRenamedBatches(MinorCompaction minor) {
-  requireLeadership();
-  if (cluster.isFull()) {
-    throw ApiException.overloaded("a rename needs disk space for a copy of the network's days; nothing was changed: free space, then try again");
+    attempt(minor::runIfDue);
   }
-  attempt(minor::runIfDue);
-}
 
-private long commitRename(Supplier<Entry.Builder> entry) {
-  for (int attempt = 0; attempt < Optimistic.ATTEMPTS_MAX; attempt++) {
-    Applied applied = catalogue.propose(entry.get());
-    if (applied.hasRefused()) { throw ApiException.invalid(applied.getRefused().getMessage()); }
-    if (applied.hasDone()) { return applied.getDone().getCommit(); }
+  private long commitRename(Supplier<Entry.Builder> entry) {
+    for (int attempt = 0; attempt < Optimistic.ATTEMPTS_MAX; attempt++) {
+      Applied applied = catalogue.propose(entry.get());
+      if (applied.hasRefused()) {
+        throw ApiException.invalid(applied.getRefused().getMessage());
+      }
+      if (applied.hasDone()) {
+        return applied.getDone().getCommit();
+      }
+    }
+    throw ApiException.overloaded(
+        "repeated write conflicts with other commits; the network was not renamed, try again");
   }
-  throw ApiException.overloaded("repeated write conflicts with other commits; the network was not renamed, try again");
-}
 
-private <T> CompletableFuture<T> onRequest(Supplier<T> work) {
+  private <T> CompletableFuture<T> onRequest(Supplier<T> work) {
     var done = new CompletableFuture<T>();
     asked.add(done);
     done.whenComplete((outcome, failure) -> asked.remove(done));

@@ -206,7 +206,8 @@ public final class StationCommand implements Runnable {
           && !renamed.network().equals(key.network())
           && !renamed.network().equals(known(run, key).key().network())) {
         throw CliException.usage(
-            "new id '%s': a station stays in its network; give the id alone, or rename the whole network with 'mesohub network rename'".formatted(id));
+            "new id '%s': a station stays in its network; give the id alone, or rename the whole network with 'mesohub network rename'"
+                .formatted(id));
       }
       run.commit(
           List.of(

@@ -1,9 +1,8 @@
 package org.mesohub.ingest.buffer;
 
-import java.util.Map;
-import org.mesohub.observation.NetworkAliases;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -14,6 +13,7 @@ import org.mesohub.api.PutOutcome;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -77,12 +77,14 @@ public sealed interface PutRows extends AutoCloseable {
   }
 
   /** These rows, which must be in memory and not stamped, with other names of their networks. */
-default PutRows renamed(Map<String, String> names, Origin origin) {
-  ObservationBatch rows = NetworkAliases.resolve(inMemory(), names);
-  return this instanceof Few ? new Few(Sorter.concat(List.of(rows)), withdrawals()) : new Sorted(Sorter.sort(rows, origin).batch(), withdrawals());
-}
+  default PutRows renamed(Map<String, String> names, Origin origin) {
+    ObservationBatch rows = NetworkAliases.resolve(inMemory(), names);
+    return this instanceof Few
+        ? new Few(Sorter.concat(List.of(rows)), withdrawals())
+        : new Sorted(Sorter.sort(rows, origin).batch(), withdrawals());
+  }
 
-/** Deletes the spill file if these rows own one; idempotent. */
+  /** Deletes the spill file if these rows own one; idempotent. */
   @Override
   default void close() {}
 

@@ -311,7 +311,7 @@ public final class CommitPreparer {
   /** Gives the rows of puts that name no licence the licence of their network. */
   private VersionBatch licensed(VersionBatch rows) {
     Map<String, String> byNetwork = licences.get();
-if (byNetwork.isEmpty() || rows.origins().stream().noneMatch(o -> o.licence().isEmpty())) {
+    if (byNetwork.isEmpty() || rows.origins().stream().noneMatch(o -> o.licence().isEmpty())) {
       return rows;
     }
     int[] station = rows.rows().station();

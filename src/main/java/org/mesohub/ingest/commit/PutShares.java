@@ -1,14 +1,14 @@
 package org.mesohub.ingest.commit;
 
-import java.util.stream.Collectors;
-import org.mesohub.observation.Day;
 import java.util.ArrayList;
-import java.util.Set;
-import java.util.Comparator;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RecordedPut;
@@ -129,13 +129,15 @@ public final class PutShares {
   }
 
   /** A put's keys among the ascending ones of its commit, whose order a rename may have changed. */
-public static Set<RowKey> keys(CommitRecord commit, RecordedPut put, List<RowKey> all) {
-  var asCommitted = new ArrayList<>(all);
-  asCommitted.sort(Comparator.<RowKey>comparingInt(key -> Day.epochDayOf(key.timeMicros())).thenComparingInt(key -> commit.getNetworksList().indexOf(key.station().network())));
-  return rows(put).stream().mapToObj(asCommitted::get).collect(Collectors.toSet());
-}
+  public static Set<RowKey> keys(CommitRecord commit, RecordedPut put, List<RowKey> all) {
+    var asCommitted = new ArrayList<>(all);
+    asCommitted.sort(
+        Comparator.<RowKey>comparingInt(key -> Day.epochDayOf(key.timeMicros()))
+            .thenComparingInt(key -> commit.getNetworksList().indexOf(key.station().network())));
+    return rows(put).stream().mapToObj(asCommitted::get).collect(Collectors.toSet());
+  }
 
-/** The networks that a put changed; those of its commit if they are not recorded. */
+  /** The networks that a put changed; those of its commit if they are not recorded. */
   public static List<String> networks(CommitRecord commit, RecordedPut put) {
     return put.getNetworksCount() == 0
         ? commit.getNetworksList().stream().sorted().toList()

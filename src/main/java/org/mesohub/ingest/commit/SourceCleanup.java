@@ -1,6 +1,5 @@
 package org.mesohub.ingest.commit;
 
-import org.mesohub.ingest.NetworkRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +19,7 @@ import org.mesohub.catalog.RunRef;
 import org.mesohub.catalog.Tombstones;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
+import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.observation.Day;
@@ -110,7 +110,7 @@ public final class SourceCleanup {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState basis = pinned.state();
       NetworkRules.requireCurrent(basis, input.networks());
-Plan plan = plan(basis, put.options(), lastCommit, input, survey.days, upload);
+      Plan plan = plan(basis, put.options(), lastCommit, input, survey.days, upload);
       var commits = new Commits(basis, put);
       RunRef.Body body = upload.finish(0);
       if (body != null && !commits.correct(body, plan.corrected, plan.survey.correctedRows)) {

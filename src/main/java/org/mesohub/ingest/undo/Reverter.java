@@ -1,6 +1,5 @@
 package org.mesohub.ingest.undo;
 
-import org.mesohub.ingest.NetworkRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +15,7 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
 import org.mesohub.concurrent.Optimistic;
 import org.mesohub.ingest.Committer;
+import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.ingest.Space;
 import org.mesohub.ingest.commit.PutGroupCommit;
@@ -102,7 +102,7 @@ public record Reverter(
     try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
       var stored = new StoredVersions(engine, pinned.state());
       NetworkRules.requireCurrent(pinned.state(), target.networks());
-long basis = pinned.state().commit();
+      long basis = pinned.state().commit();
       var survey = new RevertSurvey(stored, target, request);
       TreeSet<Day> all = survey.withRepeated(days);
       if (!survey.read(all)) {

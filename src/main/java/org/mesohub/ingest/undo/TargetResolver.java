@@ -1,7 +1,6 @@
 package org.mesohub.ingest.undo;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -163,8 +162,10 @@ final class TargetResolver {
       case REPAIR ->
           throw refuse.because(
               Reason.INVALID, "it dropped lost chunks; put their files again, or restore a backup");
-      case RENAME -> throw refuse.because(Reason.INVALID, "it renamed a network; rename it back with 'mesohub network rename'");
-default -> {}
+      case RENAME ->
+          throw refuse.because(
+              Reason.INVALID, "it renamed a network; rename it back with 'mesohub network rename'");
+      default -> {}
     }
   }
 
@@ -188,8 +189,8 @@ default -> {}
           "retention, a purge or a repair has dropped rows of its commit" + instead);
     }
     Set<RowKey> own = PutShares.keys(record, put, keys);
-var ranges = new DeletionRanges(keys.size(), keys.size());
-keys.forEach(key -> ranges.accept(key, own.contains(key)));
+    var ranges = new DeletionRanges(keys.size(), keys.size());
+    keys.forEach(key -> ranges.accept(key, own.contains(key)));
     var versions = new Retraction(List.of(record.getCommit()), "", 0, record.getTimeUs());
     List<Tombstone> rows = new ArrayList<>();
     Objects.requireNonNull(ranges.finish())

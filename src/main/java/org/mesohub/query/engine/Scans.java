@@ -1,12 +1,12 @@
 package org.mesohub.query.engine;
 
-import java.util.function.Supplier;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
@@ -102,12 +102,15 @@ public record Scans(
       ListedStations listed,
       @Nullable Executor workers,
       int lookAhead) {
-    this(chunks, ranks, listed, workers, lookAhead, null, null, Caches.of(chunks), ScanCounter.NONE);
+    this(
+        chunks, ranks, listed, workers, lookAhead, null, null, Caches.of(chunks), ScanCounter.NONE);
   }
 
-  public VersionRank rank() { return ranks.get(); }
+  public VersionRank rank() {
+    return ranks.get();
+  }
 
-public Scans counting(ScanCounter other) {
+  public Scans counting(ScanCounter other) {
     return new Scans(chunks, ranks, listed, workers, lookAhead, series, stations, caches, other);
   }
 
@@ -122,7 +125,8 @@ public Scans counting(ScanCounter other) {
 
   private Scans with(@Nullable SeriesPlanner tiles, @Nullable StoredStations stored) {
     return new Scans(
-        chunks, ranks,
+        chunks,
+        ranks,
         listed,
         workers,
         lookAhead,

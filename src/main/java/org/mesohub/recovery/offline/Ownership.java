@@ -32,7 +32,9 @@ final class Ownership {
             .flatMap(Optional::stream)
             .toList();
     Optional<FolderOwner> owner =
-        Optional.ofNullable(config.cluster().id()).filter(id -> recorded.isEmpty() || !recorded.stream().allMatch(one -> one.mayBeNamed(id)))
+        Optional.ofNullable(config.cluster().id())
+            .filter(
+                id -> recorded.isEmpty() || !recorded.stream().allMatch(one -> one.mayBeNamed(id)))
             .or(
                 () ->
                     recorded.stream()
