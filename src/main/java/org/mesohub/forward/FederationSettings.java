@@ -148,7 +148,8 @@ public record FederationSettings(
   /** The configured access policy, with its wildcard expanded to the given peers. */
   @Internal
   public Sharing sharing(Collection<String> peers) {
-    return new Sharing(closed()).among(peers);
+    List<String> joint = peers.stream().filter(peer -> !partners.get().containsKey(peer)).toList();
+    return new Sharing(names.get().closedWith(joint)).among(peers);
   }
 
   /**
