@@ -20,6 +20,7 @@ import org.mesohub.forward.listing.PositionConflict;
 import org.mesohub.forward.sync.CopyLedger;
 import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.PartnerCopies.Frozen;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Grant;
 import org.mesohub.routing.NetworkAccess;
@@ -67,7 +68,8 @@ final class ResultWarnings {
         () ->
             federation.hasPeers() || exist()
                 ? local
-                    .stations(Selection.ALL)
+                    .networks()
+                    .compose(networks -> ownStations(local, networks))
                     .compose(own -> vertx.executeBlocking(() -> compare(own), false))
                 : Future.succeededFuture());
   }
@@ -88,6 +90,18 @@ final class ResultWarnings {
     frozen = copies.frozen(federation.trackers());
     ledger.update(federation.trackers());
     return null;
+  }
+
+  /** Lists nothing unless a copy is frozen or a peer has one of this cluster's networks. */
+  private Future<List<StationInfo>> ownStations(NodeApi local, Set<String> networks) {
+    boolean joint =
+        federation.trackers().stream()
+            .flatMap(peer -> peer.remembered().networks().stream())
+            .anyMatch(
+                network -> networks.contains(network) && QualifiedName.owner(network).isEmpty());
+    return joint || !frozen.isEmpty()
+        ? local.stations(Selection.ALL)
+        : Future.succeededFuture(List.of());
   }
 
   private @Nullable Void compare(List<StationInfo> own) {
@@ -146,7 +160,7 @@ final class ResultWarnings {
   private boolean selects(Selection selection, String network) {
     Set<String> named = selection.namedNetworks();
     List<StationInfo> own = lists.get(federation.cluster());
-    if (selection.stations().isEmpty() || own == null) {
+    if (selection.stations().isEmpty() || own == null || own.isEmpty()) {
       return named.isEmpty() || named.contains(network);
     }
     return own.stream()

@@ -175,7 +175,7 @@ public final class CopyLedger {
           PREFIX + peer.cluster(),
           before == null ? 0 : before.version(),
           next.build().toByteString());
-      if (!latest.getCopiedList().equals(stored.getCopiedList())
+      if (!Set.copyOf(stored.getCopiedList()).containsAll(latest.getCopiedList())
           || latest.getBegunCommit() != stored.getBegunCommit()) {
         LOG.info(
             "peer {}: the copy is complete; networks: {}", peer.cluster(), latest.getCopiedCount());

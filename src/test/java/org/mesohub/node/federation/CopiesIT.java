@@ -235,16 +235,14 @@ class CopiesIT {
         () ->
             assertThat(all.run("lab", "peer status")).contains("only the joint networks [common]"));
 
-    all.run("lab", "peer separate hub --share uni --joint common --allow copy");
+    all.run("lab", "peer separate hub --joint common --allow copy");
+    all.run("lab", "peer unshare hub uni"); // it has stayed joint because of the push
+    all.run("lab", "peer share hub uni --allow copy");
     put("lab", "common/C1", 1, "46.51,8.12", 7.5);
     eventually(
         "joint rows arrive",
-        25,
-        () ->
-            assertThat(hub("get --scope local").out())
-                .as(() -> all.run("lab", "peer status") + log.text())
-                .contains("7.5")
-                .doesNotContain("4.5"));
+        () -> assertThat(hub("get --scope local").out()).contains("7.5").doesNotContain("4.5"));
+
     put("hub", "uni/U1", 1, "60.2,24.9", -14.5);
     eventually(
         "pulled rows arrive",
@@ -260,5 +258,34 @@ class CopiesIT {
         () -> assertThat(hub("get --network common --max-copy-age 1m").err()).contains("s old"));
     assertThat(all.refused("hub", "get --network uni@lab --max-copy-age 1m"))
         .contains("INCOMPLETE");
+  }
+
+  @Test
+  void anonymous_readers_see_a_copy_and_its_warning_only_with_the_grant() throws Exception {
+    String admin = " --token secret-of-the-operator";
+    all.start(
+        "hub",
+        "security: {anonymous: [read], tokens: [{principal: ops, token: secret-of-the-operator, rights: [read, admin]}]}");
+    all.start("lab");
+    put("lab", "valley/V1", 1, "46.51,8.12", 4.5);
+    all.run(
+        "lab",
+        "peer join "
+            + hub("peer invite lab" + admin).out().strip()
+            + " --share valley --allow copy");
+    eventually("the grant arrives", () -> hub("peer copy lab valley" + admin));
+    awaitRecord();
+    assertThat(hub("get --scope local" + admin).out()).contains("4.5");
+    assertThat(hub("get --scope local").out()).doesNotContain("4.5");
+
+    all.run("lab", "peer share hub valley --allow copy,anonymous");
+    eventually(
+        "the grant arrives", () -> assertThat(hub("get --scope local").out()).contains("4.5"));
+
+    hub("peer remove lab" + admin);
+    eventually(
+        "the copy is frozen",
+        () -> assertThat(hub("stations" + admin).err()).contains("no longer updated"));
+    assertThat(hub("get").toString() + hub("stations")).doesNotContain("valley");
   }
 }
