@@ -1,114 +1,157 @@
 package org.mesohub.grpc;
 
-import java.util.Map;
-import org.mesohub.tls.PinnedKey;
-import org.mesohub.Internal;
 import io.vertx.core.Context;
-import org.mesohub.grpc.call.Call;
-import java.util.Collection;
-import org.jspecify.annotations.Nullable;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.net.NetClient;
 import io.vertx.grpc.server.Service;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.admission.Shares;
+import org.mesohub.api.ApiException;
+import org.mesohub.grpc.call.Call;
+import org.mesohub.grpc.call.ProxyHeaders;
+import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.peer.TunnelCall;
 import org.mesohub.proto.internal.v1.PartnerSetting;
-import org.mesohub.grpc.call.ServiceContext;
-import org.mesohub.grpc.call.ProxyHeaders;
-import org.mesohub.settings.Partner;
-import io.vertx.core.net.NetClient;
-import org.mesohub.retrieval.ApiErrors;
-import java.util.function.Supplier;
-import org.mesohub.settings.Settings;
-import org.mesohub.api.ApiException;
-import org.mesohub.settings.ClusterKeys;
-import java.util.HashMap;
+import org.mesohub.proto.v1.LinkServiceGrpcService;
 import org.mesohub.proto.v1.RedeemRequest;
 import org.mesohub.proto.v1.RedeemResponse;
-import org.mesohub.proto.v1.LinkServiceGrpcService;
-import org.mesohub.admission.Shares;
+import org.mesohub.retrieval.ApiErrors;
+import org.mesohub.settings.ClusterKeys;
+import org.mesohub.settings.Partner;
+import org.mesohub.settings.Settings;
+import org.mesohub.tls.PinnedKey;
 
-/** Serves {@code mesohub.v1.LinkService}, and opens the {@link PartnerListener} when it is first needed. Thread-safe. */
+/**
+ * Serves {@code mesohub.v1.LinkService}, and opens the {@link PartnerListener} when it is first
+ * needed. Thread-safe.
+ */
 @Internal(shared = true)
 public final class PartnerPort {
-public static final String HOST = "127.0.0.1";
+  public static final String HOST = "127.0.0.1";
 
-/** Interval of the empty messages that keep an idle link open at proxies and NAT routers. */
-public static final long HEARTBEAT_MS = 5_000;
+  /** Interval of the empty messages that keep an idle link open at proxies and NAT routers. */
+  public static final long HEARTBEAT_MS = 5_000;
 
-/** Links from one address, for each invitation or invited partner: all may share a proxy. */
-private static final int LINKS_PER_PARTNER = 64;
+  /** Links from one address, for each invitation or invited partner: all may share a proxy. */
+  private static final int LINKS_PER_PARTNER = 64;
 
-private static final int LINKS_MAX = 4_096;
+  private static final int LINKS_MAX = 4_096;
 
-private final Vertx vertx;
-private final Context owner;
-private final ClusterKeys keys;
-private final Supplier<Collection<PartnerSetting>> partners;
-private final BiFunction<String, RedeemRequest, RedeemResponse> redeem;
-private final Shares links = new Shares(LINKS_MAX);
-private @Nullable Function<PinnedKey, PartnerListener> factory;
-private final Map<PinnedKey, Future<PartnerListener>> listeners = new HashMap<>();
+  private final Vertx vertx;
+  private final Context owner;
+  private final ClusterKeys keys;
 
-/** @param redeem gets the fingerprint of the caller's key; blocks */
-public PartnerPort(Vertx vertx, Settings settings, BiFunction<String, RedeemRequest, RedeemResponse> redeem) {
-this.vertx = vertx;
-this.owner = vertx.getOrCreateContext();
-this.keys = new ClusterKeys(settings);
-this.partners = settings.view(Partner.KIND, Map::values);
-this.redeem = redeem;
-}
+  /** One thread, so that strangers cannot occupy the node's workers. */
+  private final WorkerExecutor redeeming;
 
-/** Allows the listener to open. On a single node, {@code relay} is null. */
-public synchronized void enable(GrpcServices services, Supplier<PortGuard> guard, @Nullable RelayOptions relay) {
-factory = key -> new PartnerListener(key, this::isPartner, services, guard.get(), relay);
-}
+  private final Supplier<Collection<PartnerSetting>> partners;
+  private final BiFunction<String, RedeemRequest, RedeemResponse> redeem;
+  private final Shares links = new Shares(LINKS_MAX);
+  private @Nullable Function<PinnedKey, PartnerListener> factory;
+  private final Map<PinnedKey, Future<PartnerListener>> listeners = new HashMap<>();
 
-/** The listener's port on {@link #HOST}; completes on any thread. */
-public synchronized Future<Integer> port() {
-Function<PinnedKey, PartnerListener> create = factory;
-PinnedKey key = keys.stored().orElse(null);
-if (create == null || key == null) { return Future.failedFuture(ApiException.unavailable("the node is starting or stopping; try again")); }
-listeners.values().removeIf(Future::failed);
-return listeners.computeIfAbsent(key, create.andThen(this::deploy)).map(PartnerListener::port);
-}
+  /**
+   * @param redeem gets the fingerprint of the caller's key; blocks
+   */
+  public PartnerPort(
+      Vertx vertx, Settings settings, BiFunction<String, RedeemRequest, RedeemResponse> redeem) {
+    this.vertx = vertx;
+    this.owner = vertx.getOrCreateContext();
+    this.keys = new ClusterKeys(settings);
+    this.partners = settings.view(Partner.KIND, Map::values);
+    this.redeem = redeem;
+    this.redeeming = vertx.createSharedWorkerExecutor("mesohub-redeem", 1);
+  }
 
-/** Deploys from the node's context, so that the listener is no child of the first caller. */
-private Future<PartnerListener> deploy(PartnerListener listener) {
-return Future.future(deployed -> owner.runOnContext(v -> vertx.deployVerticle(listener).map(listener).onComplete(deployed)));
-}
+  /** Allows the listener to open. On a single node, {@code relay} is null. */
+  public synchronized void enable(
+      GrpcServices services, Supplier<PortGuard> guard, @Nullable RelayOptions relay) {
+    factory = key -> new PartnerListener(key, this::isPartner, services, guard.get(), relay);
+  }
 
-/** Drains and closes the listener, which ends the links to it. */
-public synchronized Future<?> close() {
-factory = null;
-return Future.join(listeners.values().stream().map(open -> open.map(PartnerListener::deploymentID).compose(vertx::undeploy)).toList());
-}
+  /** The listener's port on {@link #HOST}; completes on any thread. */
+  public synchronized Future<Integer> port() {
+    Function<PinnedKey, PartnerListener> create = factory;
+    PinnedKey key = keys.stored().orElse(null);
+    if (create == null || key == null) {
+      return Future.failedFuture(
+          ApiException.unavailable("the node is starting or stopping; try again"));
+    }
+    listeners.values().removeIf(Future::failed);
+    return listeners.computeIfAbsent(key, create.andThen(this::deploy)).map(PartnerListener::port);
+  }
 
-private boolean isPartner(String fingerprint) {
-return partners.get().stream().anyMatch(one -> one.getLink().getFingerprint().equals(fingerprint));
-}
+  /** Deploys from the node's context, so that the listener is no child of the first caller. */
+  private Future<PartnerListener> deploy(PartnerListener listener) {
+    return Future.future(
+        deployed ->
+            owner.runOnContext(
+                v -> vertx.deployVerticle(listener).map(listener).onComplete(deployed)));
+  }
 
-Service service(ServiceContext context) {
-NetClient sockets = vertx.createNetClient();
-return context.service(LinkServiceGrpcService.SERVICE_DESCRIPTOR).stream("Connect", null, call -> connect(call, sockets)).serverStream("Redeem", null, RedeemRequest.parser(), this::redeem).build();
-}
+  /** Drains and closes the listener, which ends the links to it. */
+  public synchronized Future<?> close() {
+    factory = null;
+    return Future.join(
+        listeners.values().stream()
+            .map(open -> open.map(PartnerListener::deploymentID).compose(vertx::undeploy))
+            .toList());
+  }
 
-private void connect(Call call, NetClient sockets) {
-long expected = partners.get().stream().filter(one -> one.hasInvitation() || (one.hasLink() && one.getLink().getAddressesCount() == 0)).count();
-if (expected == 0) { throw PartnerListener.notInvited(); }
-String address = call.caller().name();
-if (links.heldBy(address) >= expected * LINKS_PER_PARTNER || !links.tryTake(address, 1)) {
-throw ApiException.overloaded("too many links are open from " + address + "; try again later");
-}
-call.cleanup(() -> links.give(address, 1));
-TunnelCall.relay(call, Future.fromCompletionStage(port().toCompletionStage(), vertx.getOrCreateContext()).compose(port -> sockets.connect(port, HOST)));
-}
+  private boolean isPartner(String fingerprint) {
+    return partners.get().stream()
+        .anyMatch(one -> one.getLink().getFingerprint().equals(fingerprint));
+  }
 
-private void redeem(Call call, RedeemRequest request) {
-String fingerprint = call.request().headers().get(ProxyHeaders.PARTNER);
-if (fingerprint == null) { throw ApiException.invalid("Redeem is served only inside Connect: use mesohub peer join"); }
-if (!request.getDryRun()) { call.audit().include(request); }
-ApiErrors.translated(vertx.executeBlocking(() -> redeem.apply(fingerprint, request), false)).onComplete(call::end, call::fail);
-}
+  Service service(ServiceContext context) {
+    NetClient sockets = vertx.createNetClient();
+    return context.service(LinkServiceGrpcService.SERVICE_DESCRIPTOR).stream(
+            "Connect", null, call -> connect(call, sockets))
+        .serverStream("Redeem", null, RedeemRequest.parser(), this::redeem)
+        .build();
+  }
+
+  private void connect(Call call, NetClient sockets) {
+    long expected =
+        partners.get().stream()
+            .filter(
+                one ->
+                    one.hasInvitation()
+                        || (one.hasLink() && one.getLink().getAddressesCount() == 0))
+            .count();
+    if (expected == 0) {
+      throw PartnerListener.notInvited();
+    }
+    String address = call.caller().name();
+    if (links.heldBy(address) >= expected * LINKS_PER_PARTNER || !links.tryTake(address, 1)) {
+      throw ApiException.overloaded(
+          "too many links are open from " + address + "; try again later");
+    }
+    call.cleanup(() -> links.give(address, 1));
+    TunnelCall.relay(
+        call,
+        Future.fromCompletionStage(port().toCompletionStage(), vertx.getOrCreateContext())
+            .compose(port -> sockets.connect(port, HOST)));
+  }
+
+  private void redeem(Call call, RedeemRequest request) {
+    String fingerprint = call.request().headers().get(ProxyHeaders.PARTNER);
+    if (fingerprint == null) {
+      throw ApiException.invalid("Redeem is served only inside Connect: use mesohub peer join");
+    }
+    if (!request.getDryRun()) {
+      call.audit().include(request);
+    }
+    ApiErrors.translated(redeeming.executeBlocking(() -> redeem.apply(fingerprint, request), false))
+        .onComplete(call::end, call::fail);
+  }
 }

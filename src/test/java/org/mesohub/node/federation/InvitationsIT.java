@@ -62,7 +62,9 @@ class InvitationsIT {
 
   @TempDir Path folder;
   private final List<NodeFixture> nodes = new CopyOnWriteArrayList<>();
+  private final AtomicLong proxiedBytes = new AtomicLong();
   private final AtomicLong aheadMicros = new AtomicLong();
+  private String httpsProxy = "";
   private final Vertx vertx = Vertx.vertx();
   private final Map<NodeFixture, String> authorities = new HashMap<>();
 
@@ -219,18 +221,21 @@ class InvitationsIT {
             .append(".12345\n");
       }
       lab.put(rows.toString().getBytes(UTF_8));
+      proxiedBytes.set(0);
       eventually(
           "all rows",
           () ->
               assertThat(run(hub, "get --network valley@lab -s BIG").lines().count())
                   .isEqualTo(150_001));
+      assertThat(proxiedBytes).hasValueGreaterThan(1_200_000);
 
-      run(lab, join + "me:p%40ss@" + proxy + " --address http://127.0.0.1:" + hub.port());
+      httpsProxy = "me:p%40ss@" + proxy;
+      run(lab, join.replace("--proxy http://", "--address http://hub.localhost:" + hub.port()));
     } finally {
       nginx.destroyForcibly().waitFor();
     }
     eventually("the plain port", () -> assertBothRead(hub, lab));
-    assertThat(targets).contains("127.0.0.1:" + hub.port());
+    assertThat(targets).contains("hub.localhost:" + hub.port());
   }
 
   @Test
@@ -289,13 +294,14 @@ class InvitationsIT {
     put(lab.get(0), "valley", "RIVER");
     for (int i = 0; i < 3; i++) {
       int next = (i + 1) % 3;
-      hub.get(i).stop();
-      lab.get(i).stop();
+      hub.get(i).interrupt();
+      lab.get(i).interrupt();
       eventually("a failover", () -> assertBothRead(hub.get(next), lab.get(next)));
       assertThat(run(hub.get(next), "peer status")).doesNotContain("clones");
       hub.get(i).start();
       lab.get(i).start();
     }
+    nodes.forEach(NodeFixture::interrupt); // followers proxy the digest streams, which stay open
   }
 
   private List<NodeFixture> cluster(String name) throws IOException {
@@ -373,7 +379,12 @@ class InvitationsIT {
                               .toNetSocket()
                               .onSuccess(
                                   near -> {
-                                    near.pipeTo(far);
+                                    near.handler(
+                                            bytes -> {
+                                              proxiedBytes.addAndGet(bytes.length());
+                                              far.write(bytes);
+                                            })
+                                        .endHandler(end -> far.close());
                                     far.pipeTo(near);
                                   }));
             })
@@ -445,6 +456,8 @@ http { access_log off; %s
     var err = new ByteArrayOutputStream();
     var environment =
         Map.of(
+            "https_proxy",
+            httpsProxy,
             "MESOHUB_NODE",
             "127.0.0.1:" + node.port(),
             "MESOHUB_CA",
