@@ -8,14 +8,14 @@ import org.mesohub.station.NetworkDescription;
 /** Reads and renders the section {@code networks}. */
 final class NetworkReader {
   private static final ValueSyntax<String> NAME = ValueSyntax.text(256);
-  private static final ValueSyntax<String> LINE = line(256);
-  private static final ValueSyntax<String> CITATION = line(2_000);
+  private static final ValueSyntax<String> LINE = line(NetworkDescription.LINE_CHARS_MAX);
+  private static final ValueSyntax<String> CITATION = line(NetworkDescription.CITATION_CHARS_MAX);
   private static final ValueSyntax<String> DOI =
       new ValueSyntax<>(
           "a DOI such as 10.5281/zenodo.1234",
           text ->
               Optional.of(text.replaceFirst("(?i)^(doi:|https?://(dx\\.)?doi\\.org/)", ""))
-                  .filter(doi -> doi.matches("10\\.[0-9]{4,9}(\\.[0-9]+)?/[!-~]{1,200}")));
+                  .filter(doi -> doi.matches(NetworkDescription.DOI_FORM)));
 
   private NetworkReader() {}
 

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,7 @@ import org.mesohub.service.SettingsCalls;
 import org.mesohub.settings.Names;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
+import org.mesohub.station.NetworkDescription;
 import org.mesohub.tls.ClusterTrusts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -159,14 +161,7 @@ final class FederationModule {
     verticle.setDigestTimeout(environment.timeouts().digest());
     verticle.setHoldingsFolder(config.data().resolve("peers"));
     this.shares = new PeerShares(settings, registry, local, verticle);
-    verticle.describeNetworks(
-        () ->
-            config.networks().descriptions().entrySet().stream()
-                .collect(
-                    Collectors.toMap(
-                        one -> names.get().network(one.getKey()),
-                        Map.Entry::getValue,
-                        (first, second) -> first)));
+    verticle.describeNetworks(this::descriptions);
     shares.addTo(settingsCalls);
     links.serve(
         settingsCalls,
@@ -370,6 +365,22 @@ final class FederationModule {
 
   Supplier<Names> names() {
     return names;
+  }
+
+  /** The configured descriptions, by the current names of their networks. */
+  Map<String, NetworkDescription> descriptions() {
+    var current = new HashMap<>(config.networks().descriptions());
+    names
+        .get()
+        .former()
+        .forEach(
+            (old, name) -> {
+              NetworkDescription moved = current.remove(old);
+              if (moved != null) {
+                current.putIfAbsent(name, moved);
+              }
+            });
+    return current;
   }
 
   Settings settings() {

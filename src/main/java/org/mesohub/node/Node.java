@@ -21,7 +21,6 @@ import org.mesohub.access.ScopedNode;
 import org.mesohub.alerts.AlertService;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
-import org.mesohub.api.Reach;
 import org.mesohub.backup.LocalBackups;
 import org.mesohub.backup.LocalRepairs;
 import org.mesohub.catalog.Snapshots;
@@ -140,6 +139,7 @@ public final class Node {
   private @Nullable Scrub scrub;
   private @Nullable DamageMonitor damage;
   private @Nullable StationMonitor monitor;
+  private @Nullable FederationModule peers;
   private @Nullable LocalNode api;
   private @Nullable Retrieval retrieval;
   private volatile @Nullable ReadWarmup warmup;
@@ -322,6 +322,7 @@ public final class Node {
     var tokens = new TokenModule(vertx, config, principals, cluster);
     tokens.follow(catalogue, names);
     FederationModule federation = federation(engine, local, cluster);
+    peers = federation;
     security = new NodeSecurity(vertx, config, registry, clockMicros, principals, federation, bus);
     tokens.serve(federation, clockMicros);
     Supplier<Future<?>> join =
@@ -371,9 +372,10 @@ public final class Node {
     return new AlertService(
         new AlertService.Parts(
             vertx,
-            parts.clusterId(),
-            parts.api().calledBy(new Caller("(alerts)", Long.MAX_VALUE)).reaching(Reach.LOCAL),
+            () -> names.get().cluster(),
+            parts.api().calledBy(new Caller("(alerts)", Long.MAX_VALUE)),
             started(monitor)::health,
+            started(monitor)::federationHealth,
             started(monitor)::untracked,
             parts.catalogue(),
             parts.isLeader(),
@@ -560,7 +562,8 @@ public final class Node {
     monitor =
         new StationMonitor(
             vertx,
-            new MonitoredStore(engine.catalogue, engine.pins, engine.queries, directory, networks),
+            new MonitoredStore(
+                engine.catalogue, engine.pins, engine.queries, directory, () -> started(peers)),
             new StationMonitor.Capacity(directory::networks, directory::spareBytes),
             clockMicros);
     chargeHeap(directory, objects);

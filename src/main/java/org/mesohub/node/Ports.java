@@ -144,7 +144,7 @@ final class Ports {
     var readiness = new Readiness(vertx, node::ready);
     fatal.thenAccept(readiness::failLiveness);
     var scoped = new ScopedNode(federation.clientApi(), federation.api());
-    var networks = new NetworkDescriptions(config.networks().descriptions());
+    var networks = new NetworkDescriptions(federation::descriptions, federation.api()::announced);
     var http =
         new HttpVerticle(
             readiness,

@@ -528,9 +528,12 @@ public final class Exchange {
     tagSeed = UUID.randomUUID();
   }
 
-  /** The URL, which has no spaces, with the caller's view in place of its token. */
+  /**
+   * The URL, which has no spaces, with the caller's view in place of its token, and the version of
+   * the networks' descriptions.
+   */
   private String requestKey() {
-    return view.key() + TOKEN.matcher(rc.request().uri()).replaceAll("$1");
+    return web.networks().key() + view.key() + TOKEN.matcher(rc.request().uri()).replaceAll("$1");
   }
 
   /**
