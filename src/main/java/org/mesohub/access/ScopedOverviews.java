@@ -13,9 +13,9 @@ import org.mesohub.overview.OverviewRequest;
 record ScopedOverviews(NodeApi node, NetworkView view) implements Overviews {
   @Override
   public Future<Overview> list(OverviewRequest request, Predicate<String> networks) {
-    return Future.succeededFuture(request.selection())
-        .map(asked -> view.resolve(asked, node::canonical))
-        .compose(named -> node.overviews().list(request, networks.and(view::shows)));
+    return node.overviews()
+        .list(
+            view.scope().publicOnly() ? request.anonymously() : request, networks.and(view::shows));
   }
 
   @Override

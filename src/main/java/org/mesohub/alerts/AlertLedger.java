@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.mesohub.hash.Sha256;
@@ -25,6 +27,13 @@ record AlertLedger(
 
   /** Stations that one message lists. */
   static final int LISTED_MAX = 5_000;
+
+  /** A copy of {@link #firing} without the peers. */
+  Map<StationKey, Long> firingStations() {
+    var stations = new HashMap<>(firing);
+    stations.keySet().removeIf(PeerOutages::isPeer);
+    return stations;
+  }
 
   AlertLedger withFiring(SortedMap<StationKey, Long> other) {
     return new AlertLedger(subject, sequence, other, outbox);

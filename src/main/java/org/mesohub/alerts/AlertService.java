@@ -35,6 +35,7 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
 import org.mesohub.proto.internal.v1.AlertMessage;
 import org.slf4j.Logger;
@@ -66,16 +67,17 @@ public final class AlertService implements Alerts {
   /**
    * What the service uses of a node.
    *
-   * @param node a view of this cluster alone, for all networks
+   * @param node a view of all networks, which reads this cluster unless it is given a reach
    * @param untracked the networks that {@code health} lacks
    * @param featureLevel the highest that all voters support
    */
   @Internal(shared = true)
   public record Parts(
       Vertx vertx,
-      String cluster,
+      Supplier<String> cluster,
       NodeApi node,
       Supplier<Future<List<Health>>> health,
+      Supplier<FederationHealth> federation,
       Supplier<Set<String>> untracked,
       CatalogueLog catalogue,
       BooleanSupplier isLeader,
@@ -109,7 +111,9 @@ public final class AlertService implements Alerts {
     this.context = parts.vertx().getOrCreateContext();
     this.time = new Timeline(parts.clockMicros(), System::nanoTime, this::lastCommitBefore);
     this.store = new LedgerStore(() -> catalogue.state().registers(), catalogue::propose);
-    this.evaluator = new Evaluator(context, parts.node(), parts.health(), parts.cluster());
+    this.evaluator =
+        new Evaluator(
+            context, parts.node(), parts.health(), parts.federation(), parts.cluster().get());
     this.courier = new Courier(parts.vertx(), parts.cluster());
     this.metrics = new AlertMetrics(parts.registry(), this::rules);
     publish();
@@ -358,9 +362,11 @@ public final class AlertService implements Alerts {
 
   private RuleState state(Rule rule) {
     String name = rule.name();
+    Set<String> networks = Set.of();
     AlertLedger ledger = AlertLedger.EMPTY;
     try {
       ledger = store.load(name);
+      networks = evaluator.networks(rule, ledger);
     } catch (RuntimeException e) {
       failed(name, e);
     }
@@ -391,7 +397,7 @@ public final class AlertService implements Alerts {
         name,
         rule.when(),
         rule.lasting(),
-        evaluator.networks(rule, ledger),
+        networks,
         ledger.firing(),
         destinations,
         problems,

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.mesohub.alerts.Readings.Reading;
 import org.mesohub.api.Alerts.Evaluation;
 import org.mesohub.config.AlertSettings;
@@ -35,7 +36,11 @@ final class BlindSpots {
         facts.stations().stream().filter(one -> facts.covered().test(one.station())).toList();
     long observed = covered.stream().filter(one -> isObserved(rule, one, firing, facts)).count();
     var warnings = new ArrayList<String>();
-    if (!unmatched.isEmpty()) {
+    if (!facts.down().isEmpty()) {
+      warnings.add(
+          "the stations of %s are not watched, for lack of a response; see 'mesohub peer status'"
+              .formatted(String.join(", ", facts.down())));
+    } else if (!unmatched.isEmpty()) {
       warnings.add(
           "no station with rows matches %s%s; check the names"
               .formatted(
@@ -72,7 +77,11 @@ final class BlindSpots {
                               .strip()));
     }
     return new Evaluation(
-        observed == 0 ? "idle" : "ok", warnings, String.join("; ", notes), facts.failures());
+        observed == 0 ? "idle" : "ok",
+        warnings,
+        String.join("; ", notes),
+        facts.failures(),
+        covered.stream().collect(Collectors.toMap(Health::station, Health::cluster)));
   }
 
   private static boolean isObserved(

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.alerts.Outbox.Attempt;
@@ -34,7 +35,7 @@ import org.mesohub.config.AlertSettings.Webhook;
 import org.mesohub.proto.internal.v1.AlertMessage;
 
 /** Sends messages by HTTP and SMTP, each on a connection of its own. Call it on a context. */
-record Courier(Vertx vertx, String cluster) {
+record Courier(Vertx vertx, Supplier<String> cluster) {
   private static final int TIMEOUT_S = 20;
   private static final int FAILURE_CHARS_MAX = 200;
 
@@ -69,7 +70,7 @@ record Courier(Vertx vertx, String cluster) {
               return request
                   .putHeader("Idempotency-Key", message.getId())
                   .as(BodyCodec.none())
-                  .sendJsonObject(MessageText.json(message, cluster));
+                  .sendJsonObject(MessageText.json(message, cluster.get()));
             })
         .timeout(TIMEOUT_S, SECONDS)
         .andThen(done -> client.close())

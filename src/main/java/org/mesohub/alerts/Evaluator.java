@@ -4,22 +4,27 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Alerts.Evaluation;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Selection;
@@ -48,13 +53,24 @@ final class Evaluator {
   private final NodeCalls calls;
   private final NodeApi node;
   private final Supplier<Future<List<Health>>> health;
+  private final Supplier<FederationHealth> federation;
   private final String cluster;
+
+  /** The destinations and clusters for which an earlier rule of this round reports an outage. */
+  private final Set<List<?>> announced = new HashSet<>();
+
   private final Map<String, RuleMachine> machines = new HashMap<>();
   private final Map<String, Read> reads = new HashMap<>();
   private final Map<String, Evaluation> evaluations = new HashMap<>();
   private final Map<String, Set<String>> coveredNetworks = new HashMap<>();
 
-  Evaluator(Context context, NodeApi node, Supplier<Future<List<Health>>> health, String cluster) {
+  Evaluator(
+      Context context,
+      NodeApi node,
+      Supplier<Future<List<Health>>> health,
+      Supplier<FederationHealth> federation,
+      String cluster) {
+    this.federation = federation;
     this.calls = new NodeCalls(context);
     this.node = node;
     this.health = health;
@@ -70,6 +86,7 @@ final class Evaluator {
   }
 
   Round begin(Supplier<Set<String>> untracked, Supplier<Renames> renames) {
+    announced.clear();
     return new Round(
         calls.await(node::version), calls.await(health), untracked.get(), renames.get());
   }
@@ -77,18 +94,31 @@ final class Evaluator {
   AlertLedger step(Rule rule, AlertLedger ledger, Round round, Timeline time) {
     Selection asked = selection(rule);
     Selection selection = asked.withAllIds(round.renames());
+    FederationHealth seen =
+        coversPeers(rule, asked, round)
+            ? federation.get()
+            : new FederationHealth(round.stations(), Set.of());
     List<Health> covered =
-        round.stations().stream().filter(one -> selection.covers(one.station())).toList();
+        seen.stations().stream().filter(one -> selection.covers(one.station())).toList();
+    List<String> unmatched = BlindSpots.unmatched(asked, covered, round.renames()::idsOf);
+    var down = new TreeSet<>(seen.down());
+    if (!asked.equals(Selection.ALL) && unmatched.isEmpty()) {
+      Set<String> watched = covered.stream().map(Health::cluster).collect(Collectors.toSet());
+      down.removeIf(
+          peer -> !watched.contains(peer) && !ledger.firing().containsKey(PeerOutages.key(peer)));
+    }
     coveredNetworks.put(
         rule.name(),
         covered.stream().map(one -> one.station().network()).collect(Collectors.toSet()));
     RuleMachine machine = machines.computeIfAbsent(rule.name(), name -> new RuleMachine(cluster));
     UnaryOperator<StationKey> currentId = key -> round.renames().current(withCurrentNetwork(key));
     Map<StationKey, Long> starts = machine.starts(ledger, currentId);
-    ValueReader values = values(rule, covered, starts, round.version(), time.now());
-    var failures = new TreeMap<>(unlisted(starts.keySet(), selection, round));
+    ValueReader values = values(rule, covered, starts, round.version(), seen.down(), time.now());
+    var gone = new HashSet<>(starts.keySet());
+    seen.stations().forEach(one -> gone.remove(one.station()));
+    var failures = new TreeMap<>(unlisted(gone, selection, round));
     covered.stream()
-        .filter(Health::unreadable)
+        .filter(one -> one.unreadable() && !down.contains(one.cluster()))
         .forEach(
             one ->
                 failures.put(
@@ -101,14 +131,15 @@ final class Evaluator {
             time.now(),
             time.elapsed(),
             time.outage(),
-            round.stations(),
+            seen.stations(),
             selection::covers,
             currentId,
             values == null ? Map.of() : values.readings,
             values == null ? Set.of() : values.withdrawn,
-            failures);
+            failures,
+            down,
+            peer -> announced.add(Arrays.asList(rule.webhook(), rule.mail(), peer)));
     AlertLedger next = machine.step(rule, ledger, facts);
-    List<String> unmatched = BlindSpots.unmatched(asked, covered, round.renames()::idsOf);
     evaluations.put(rule.name(), BlindSpots.of(rule, next.firing().keySet(), facts, unmatched));
     return next;
   }
@@ -116,7 +147,23 @@ final class Evaluator {
   private StationKey withCurrentNetwork(StationKey key) {
     var named =
         Selection.ALL.withStations(List.of(new StationSelector(key.network(), key.station())));
-    return new StationKey(node.canonical(named).stations().get(0).network(), key.station());
+    try {
+      return new StationKey(node.canonical(named).stations().get(0).network(), key.station());
+    } catch (ApiException ambiguous) {
+      return key; // a deleted network whose name several partners have
+    }
+  }
+
+  private static boolean coversPeers(Rule rule, Selection asked, Round round) {
+    if (!rule.scope().equals("auto")) {
+      return rule.scope().equals("all");
+    }
+    // A partner's network counts as missing even if this cluster has a copy.
+    List<Health> own =
+        round.stations().stream()
+            .filter(one -> QualifiedName.owner(one.station().network()).isEmpty())
+            .toList();
+    return !BlindSpots.unmatched(asked, own, round.renames()::idsOf).isEmpty();
   }
 
   /** Of the last step that succeeded. */
@@ -128,10 +175,7 @@ final class Evaluator {
    * The stations that a round lacks although they may exist, with the causes: alerted ones whose
    * rows are lost, and those of untracked networks, for which the id {@code *} stands.
    */
-  private Map<StationKey, String> unlisted(
-      Set<StationKey> alerted, Selection selection, Round round) {
-    var gone = new HashSet<>(alerted);
-    round.stations().forEach(one -> gone.remove(one.station()));
+  private Map<StationKey, String> unlisted(Set<StationKey> gone, Selection selection, Round round) {
     var causes = new HashMap<StationKey, String>();
     Set<String> named = selection.namedNetworks();
     round.untracked().stream()
@@ -187,15 +231,19 @@ final class Evaluator {
       List<Health> covered,
       Map<StationKey, Long> starts,
       NodeApi.Version version,
+      Set<String> down,
       long now) {
     Condition condition = rule.condition();
     if (condition == null) {
       return null;
     }
-    List<?> key = List.of(rule, version, covered.size(), starts, now / REREAD_MICROS);
+    List<Health> ofPeers = covered.stream().filter(one -> !one.cluster().isEmpty()).toList();
+    String versions = ofPeers.isEmpty() ? "" : calls.await(() -> node.peerVersions(false));
+    List<?> key =
+        List.of(rule, version, versions, ofPeers, covered.size(), starts, now / REREAD_MICROS);
     Read read = reads.get(rule.name());
     if (read == null || !read.key().equals(key)) {
-      var values = new ValueReader(calls, node, rule, condition, covered, now);
+      var values = new ValueReader(calls, node, rule, condition, covered, down, now);
       values.readLatest();
       values.findWithdrawn(starts);
       read = new Read(key, values);

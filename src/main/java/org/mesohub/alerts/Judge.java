@@ -172,6 +172,8 @@ final class Judge {
   }
 
   private static AlertStation.Builder entry(Health station) {
-    return AlertLedger.entry(station.station(), station.lastMicros()).setName(station.name());
+    return AlertLedger.entry(station.station(), station.lastMicros())
+        .setName(station.name())
+        .setCluster(station.cluster());
   }
 }

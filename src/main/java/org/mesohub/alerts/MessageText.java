@@ -16,18 +16,31 @@ import org.mesohub.proto.internal.v1.AlertStation;
 final class MessageText {
   static final String TEST = "test";
 
+  /** The name and the condition of the alert for a peer that does not respond. */
+  static final String UNREACHABLE = "unreachable";
+
   private static final int LINES_MAX = 50;
   private static final int LINE_CHARS_MAX = 300;
 
   private MessageText() {}
 
   static String subject(AlertMessage message) {
-    String start = message.getAlert() + " " + message.getState();
+    String start = name(message) + " " + message.getState();
     return switch (message.getCount()) {
       case 0 -> start;
       case 1 -> start + ": " + label(message.getStations(0));
-      default -> start + ": " + message.getCount() + " stations";
+      default ->
+          start + ": " + message.getCount() + (isOfPeers(message) ? " clusters" : " stations");
     };
+  }
+
+  private static boolean isOfPeers(AlertMessage message) {
+    return message.getWhen().equals(UNREACHABLE);
+  }
+
+  /** A receiver that acts on a rule's name must not take an outage for that rule's condition. */
+  private static String name(AlertMessage message) {
+    return isOfPeers(message) ? UNREACHABLE : message.getAlert();
   }
 
   static String text(AlertMessage message) {
@@ -55,8 +68,12 @@ final class MessageText {
   }
 
   private static String label(AlertStation one) {
+    if (one.getNetwork().isEmpty()) {
+      return oneLine("cluster " + one.getCluster());
+    }
     String id = one.getNetwork() + "/" + one.getStation();
-    return oneLine(one.getName().isEmpty() ? id : id + " (" + one.getName() + ")");
+    String at = one.getCluster().isEmpty() ? "" : " at " + one.getCluster();
+    return oneLine((one.getName().isEmpty() ? id : id + " (" + one.getName() + ")") + at);
   }
 
   private static String oneLine(String text) {
@@ -80,13 +97,16 @@ final class MessageText {
                       : value.isEmpty() ? null : value)
               .put("unit", one.getUnit())
               .put("detail", one.getDetail()));
+      if (!one.getCluster().isEmpty()) {
+        stations.getJsonObject(stations.size() - 1).put("cluster", one.getCluster());
+      }
     }
     return new JsonObject()
         .put("id", message.getId())
         // Chat services read <...> as a link or a mention, and names come from stations.
         .put("text", text(message).replaceAll("<(?=[!@#a-zA-Z])", "< "))
         .put("cluster", cluster)
-        .put("alert", message.getAlert())
+        .put("alert", name(message))
         .put("when", message.getWhen())
         .put("state", message.getState())
         .put("time", time(message.getTimeUs()))

@@ -53,12 +53,14 @@ final class RuleMachine {
    *
    * @param now the clock
    * @param elapsed a time that never steps back, for delays
-   * @param stations all of the cluster
+   * @param stations all within the scope of the rule
    * @param covered whether the rule selects a station
    * @param currentId the id of a station that may have been renamed
    * @param withdrawn the stations of {@link #starts} that have no valid value left that meets the
    *     condition
    * @param failures the stations whose values are unknown, with the causes
+   * @param down the peers that concern the rule and do not respond
+   * @param announces whether this rule is the one that reports such a peer to its destinations
    */
   record Facts(
       long now,
@@ -69,7 +71,9 @@ final class RuleMachine {
       UnaryOperator<StationKey> currentId,
       Map<StationKey, Reading> readings,
       Set<StationKey> withdrawn,
-      SortedMap<StationKey, String> failures) {}
+      SortedMap<StationKey, String> failures,
+      Set<String> down,
+      Predicate<String> announces) {}
 
   /**
    * @param dueAt in elapsed time
@@ -78,6 +82,7 @@ final class RuleMachine {
 
   private final String cluster;
   private final Judge judge = new Judge();
+  private final PeerOutages peers = new PeerOutages();
   private Map<StationKey, Candidate> candidates = new HashMap<>();
   private String judgedBy = "";
 
@@ -91,16 +96,16 @@ final class RuleMachine {
       judgedBy = rule.when();
       candidates.clear();
     }
-    AlertLedger ledger = renamed(stored, facts.currentId());
-    if (!ledger.firing().isEmpty() && !ledger.subject().equals(subject(rule))) {
+    AlertLedger ledger = peers.step(cluster, rule, renamed(stored, facts.currentId()), facts);
+    if (!ledger.subject().equals(subject(rule)) && !ledger.firingStations().isEmpty()) {
       var ended = new TreeMap<StationKey, Candidate>();
       ledger
-          .firing()
+          .firingStations()
           .keySet()
           .forEach(key -> ended.put(key, ended(key, 0, "the rule was changed")));
       return announce(rule, ledger, false, ended, facts.now());
     }
-    candidates = candidates(rule, ledger.firing(), facts);
+    candidates = candidates(rule, ledger.firingStations(), facts);
     for (boolean fires : new boolean[] {false, true}) {
       var due = new TreeMap<>(candidates);
       due.values().removeIf(one -> one.fires() != fires || one.dueAt() > facts.elapsed());
@@ -113,7 +118,7 @@ final class RuleMachine {
 
   /** The start of each alert that is firing or waits for its message, by current id. */
   Map<StationKey, Long> starts(AlertLedger ledger, UnaryOperator<StationKey> currentId) {
-    var starts = new HashMap<>(renamed(ledger, currentId).firing());
+    var starts = renamed(ledger, currentId).firingStations();
     candidates.forEach(
         (key, one) -> {
           if (one.fires()) {
@@ -153,8 +158,10 @@ final class RuleMachine {
         }
         continue;
       }
+      Judge.Outage outage =
+          station.cluster().isEmpty() ? facts.outage() : peers.last(station.cluster(), facts.now());
       Change change =
-          judge.judge(rule, station, facts.readings().get(key), since, facts.now(), facts.outage());
+          judge.judge(rule, station, facts.readings().get(key), since, facts.now(), outage);
       Candidate before = candidates.get(key);
       if (change != null) {
         next.put(key, new Candidate(since == null, facts.elapsed() + change.delay(), change));
@@ -167,6 +174,9 @@ final class RuleMachine {
       }
     }
     gone.removeAll(facts.failures().keySet());
+    if (!facts.down().isEmpty()) {
+      gone.clear(); // they may be stations of that peer
+    }
     gone.forEach(key -> next.put(key, ended(key, facts.elapsed(), "retired or deleted")));
     next.replaceAll(
         (key, one) -> {
@@ -217,6 +227,7 @@ final class RuleMachine {
                             > Math.max(other.intervalMicros(), quietMin)
                         && !Judge.isSilent(rule, other, facts.now())
                         && Judge.isSilent(rule, other, deadline)
+                        && !other.unreadable()
                         && !ledger.firing().containsKey(other.station())
                         && facts.covered().test(other.station()));
   }

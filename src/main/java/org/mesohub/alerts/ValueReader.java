@@ -9,13 +9,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.mesohub.alerts.Readings.Reading;
 import org.mesohub.analysis.DerivedReads;
 import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.Reach;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.Column;
@@ -34,6 +38,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.routing.Scope;
 
 /** Reads the values that a condition tests, once. They are those of the overview. Blocks. */
 final class ValueReader {
@@ -42,6 +47,9 @@ final class ValueReader {
 
   /** Of a larger group all stations are read, which is cheaper than a list of them. */
   private static final int NAMED_MAX = 1_000;
+
+  /** Bounds the delay that a failing peer causes for other rules, until it is known to be down. */
+  private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   final Map<StationKey, Reading> readings = new HashMap<>();
 
@@ -55,11 +63,19 @@ final class ValueReader {
   private final NodeApi node;
   private final Rule rule;
   private final Condition asked;
+  private final Set<String> down;
   private final long now;
   private final Map<StationKey, Health> covered = new HashMap<>();
 
   ValueReader(
-      NodeCalls calls, NodeApi node, Rule rule, Condition asked, List<Health> stations, long now) {
+      NodeCalls calls,
+      NodeApi node,
+      Rule rule,
+      Condition asked,
+      List<Health> stations,
+      Set<String> down,
+      long now) {
+    this.down = down;
     this.calls = calls;
     this.node = node;
     this.rule = rule;
@@ -126,21 +142,28 @@ final class ValueReader {
 
   private Map<StationKey, Reading> read(Collection<StationKey> keys, long from, long to) {
     var found = new HashMap<StationKey, Reading>();
-    failures.putAll(
-        calls.isolate(
-            keys,
-            some -> {
-              var stations = new HashMap<StationKey, Health>();
-              some.forEach(key -> stations.put(key, covered.get(key)));
-              var latest = new HashMap<StationKey, Reading>();
-              return query(new TimeRange(from, to), stations, latest)
-                  .map(
-                      done -> {
-                        found.putAll(latest);
-                        return found;
-                      });
-            }));
+    // One read for each cluster, so that a failure concerns only its stations.
+    for (var group : keys.stream().collect(Collectors.groupingBy(this::cluster)).values()) {
+      failures.putAll(
+          calls.isolate(
+              group,
+              some -> {
+                var stations = new HashMap<StationKey, Health>();
+                some.forEach(key -> stations.put(key, covered.get(key)));
+                var latest = new HashMap<StationKey, Reading>();
+                return query(new TimeRange(from, to), stations, latest)
+                    .map(
+                        done -> {
+                          found.putAll(latest);
+                          return found;
+                        });
+              }));
+    }
     return found;
+  }
+
+  private String cluster(StationKey station) {
+    return Objects.requireNonNull(covered.get(station)).cluster();
   }
 
   private Future<Void> query(
@@ -151,10 +174,15 @@ final class ValueReader {
             : stations.keySet().stream()
                 .map(key -> new StationSelector(key.network(), key.station()))
                 .toList();
-    var rows = new Selection(range, named, Set.of(), null, List.of());
+    boolean own = cluster(stations.keySet().iterator().next()).isEmpty();
+    NodeApi source =
+        node.reaching(own ? Reach.LOCAL : new Reach(Scope.AUTO, System.nanoTime() + PEER_NANOS));
+    Set<String> networks =
+        stations.keySet().stream().map(StationKey::network).collect(Collectors.toSet());
+    var rows = new Selection(range, named, networks, null, List.of());
     List<Derived> derived = Derived.testedBy(asked).stream().toList();
     return StoredNames.resolveConditions(
-            node, Query.of(rows.filteredBy(null, List.of(asked))), derived)
+            source, Query.of(rows.filteredBy(null, List.of(asked))), derived)
         .transform(
             resolved -> {
               if (resolved.failed()) {
@@ -172,7 +200,7 @@ final class ValueReader {
                       .quality(Quality.REMOVE)
                       .rules(RuleMode.WITHOUT_BAD)
                       .build();
-              return DerivedReads.prepare(node, query, false, derived)
+              return DerivedReads.prepare(source, query, false, derived)
                   .compose(read -> read.begin().andThen(begun -> read.close()))
                   .compose(result -> fold(condition, result, stations, latest));
             });
@@ -206,6 +234,16 @@ final class ValueReader {
                         failures.put(station, Unadjustable.CAUSE);
                       }
                     });
+              })
+          .andThen(
+              read -> {
+                if (rows.peers().stream()
+                    .anyMatch(peer -> peer.isIncomplete() && !down.contains(peer.cluster()))) {
+                  latest.clear();
+                  stations
+                      .keySet()
+                      .forEach(key -> failures.put(key, "a peer's response is incomplete"));
+                }
               })
           .mapEmpty();
     } catch (RuntimeException e) {

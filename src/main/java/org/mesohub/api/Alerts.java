@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,8 @@ public interface Alerts {
    * A rule and its state.
    *
    * @param networks those whose stations it is known to select; null if it selects all
-   * @param firing the start of each station's alert, in microseconds
+   * @param firing the start of each station's alert, in microseconds. A key without a network names
+   *     a peer that does not respond
    * @param problems other than failed deliveries; known only to the leader
    */
   @Internal(shared = true)
@@ -58,13 +60,18 @@ public interface Alerts {
    * @param warnings what may be a mistake in the rule
    * @param note why some stations do not fire or resolve; may be empty
    * @param failures the stations whose values are unknown, with causes that may name other networks
+   * @param clusters the peer at which each selected station reports; empty for this cluster
    */
   @Internal(shared = true)
   record Evaluation(
-      String state, List<String> warnings, String note, SortedMap<StationKey, String> failures) {
+      String state,
+      List<String> warnings,
+      String note,
+      SortedMap<StationKey, String> failures,
+      Map<StationKey, String> clusters) {
     /** Before the first evaluation, after a failed one, and on a follower. */
     public static final Evaluation UNKNOWN =
-        new Evaluation("unknown", List.of(), "", Collections.emptySortedMap());
+        new Evaluation("unknown", List.of(), "", Collections.emptySortedMap(), Map.of());
   }
 
   /**

@@ -9,8 +9,8 @@ import org.mesohub.overview.Overview;
 import org.mesohub.overview.OverviewRequest;
 
 /**
- * The present state of this cluster's stations that are not retired. Results include every
- * acknowledged write. Failures are {@link ApiException}s.
+ * The present state of stations that are not retired. Results include every acknowledged write.
+ * Failures are {@link ApiException}s.
  */
 @Internal(shared = true)
 public interface Overviews {
@@ -32,7 +32,14 @@ public interface Overviews {
         }
       };
 
+  /** The overview for a node's caller, who may name networks by aliases or bare names. */
+  static Future<Overview> of(NodeApi node, OverviewRequest asked) {
+    node.checkAccess(asked.selection());
+    return node.overviews().list(asked.selecting(node.canonical(asked.selection())), any -> true);
+  }
+
   /**
+   * @param request with the stored names of networks
    * @param networks those that may be shown
    */
   Future<Overview> list(OverviewRequest request, Predicate<String> networks);

@@ -102,6 +102,7 @@ final class AlertReader {
             margin(item, condition),
             names(item, "networks"),
             names(item, "stations"),
+            item.value("scope", "auto", ValueSyntax.oneOf("auto", "local", "all")),
             item.optional("webhook", WEBHOOK),
             item.values("mail", ADDRESS).stream().distinct().toList());
     if (!item.has("webhook") && rule.mail().isEmpty()) {
@@ -270,6 +271,9 @@ final class AlertReader {
     }
     if (!rule.stations().isEmpty()) {
       line(out, 2, "stations", list(rule.stations()));
+    }
+    if (!rule.scope().equals("auto")) {
+      line(out, 2, "scope", rule.scope());
     }
     if (rule.webhook() != null) {
       line(out, 2, "webhook", "# at " + rule.webhook() + "; not shown");

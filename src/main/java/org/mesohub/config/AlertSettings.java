@@ -46,6 +46,8 @@ public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
    * @param resolveAfter how long a condition must be false, if only within the margin
    * @param margin in the unit of the condition; null if every false value is within it
    * @param stations as {@code ID} or {@code NETWORK/ID}
+   * @param scope {@code all}, {@code local}, or {@code auto}: all if it names what this cluster
+   *     lacks
    */
   @Internal(shared = true)
   public record Rule(
@@ -57,6 +59,7 @@ public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
       @Nullable BigDecimal margin,
       List<String> networks,
       List<String> stations,
+      String scope,
       @Nullable Webhook webhook,
       List<String> mail) {}
 

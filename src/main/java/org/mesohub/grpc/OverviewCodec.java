@@ -27,6 +27,8 @@ public final class OverviewCodec {
             .setTimeUs(overview.timeMicros())
             .setTotal(overview.total())
             .setUnchecked(overview.unchecked())
+            .setCluster(overview.cluster())
+            .addAllIncomplete(overview.incomplete())
             .addAllNotices(overview.notices());
     overview.counts().forEach((state, count) -> header.putCounts(state.toString(), count));
     for (Heading heading : overview.headings()) {
@@ -76,7 +78,9 @@ public final class OverviewCodec {
   public static Overview read(OverviewHeader header, List<List<@Nullable Object>> rows) {
     var counts = new EnumMap<State, Integer>(State.class);
     for (State state : State.values()) {
-      counts.put(state, header.getCountsOrDefault(state.toString(), 0));
+      if (header.containsCounts(state.toString())) {
+        counts.put(state, header.getCountsOrDefault(state.toString(), 0));
+      }
     }
     return new Overview(
         header.getTimeUs(),
@@ -92,6 +96,8 @@ public final class OverviewCodec {
         header.getTotal(),
         counts,
         header.getUnchecked(),
-        header.getNoticesList());
+        header.getNoticesList(),
+        header.getCluster(),
+        header.getIncompleteList());
   }
 }

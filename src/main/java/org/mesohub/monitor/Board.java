@@ -3,6 +3,7 @@ package org.mesohub.monitor;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.mesohub.overview.Status;
 import org.mesohub.query.Selection;
 
@@ -15,6 +16,10 @@ import org.mesohub.query.Selection;
  */
 record Board(List<Status> stations, long timeMicros, List<String> damaged) {
   static final Board EMPTY = new Board(List.of(), 0, List.of());
+
+  Set<String> networks() {
+    return stations.stream().map(one -> one.key().network()).collect(Collectors.toSet());
+  }
 
   /** The damaged networks that a caller has selected and may see. */
   List<String> damaged(Selection selection, Predicate<String> visible) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -55,11 +56,14 @@ final class Checker implements AutoCloseable {
   private record Waiter(List<Status> stations, CompletableFuture<Void> done) {}
 
   private final Supplier<PinnedReads> snapshots;
+  private final PeerReads peers;
+  private final Supplier<Board> own;
   private final ScheduledExecutorService thread = Threads.lowPriorityScheduler("mesohub-checks");
   private final Map<StationKey, Checked> results = new ConcurrentHashMap<>();
   private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean woken = new AtomicBoolean();
   private volatile Board board = Board.EMPTY;
+  private volatile Survey routes = Survey.NONE;
 
   // Confined to the thread.
   private @Nullable ScheduledFuture<?> timer;
@@ -67,7 +71,10 @@ final class Checker implements AutoCloseable {
   private long tookNanos;
   private boolean failed;
 
-  Checker(Supplier<PinnedReads> snapshots) {
+  /** Neighbours are the stations of {@code own} and of the peers. */
+  Checker(Supplier<PinnedReads> snapshots, PeerReads peers, Supplier<Board> own) {
+    this.peers = peers;
+    this.own = own;
     this.snapshots = snapshots;
   }
 
@@ -78,8 +85,19 @@ final class Checker implements AutoCloseable {
 
   /** Starts to check what has changed. Boards must come in the order of their snapshots. */
   void follow(Board next) {
+    Survey before = routes;
+    routes = peers.routes();
+    outdateSince(before);
     board = next;
     wake();
+  }
+
+  /** Other networks at the peers outdate all checks, and the end of an outage the partial ones. */
+  private void outdateSince(Survey before) {
+    boolean all = !before.networks(any -> true).equals(routes.networks(any -> true));
+    if (all || !routes.down().containsAll(before.down())) {
+      results.replaceAll((key, last) -> all || last.partial() ? last.outdated() : last);
+    }
   }
 
   /** Completes when some stations of a followed board are checked, or that fails or times out. */
@@ -102,7 +120,7 @@ final class Checker implements AutoCloseable {
               Checked last = results.get(one.key());
               return last == null
                   || !last.includes(one)
-                  || (last.hasFailed()
+                  || ((last.hasFailed() || last.partial())
                       && nowMicros - last.checkedMicros() >= PinnedReads.RETRY_MICROS);
             })
         .toList();
@@ -187,6 +205,7 @@ final class Checker implements AutoCloseable {
 
   private void check(List<Status> part, Board current) {
     long begun = System.nanoTime();
+    Survey before = routes;
     try (PinnedReads snapshot = snapshots.get()) {
       var failures = new HashMap<StationKey, String>();
       List<StationKey> keys = part.stream().map(Status::key).toList();
@@ -198,6 +217,7 @@ final class Checker implements AutoCloseable {
           results.put(one.key(), Checked.failed(one, cause, current.timeMicros()));
         }
       }
+      outdateSince(before);
       failed = false;
     } catch (RuntimeException e) {
       failed = true;
@@ -219,16 +239,41 @@ final class Checker implements AutoCloseable {
       Board current,
       PinnedReads snapshot,
       Map<StationKey, String> unreadable) {
+    long now = current.timeMicros();
+    Survey survey = survey(snapshot, now);
     while (true) {
-      List<Status> all =
-          current.stations().stream().filter(one -> !unreadable.containsKey(one.key())).toList();
-      List<Status> part = all.stream().filter(one -> keys.contains(one.key())).toList();
+      List<Status> part =
+          current.stations().stream()
+              .filter(one -> keys.contains(one.key()) && !unreadable.containsKey(one.key()))
+              .toList();
+      var near = new Neighbours(own.get(), survey, now);
+      near.available.keySet().removeAll(unreadable.keySet());
+      PinnedReads reads = peers.extend(snapshot, survey);
       try {
-        results.putAll(new SnapshotChecks(snapshot, current.timeMicros()).run(part, all));
+        var checked = new SnapshotChecks(reads, survey, now).run(part, near.available.values());
+        for (Status one : part) {
+          Checked next = Objects.requireNonNull(checked.get(one.key()));
+          results.compute(
+              one.key(),
+              (key, last) -> near.lacks(one) ? next.lacking(near.missing.keySet(), last) : next);
+        }
         return;
       } catch (FailedRead e) {
-        unreadable.putAll(e.culprits(snapshot::isolate));
+        if (e.failure() instanceof PeerReads.Incomplete incomplete) {
+          survey = survey.failing(incomplete.clusters);
+        } else {
+          unreadable.putAll(e.culprits(reads::isolate));
+        }
       }
+    }
+  }
+
+  private Survey survey(PinnedReads snapshot, long nowMicros) {
+    try {
+      return peers.survey(snapshot, nowMicros);
+    } catch (RuntimeException e) {
+      LOG.debug("the checks go on without the stations of peers", e);
+      return peers.offline();
     }
   }
 

@@ -27,7 +27,6 @@ import org.mesohub.overview.Listing;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Query;
-import org.mesohub.query.QueryEngine;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.aggregate.RunBounds;
@@ -49,7 +48,7 @@ import org.slf4j.LoggerFactory;
 @Internal(shared = true)
 public record PinnedReads(
     CatalogueState state,
-    QueryEngine engine,
+    BiFunction<CatalogueState, Query, Answer> engine,
     BiFunction<CatalogueState, Selection, NodeApi.ReadableStations> directory,
     Function<Throwable, ApiException> errors,
     Runnable pin)
@@ -125,19 +124,19 @@ public record PinnedReads(
           .networks()
           .forEach(network -> lostUntil.merge(network, day.endMicros(), Math::max));
     }
-    return listed.stations().stream()
-        .map(
-            one ->
-                new Listing(
-                    one.key(),
-                    one.description(),
-                    one.firstMicros(),
-                    one.lastMicros(),
-                    one.rows(),
-                    one.variables(),
-                    one.places(),
-                    one.history()))
-        .toList();
+    return listed.stations().stream().map(PinnedReads::listing).toList();
+  }
+
+  static Listing listing(NodeApi.StationInfo one) {
+    return new Listing(
+        one.key(),
+        one.description(),
+        one.firstMicros(),
+        one.lastMicros(),
+        one.rows(),
+        one.variables(),
+        one.places(),
+        one.history());
   }
 
   /** Whether at most so many stations have rows in a range. */
@@ -149,7 +148,7 @@ public record PinnedReads(
             .variables(Query.KEYS_ONLY)
             .hint(ScanHint.BY_STATION)
             .build();
-    try (Answer answer = engine.open(state, keys)) {
+    try (Answer answer = engine.apply(state, keys)) {
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         rows.split(batch.rows());
         if (seen.size() > stations) {
@@ -161,7 +160,7 @@ public record PinnedReads(
   }
 
   void read(Query query, Consumer<AnswerBatch> rows) {
-    try (Answer answer = engine.open(state, query)) {
+    try (Answer answer = engine.apply(state, query)) {
       drain(answer, rows);
     }
   }
@@ -186,7 +185,7 @@ public record PinnedReads(
       List<StationFacts> stations,
       Consumer<ObservationBatch> input,
       BiConsumer<StatisticsRow, List<Column>> results) {
-    try (Answer answer = engine.open(state, request.query())) {
+    try (Answer answer = engine.apply(state, request.query())) {
       List<Column> columns = answer.header().columns();
       var aggregation = new Aggregation(request, columns, stations, new HeapWorkspace());
       drain(answer, batch -> input.andThen(aggregation::add).accept(batch.rows()));

@@ -1,12 +1,14 @@
 package org.mesohub.monitor;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.Day;
@@ -16,6 +18,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.overview.Checked;
+import org.mesohub.overview.Listing;
 import org.mesohub.overview.Status;
 import org.mesohub.quality.check.CheckSuite;
 import org.mesohub.quality.check.CheckedSite;
@@ -30,7 +33,7 @@ import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
 
 /** Runs the checks of {@code mesohub check} on the recent rows of a snapshot. */
-record SnapshotChecks(PinnedReads snapshot, long nowMicros) implements Observations {
+record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) implements Observations {
   /** The rows of history that a check of all stations reads, unless that is less than 4 days. */
   private static final double HISTORY_ROWS = 4e6;
 
@@ -38,24 +41,23 @@ record SnapshotChecks(PinnedReads snapshot, long nowMicros) implements Observati
   private static final long HEAP_BYTES_PER_HOUR = 40;
 
   /**
-   * @param all the possible neighbours
+   * @param all the possible neighbours; those of clusters that are down must not be among them
    */
-  Map<StationKey, Checked> run(List<Status> checked, List<Status> all) {
+  Map<StationKey, Checked> run(List<Status> checked, Collection<Listing> all) {
+    long rows = all.stream().mapToLong(Listing::rows).sum();
     return HeapPool.PROCESS.run(
-        HeapPlan.CHECKS, HEAP_BYTES_PER_HOUR * snapshot.state().rows(), () -> check(checked, all));
+        HeapPlan.CHECKS, HEAP_BYTES_PER_HOUR * rows, () -> check(checked, all));
   }
 
-  private Map<StationKey, Checked> check(List<Status> checked, List<Status> all) {
-    List<CheckedSite> sites =
-        all.stream()
-            .filter(station -> station.lastMicros() >= nowMicros - Checked.RANGE_MICROS)
-            .flatMap(station -> station.extendedListing().sites().stream())
-            .toList();
+  private Map<StationKey, Checked> check(List<Status> checked, Collection<Listing> all) {
+    List<CheckedSite> sites = all.stream().flatMap(station -> station.sites().stream()).toList();
     Ledger ledger = snapshot.state().edits().ledger();
     List<Edit> flags =
-        ledger.inForce().stream()
-            .filter(edit -> edit.change() instanceof Change.Flag)
-            .flatMap(edit -> ledger.renames().byStation(edit).stream())
+        Stream.concat(
+                ledger.inForce().stream()
+                    .filter(edit -> edit.change() instanceof Change.Flag)
+                    .flatMap(edit -> ledger.renames().byStation(edit).stream()),
+                peers.rules().stream().filter(edit -> edit.change() instanceof Change.Flag))
             .toList();
     // The same for every part of the stations, so that a finding does not depend on its part.
     double rowsPerDay = sites.stream().mapToDouble(site -> Math.max(48, site.rowsPerDay())).sum();

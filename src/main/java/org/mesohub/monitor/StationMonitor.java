@@ -2,6 +2,8 @@ package org.mesohub.monitor;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -20,16 +22,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.Overviews;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
+import org.mesohub.monitor.PeerMonitor.Peers;
+import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.overview.OverviewTable;
+import org.mesohub.overview.State;
 import org.mesohub.overview.StationStatus;
 import org.mesohub.overview.Status;
 import org.mesohub.query.InvalidQueryException;
@@ -38,8 +45,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The overview of this cluster's stations. Each call brings its state up to a linearizable
- * snapshot, and so fails on a follower. Thread-safe.
+ * The overview of stations. Each call brings its state up to a linearizable snapshot, and so fails
+ * on a follower. Thread-safe.
  */
 @Internal(shared = true)
 public final class StationMonitor implements Overviews, AutoCloseable {
@@ -62,8 +69,10 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     /** Pins this node's state. */
     PinnedReads pin();
 
-    /** Replaces network aliases. */
-    Selection canonical(Selection selection);
+    /** The node whose reads can include peers. */
+    NodeApi node();
+
+    FederationApi federation();
 
     /** The failure as clients get it. */
     Throwable translate(Throwable failure);
@@ -91,6 +100,12 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   private final ExecutorService tables =
       Threads.pool("mesohub-overview-table", 1, WORKER_IDLE_SECONDS, new LinkedBlockingQueue<>());
   private final Checker checker;
+  private final PeerMonitor peers;
+
+  /** Reads as an anonymous client, so that the peers themselves withhold what it may not see. */
+  private final PeerMonitor publicPeers;
+
+  private volatile Board followed = Board.EMPTY;
 
   // Confined to the thread.
   private final Tracker tracker = new Tracker(workers);
@@ -112,7 +127,18 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     this.vertx = vertx;
     this.store = store;
     this.clockMicros = clockMicros;
-    this.checker = new Checker(store::pin);
+    this.peers = peerMonitor(false);
+    this.publicPeers = peerMonitor(true);
+    this.checker = new Checker(store::pin, peers.reads, () -> followed);
+  }
+
+  private PeerMonitor peerMonitor(boolean anonymous) {
+    return new PeerMonitor(
+        new PeerReads(vertx.getOrCreateContext(), store, anonymous),
+        store,
+        () -> followed,
+        () -> capacity.bytes.getAsLong() - heapBytes,
+        clockMicros);
   }
 
   /**
@@ -128,7 +154,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
   /** An estimate of the heap of its state. */
   public long heapBytes() {
-    return heapBytes;
+    return heapBytes + peers.heapBytes() + publicPeers.heapBytes();
   }
 
   /** The networks that the last update had no heap for, and that {@link #health()} lacks. */
@@ -175,60 +201,112 @@ public final class StationMonitor implements Overviews, AutoCloseable {
         updated.compose(
             board ->
                 onWorker(
-                    board.stations().size(),
-                    () ->
-                        reports(board, visible(board, networks).filter(Status::hasRows), networks)
-                            .map(StationStatus::health)
-                            .toList())));
+                    board.stations().size(), () -> health(new View(board, Peers.NONE), networks))));
+  }
+
+  private List<Health> health(View view, Predicate<String> networks) {
+    return reports(view, peers, view.visible(networks), networks)
+        .filter(one -> one.status().hasRows() || one.state() == State.UNAVAILABLE)
+        .map(StationStatus::health)
+        .toList();
+  }
+
+  /**
+   * The stations of the last {@link #health()}, and those of peers as last read. Waits for no peer.
+   */
+  public FederationHealth federationHealth() {
+    var view = new View(followed, peers.recent());
+    return new FederationHealth(health(view, any -> true), Set.copyOf(view.down(any -> true)));
   }
 
   @Override
-  public Future<Overview> list(OverviewRequest asked, Predicate<String> networks) {
-    OverviewRequest request = asked.selecting(store.canonical(asked.selection()));
+  public Future<Overview> list(OverviewRequest request, Predicate<String> networks) {
     return translated(
         board(true)
             .map(update -> complete(update, request.selection(), networks))
+            .compose(board -> view(request, board))
             .compose(
-                board ->
-                    onWorker(() -> visible(board, networks).filter(request.filter()).toList())
-                        .compose(selected -> list(request, board, selected, networks))));
+                view ->
+                    onWorker(() -> view.visible(networks).filter(request.filter()).toList())
+                        .compose(selected -> list(request, view, selected, networks))));
+  }
+
+  /** A request that names only networks that no peer holds does not wait for the peers. */
+  private Future<View> view(OverviewRequest request, Board own) {
+    Set<String> named = request.selection().namedNetworks();
+    Survey routes = peers.reads.routes();
+    if (!request.federated()
+        || routes.routes().isEmpty()
+        || (!named.isEmpty()
+            && Collections.disjoint(named, routes.networks(any -> true))
+            && own.networks().containsAll(named))) {
+      return Future.succeededFuture(new View(own, Peers.NONE));
+    }
+    return onContext(
+        (request.anonymous() ? publicPeers : peers)
+            .current()
+            .thenApply(read -> new View(own, read)));
   }
 
   private Future<Overview> list(
-      OverviewRequest request, Board board, List<Status> selected, Predicate<String> networks) {
-    Predicate<String> stored = name -> visible(board, networks).anyMatch(one -> one.has(name));
-    long now = board.timeMicros();
+      OverviewRequest request, View view, List<Status> selected, Predicate<String> networks) {
+    Predicate<String> stored = name -> view.visible(networks).anyMatch(one -> one.has(name));
+    PeerMonitor others = request.anonymous() ? publicPeers : peers;
+    Set<String> named = request.selection().namedNetworks();
+    long now = view.own.timeMicros();
     long waitMillis = request.waitMillis(selected.size());
-    List<Status> awaited =
-        waitMillis == 0
-            ? List.of()
-            : request.waitsForEveryRow(board.stations().size())
-                ? selected
-                : selected.stream().filter(checker::isUrgent).toList();
-    return onContext(checker.await(awaited, now, waitMillis))
-        .compose(
-            waited ->
-                onWorker(
-                    selected.size(),
-                    () ->
-                        OverviewTable.of(
-                                request,
-                                reports(board, selected.stream(), networks).toList(),
-                                stored,
-                                now)
-                            .withDamaged(board.damaged(request.selection(), networks))));
+    Function<Checker, CompletableFuture<Void>> await =
+        checks ->
+            checks.await(
+                selected.stream()
+                    .filter(
+                        one ->
+                            waitMillis > 0
+                                && view.isFederated(one) == checks.equals(others.checker))
+                    .filter(one -> request.waitsForEveryRow(view.size()) || checks.isUrgent(one))
+                    .toList(),
+                now,
+                waitMillis);
+    Supplier<Overview> table =
+        () ->
+            OverviewTable.of(
+                    request,
+                    reports(
+                            view,
+                            others,
+                            selected.stream(),
+                            networks.and(evidence(request, view.own)::contains))
+                        .toList(),
+                    stored,
+                    store.federation().cluster(),
+                    now)
+                .withDamaged(view.own.damaged(request.selection(), networks))
+                .withoutLegacy(peers.reads.legacyPeers())
+                .without(view.down(networks.and(one -> named.isEmpty() || named.contains(one))));
+    return onContext(CompletableFuture.allOf(await.apply(checker), await.apply(others.checker)))
+        .compose(waited -> onWorker(selected.size(), table));
   }
 
-  private static Stream<Status> visible(Board board, Predicate<String> networks) {
-    return board.stations().stream()
-        .filter(one -> networks.test(one.key().network()))
-        .filter(one -> !one.listing().isRetiredAt(board.timeMicros()));
+  /**
+   * The networks whose values a finding may quote: those that can still be read, and for an
+   * anonymous reader none that a peer holds without having announced it as public.
+   */
+  private Set<String> evidence(OverviewRequest request, Board own) {
+    Survey routes = peers.reads.routes();
+    var networks = new HashSet<>(own.networks());
+    networks.addAll(routes.networks(any -> true));
+    networks.removeIf(network -> request.anonymous() && !routes.isOpen(network));
+    return networks;
   }
 
   private Stream<StationStatus> reports(
-      Board board, Stream<Status> stations, Predicate<String> networks) {
+      View view, PeerMonitor others, Stream<Status> stations, Predicate<String> evidence) {
     return stations.map(
-        one -> StationStatus.of(one, checker.result(one.key()), networks, board.timeMicros()));
+        one ->
+            view.report(
+                one,
+                (view.isFederated(one) ? others.checker : checker).result(one.key()),
+                evidence));
   }
 
   private Future<Update> board(boolean checks) {
@@ -256,6 +334,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     try (PinnedReads snapshot = store.pin()) {
       Board board = update(snapshot);
       if (checks) {
+        followed = board;
         checker.follow(board);
       }
       return new Update(board, untracked);
@@ -329,7 +408,10 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
   private void free() {
     tracker.clear();
+    followed = Board.EMPTY;
     checker.follow(Board.EMPTY);
+    peers.free();
+    publicPeers.free();
     heapBytes = 0;
   }
 
@@ -365,5 +447,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       queued.completeExceptionally(ApiException.shuttingDown(null));
     }
     checker.close();
+    peers.close();
+    publicPeers.close();
   }
 }

@@ -23,7 +23,7 @@ final class TrackedStation {
   Today today;
 
   /** Its flags and adjustments. */
-  List<Edit> rules = List.of();
+  private List<Edit> rules = List.of();
 
   /** Whether {@link #recent} must be read again. */
   boolean stale = true;
@@ -60,6 +60,13 @@ final class TrackedStation {
   void revise(long version) {
     touch(version);
     revised = version;
+  }
+
+  void apply(List<Edit> next, long version) {
+    if (!next.equals(rules)) {
+      rules = next;
+      revise(version);
+    }
   }
 
   void relist(Listing next, long version) {

@@ -239,11 +239,7 @@ final class Tracker {
             .flatMap(rule -> renames.byStation(rule).stream())
             .collect(Collectors.groupingBy(Edit::station));
     for (TrackedStation track : tracks.values()) {
-      List<Edit> rules = byStation.getOrDefault(track.key(), List.of());
-      if (!rules.equals(track.rules)) {
-        track.rules = rules;
-        track.revise(version);
-      }
+      track.apply(byStation.getOrDefault(track.key(), List.of()), version);
     }
   }
 

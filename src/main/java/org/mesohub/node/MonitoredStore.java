@@ -2,10 +2,11 @@ package org.mesohub.node;
 
 import io.vertx.core.Future;
 import java.util.Collections;
+import java.util.function.Supplier;
+import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.ingest.NetworkRules;
 import org.mesohub.monitor.PinnedReads;
 import org.mesohub.monitor.StationMonitor;
 import org.mesohub.query.QueryEngine;
@@ -21,7 +22,7 @@ record MonitoredStore(
     Pins pins,
     QueryEngine queries,
     StationDirectory directory,
-    NetworkRules networks)
+    Supplier<FederationModule> peers)
     implements StationMonitor.Store {
   @Override
   public Future<?> confirm() {
@@ -31,7 +32,8 @@ record MonitoredStore(
   @Override
   public PinnedReads pin() {
     Pins.Pinned pinned = pins.pin(catalogue::rows);
-    return new PinnedReads(pinned.state(), queries, this::list, ApiErrors::toApi, pinned::close);
+    return new PinnedReads(
+        pinned.state(), queries::open, this::list, ApiErrors::toApi, pinned::close);
   }
 
   /** Tries the complete list first, because only that one is cached. */
@@ -48,8 +50,13 @@ record MonitoredStore(
   }
 
   @Override
-  public Selection canonical(Selection selection) {
-    return networks.canonical(selection);
+  public NodeApi node() {
+    return peers.get().clientApi();
+  }
+
+  @Override
+  public FederationApi federation() {
+    return peers.get().api();
   }
 
   @Override

@@ -1,9 +1,13 @@
 package org.mesohub.overview;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.quality.RulePeriod;
@@ -22,10 +26,16 @@ import org.mesohub.station.Edit;
  * @param lastMicros of the station's last row at that time
  * @param findings those near that row
  * @param failure why the check failed; empty if it did not
+ * @param partial whether possible neighbours were unavailable, so that it may lack findings
  */
 @Internal(shared = true)
 public record Checked(
-    long version, long checkedMicros, long lastMicros, List<Finding> findings, String failure) {
+    long version,
+    long checkedMicros,
+    long lastMicros,
+    List<Finding> findings,
+    String failure,
+    boolean partial) {
   /** The rows that are checked. They cover the longest limit of the persistence check. */
   public static final long RANGE_MICROS = TimeUnit.HOURS.toMicros(78);
 
@@ -45,11 +55,31 @@ public record Checked(
             .filter(one -> one.toMicros() >= station.lastMicros() - openMicros(one.check()))
             .sorted(Finding.ORDER)
             .toList(),
-        "");
+        "",
+        false);
   }
 
   public static Checked failed(Status station, String failure, long nowMicros) {
-    return new Checked(station.changed(), nowMicros, station.lastMicros(), List.of(), failure);
+    return new Checked(
+        station.changed(), nowMicros, station.lastMicros(), List.of(), failure, false);
+  }
+
+  /** Marks this check as partial, and keeps the earlier findings that it could not repeat. */
+  public Checked lacking(Set<StationKey> neighbours, @Nullable Checked earlier) {
+    var all = new ArrayList<>(findings);
+    for (Finding old : earlier == null ? List.<Finding>of() : earlier.findings) {
+      if (old.neighbours().stream().anyMatch(neighbours::contains)
+          && findings.stream()
+              .noneMatch(one -> one.check() == old.check() && one.column().equals(old.column()))) {
+        all.add(old);
+      }
+    }
+    return new Checked(version, checkedMicros, lastMicros, all, failure, true);
+  }
+
+  /** A copy that includes no version of the station, and so is due again. */
+  public Checked outdated() {
+    return new Checked(-1, checkedMicros, lastMicros, findings, failure, partial);
   }
 
   public boolean hasFailed() {
@@ -109,7 +139,9 @@ public record Checked(
 
   private String phrase(Finding finding, Predicate<String> networks) {
     boolean clipped = finding.fromMicros() < checkedMicros - RANGE_MICROS + CLIPPED_MICROS;
-    boolean visible = finding.neighbours().stream().allMatch(one -> networks.test(one.network()));
+    boolean visible =
+        networks.test(finding.station().network())
+            && finding.neighbours().stream().allMatch(one -> networks.test(one.network()));
     return "%s: %s %s %s%s%s"
         .formatted(
             VariableNames.of(finding.column()),

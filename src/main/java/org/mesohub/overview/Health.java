@@ -13,6 +13,7 @@ import org.mesohub.observation.StationKey;
  * @param intervalMicros its usual time between reports; 0 if unknown
  * @param findings the open ones, each as a phrase; null while it has not been checked
  * @param unreadable whether its last rows cannot be read, so that its silence is unknown
+ * @param cluster the peer at which it reports; empty for this cluster
  */
 @Internal(shared = true)
 public record Health(
@@ -21,7 +22,8 @@ public record Health(
     long lastMicros,
     long intervalMicros,
     @Nullable List<String> findings,
-    boolean unreadable) {
+    boolean unreadable,
+    String cluster) {
   public State stateAt(long nowMicros) {
     return unreadable
         ? State.SUSPECT

@@ -13,6 +13,8 @@ import org.mesohub.Internal;
  * @param total the rows before the offset and the limit apply
  * @param counts of the stations that pass all filters but the state
  * @param unchecked those of them whose check is missing or outdated
+ * @param cluster the name of the responding cluster; empty unless peers are included
+ * @param incomplete the clusters whose stations are unavailable or missing
  */
 @Internal(shared = true)
 public record Overview(
@@ -22,7 +24,9 @@ public record Overview(
     int total,
     Map<State, Integer> counts,
     int unchecked,
-    List<String> notices) {
+    List<String> notices,
+    String cluster,
+    List<String> incomplete) {
   @Internal(shared = true)
   public enum Kind {
     /** A String. */
@@ -43,7 +47,28 @@ public record Overview(
 
   /** For a request that would include other clusters if it were a query. */
   public Overview withoutPeers() {
-    return with("only stations stored in this cluster are listed; ask each peer for its own");
+    return with(
+        "only stations stored in this cluster are listed; scope all adds those of peers",
+        incomplete);
+  }
+
+  /** Adds a notice if there are peers that cannot list their stations. */
+  public Overview withoutLegacy(List<String> peers) {
+    return peers.isEmpty() || cluster.isEmpty()
+        ? this
+        : with(
+            "the 2018 contract cannot list the stations of " + String.join(", ", peers),
+            incomplete);
+  }
+
+  /** Marks it as incomplete if there are clusters that did not respond. */
+  public Overview without(List<String> clusters) {
+    return clusters.isEmpty()
+        ? this
+        : with(
+            "incomplete: no response from %s, whose stations are unavailable or missing; see 'mesohub peer status'"
+                .formatted(String.join(", ", clusters)),
+            clusters);
   }
 
   /** Adds a notice if there are networks whose stations could not all be listed. */
@@ -52,10 +77,11 @@ public record Overview(
         ? this
         : with(
             "stations of %s may be missing, because stored rows are lost; see 'mesohub status'"
-                .formatted(String.join(", ", networks)));
+                .formatted(String.join(", ", networks)),
+            incomplete);
   }
 
-  private Overview with(String notice) {
+  private Overview with(String notice, List<String> clusters) {
     return new Overview(
         timeMicros,
         headings,
@@ -63,7 +89,9 @@ public record Overview(
         total,
         counts,
         unchecked,
-        Stream.concat(notices.stream(), Stream.of(notice)).toList());
+        Stream.concat(notices.stream(), Stream.of(notice)).toList(),
+        cluster,
+        clusters);
   }
 
   /** The position of a column; negative if there is none. */

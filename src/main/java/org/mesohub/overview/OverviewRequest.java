@@ -26,6 +26,8 @@ import org.mesohub.station.SearchWords;
  * @param sort a column, with a minus sign for descending order; empty for the state
  * @param limit negative for none
  * @param waitMillis for outdated checks; negative for the default
+ * @param federated whether the stations of peers are listed too
+ * @param anonymous whether peers must withhold what anonymous readers may not see
  */
 @Internal(shared = true)
 public record OverviewRequest(
@@ -37,7 +39,9 @@ public record OverviewRequest(
     String sort,
     long offset,
     long limit,
-    long waitMillis) {
+    long waitMillis,
+    boolean federated,
+    boolean anonymous) {
   private static final int VARIABLES_MAX = 100;
   private static final int SEARCH_CHARS_MAX = 256;
   private static final long WAIT_MS_MAX = 600_000;
@@ -72,7 +76,9 @@ public record OverviewRequest(
               .orElseThrow(
                   () ->
                       new InvalidQueryException(
-                          "state: '" + name + "' is not one of ok, late, silent and suspect")));
+                          "state: '"
+                              + name
+                              + "' is not one of ok, late, silent, suspect and unavailable")));
     }
     return states;
   }
@@ -84,7 +90,32 @@ public record OverviewRequest(
 
   public OverviewRequest selecting(Selection other) {
     return new OverviewRequest(
-        other, states, search, variables, units, sort, offset, limit, waitMillis);
+        other,
+        states,
+        search,
+        variables,
+        units,
+        sort,
+        offset,
+        limit,
+        waitMillis,
+        federated,
+        anonymous);
+  }
+
+  public OverviewRequest anonymously() {
+    return new OverviewRequest(
+        selection,
+        states,
+        search,
+        variables,
+        units,
+        sort,
+        offset,
+        limit,
+        waitMillis,
+        federated,
+        true);
   }
 
   /** The time to wait for the checks of some stations. */

@@ -47,7 +47,7 @@ public final class OverviewTable {
           "surface_air_pressure");
 
   private static final List<State> URGENCY =
-      List.of(State.SILENT, State.SUSPECT, State.LATE, State.OK);
+      List.of(State.SILENT, State.SUSPECT, State.LATE, State.OK, State.UNAVAILABLE);
 
   /** The failed checks that notices name. All count as unchecked. */
   private static final int FAILURES_MAX = 10;
@@ -68,19 +68,22 @@ public final class OverviewTable {
    *
    * @param selected the stations that pass {@link OverviewRequest#filter}, in key order
    * @param stored the variables that the caller may name beside those of the dictionary
+   * @param cluster the name of this cluster
    */
   public static Overview of(
       OverviewRequest request,
       List<StationStatus> selected,
       Predicate<String> stored,
+      String cluster,
       long nowMicros) {
-    return new OverviewTable(request, selected, stored, nowMicros).overview();
+    return new OverviewTable(request, selected, stored, cluster, nowMicros).overview(cluster);
   }
 
   private OverviewTable(
       OverviewRequest request,
       List<StationStatus> selected,
       Predicate<String> stored,
+      String cluster,
       long nowMicros) {
     this.request = request;
     this.selected = selected;
@@ -92,6 +95,9 @@ public final class OverviewTable {
     add("network", Kind.TEXT, "", row -> row.status().key().network());
     add("station", Kind.TEXT, "", row -> row.status().key().station());
     add("name", Kind.TEXT, "", row -> row.status().listing().name());
+    if (request.federated()) {
+      add("cluster", Kind.TEXT, "", row -> row.cluster().isEmpty() ? cluster : row.cluster());
+    }
     add("state", Kind.TEXT, "", row -> row.state().toString());
     add("time", Kind.TIME, "", row -> row.status().hasRows() ? row.status().lastMicros() : null);
     number("age", "s", row -> row.status().hasRows() ? ageSeconds(row.status()) : Double.NaN);
@@ -246,9 +252,11 @@ public final class OverviewTable {
     return fields.stream().filter(one -> one.heading.name().equals(name)).findFirst().orElse(null);
   }
 
-  private Overview overview() {
+  private Overview overview(String cluster) {
     var counts = new EnumMap<State, Integer>(State.class);
-    Stream.of(State.values()).forEach(state -> counts.put(state, 0));
+    Stream.of(State.values())
+        .filter(state -> state != State.UNAVAILABLE || request.federated())
+        .forEach(state -> counts.put(state, 0));
     selected.forEach(row -> counts.merge(row.state(), 1, Integer::sum));
     int unchecked = (int) selected.stream().filter(StationStatus::unchecked).count();
     List<StationStatus> matching =
@@ -268,7 +276,9 @@ public final class OverviewTable {
         matching.size(),
         counts,
         unchecked,
-        notices(unchecked));
+        notices(unchecked),
+        request.federated() ? cluster : "",
+        List.of());
   }
 
   private List<String> notices(int unchecked) {
@@ -287,6 +297,13 @@ public final class OverviewTable {
                     "the checks of %s failed: %s"
                         .formatted(
                             row.status().key(), Objects.requireNonNull(row.checked()).failure())));
+    long partial =
+        selected.stream().filter(row -> row.checked() != null && row.checked().partial()).count();
+    if (partial > 0) {
+      notices.add(
+          "the checks of %s lack the neighbours of a peer that does not respond; see 'mesohub peer status'"
+              .formatted(share(partial)));
+    }
     long inUtc = selected.stream().filter(row -> row.status().assumesUtc(nowMicros)).count();
     if (inUtc > 0) {
       notices.add(

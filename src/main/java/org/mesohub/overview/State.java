@@ -11,7 +11,9 @@ public enum State {
   OK,
   LATE,
   SILENT,
-  SUSPECT;
+  SUSPECT,
+  /** Its cluster does not respond. */
+  UNAVAILABLE;
 
   private static final long MINUTE = 60_000_000L;
 

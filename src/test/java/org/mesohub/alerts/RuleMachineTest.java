@@ -44,6 +44,8 @@ class RuleMachineTest {
     Rule rule;
     RuleMachine machine = new RuleMachine("c");
     AlertLedger ledger = AlertLedger.EMPTY;
+    String peer = "";
+    Set<String> down = Set.of();
     Judge.Outage outage = Judge.Outage.NONE;
     Predicate<StationKey> covered = key -> true;
     UnaryOperator<StationKey> currentId = key -> key;
@@ -83,7 +85,8 @@ class RuleMachineTest {
                     series.lastKey(),
                     intervals.getOrDefault(id, 5 * MINUTE),
                     findings.get(id),
-                    false);
+                    down.contains(peer),
+                    peer);
             stations.add(health);
             if (rule.condition() != null) {
               new Readings(
@@ -96,7 +99,17 @@ class RuleMachineTest {
             }
           });
       return new RuleMachine.Facts(
-          now, now, outage, stations, covered, currentId, readings, Set.of(), new TreeMap<>());
+          now,
+          now,
+          outage,
+          stations,
+          covered,
+          currentId,
+          readings,
+          Set.of(),
+          new TreeMap<>(),
+          down,
+          any -> true);
     }
 
     void step(long pause) {
@@ -190,6 +203,37 @@ class RuleMachineTest {
       transitions += world.messages.size();
     }
     assertThat(transitions).isGreaterThan(100);
+  }
+
+  @Test
+  void a_peers_outage_is_one_alert_and_its_stations_get_time_to_report_afterwards() {
+    var world = new World("when: silent, scope: all");
+    world.peer = "lab";
+    world.put("OLD", 2 * HOUR, 0);
+    world.put("BACK", 0, 0);
+    world.put("DEAD", 0, 0);
+    assertThat(world.settle()).containsExactly("firing OLD");
+
+    world.down = Set.of("lab");
+    assertThat(world.settle()).isEmpty();
+    world.now += 3 * HOUR;
+    world.settle();
+    world.restart();
+    assertThat(world.settle()).isEmpty();
+
+    world.down = Set.of();
+    world.settle();
+    world.put("BACK", 0, 0);
+    assertThat(world.settle()).isEmpty();
+    world.now += 6 * MINUTE;
+    world.settle();
+    assertThat(world.messages)
+        .map(MessageText::subject)
+        .containsExactly(
+            "r firing: n/OLD at lab",
+            "unreachable firing: cluster lab",
+            "unreachable resolved: cluster lab",
+            "r firing: n/DEAD at lab");
   }
 
   @Test

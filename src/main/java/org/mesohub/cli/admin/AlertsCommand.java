@@ -1,6 +1,7 @@
 package org.mesohub.cli.admin;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
@@ -68,11 +69,16 @@ public final class AlertsCommand extends ClientCommand {
     if (json) {
       console.line(MessageJson.object(response).toString());
     } else {
+      boolean peers =
+          response.getRulesList().stream()
+              .flatMap(rule -> rule.getStationsList().stream())
+              .anyMatch(FiringStation::hasCluster);
       ListOutput list =
           new ListOutput(
               format.value(console),
-              "alert,when,for,state,network,station,since:time,pending:number,failed");
-      response.getRulesList().forEach(rule -> addRows(list, rule));
+              "alert,when,for,state,network,station,since:time,pending:number,failed"
+                  + (peers ? ",cluster" : ""));
+      response.getRulesList().forEach(rule -> addRows(list, rule, peers));
       list.print(console, guard.value());
     }
     if (response.getRulesCount() == 0) {
@@ -97,7 +103,7 @@ public final class AlertsCommand extends ClientCommand {
   }
 
   /** One row for each firing station, or one without a station. */
-  private static void addRows(ListOutput list, AlertRule rule) {
+  private static void addRows(ListOutput list, AlertRule rule, boolean withCluster) {
     String lasting =
         rule.getForS() == 0 ? "" : Units.formatDuration(Duration.ofSeconds(rule.getForS()));
     long pending =
@@ -110,16 +116,19 @@ public final class AlertsCommand extends ClientCommand {
     for (int i = 0; i < Math.max(1, rule.getStationsCount()); i++) {
       boolean listed = i < rule.getStationsCount();
       FiringStation station = listed ? rule.getStations(i) : FiringStation.getDefaultInstance();
-      list.row(
-          rule.getName(),
-          rule.getWhen(),
-          lasting,
-          rule.getState(),
-          station.getNetwork(),
-          station.getStation(),
-          listed ? Timestamps.format(station.getSinceUs()) : "",
-          Long.toString(pending),
-          failed);
+      String[] cells = {
+        rule.getName(),
+        listed && station.getStation().isEmpty() ? "unreachable" : rule.getWhen(),
+        lasting,
+        rule.getState(),
+        station.getNetwork(),
+        station.getStation(),
+        listed ? Timestamps.format(station.getSinceUs()) : "",
+        Long.toString(pending),
+        failed,
+        station.getCluster()
+      };
+      list.row(withCluster ? cells : Arrays.copyOf(cells, cells.length - 1));
     }
   }
 

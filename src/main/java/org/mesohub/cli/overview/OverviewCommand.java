@@ -118,7 +118,7 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
     if (!output.quiet) {
       console.message(summary(overview));
     }
-    return ExitCode.OK;
+    return overview.incomplete().isEmpty() ? ExitCode.OK : ExitCode.PARTIAL;
   }
 
   private OverviewRequest request() {

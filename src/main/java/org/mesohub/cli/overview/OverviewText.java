@@ -82,6 +82,7 @@ final class OverviewText {
     if (!(row.get(at) instanceof Double number)) {
       boolean unchecked =
           heading.name().equals("state")
+              && !"unavailable".equals(row.get(at))
               && OverviewWriter.findings(overview, row).equals("unchecked");
       return Objects.toString(row.get(at), "") + (unchecked ? " (unchecked)" : "");
     }

@@ -4,6 +4,8 @@ import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.access.NetworkView;
@@ -88,15 +90,21 @@ public final class AlertApi {
               .setWhen(state.when())
               .setNote(unlimited ? state.evaluation().note() : "")
               .setForS(state.lasting().toSeconds());
+      Predicate<StationKey> shown = shown(view, state);
       for (Map.Entry<StationKey, Long> firing : state.firing().entrySet()) {
         StationKey key = firing.getKey();
-        if (view.shows(key.network())) {
+        if (shown.test(key)) {
           rule.setFiring(rule.getFiring() + 1);
           if (listed++ < stationsMax) {
-            rule.addStationsBuilder()
-                .setNetwork(key.network())
-                .setStation(key.station())
-                .setSinceUs(firing.getValue());
+            boolean peer = key.network().isEmpty();
+            var entry =
+                rule.addStationsBuilder()
+                    .setNetwork(key.network())
+                    .setStation(peer ? "" : key.station())
+                    .setSinceUs(firing.getValue());
+            Optional.ofNullable(peer ? key.station() : state.evaluation().clusters().get(key))
+                .filter(cluster -> !cluster.isEmpty())
+                .ifPresent(entry::setCluster);
           }
         }
       }
@@ -129,11 +137,22 @@ public final class AlertApi {
     return response.build();
   }
 
-  private static void addFailures(
-      RuleState state, NetworkView view, ListAlertsResponse.Builder response) {
+  /**
+   * Rules read peers with this cluster's rights, so anonymous readers see only its own stations.
+   */
+  private Predicate<StationKey> shown(NetworkView view, RuleState state) {
+    boolean ownOnly =
+        view.scope().publicOnly() && federation != null && !federation.peers().isEmpty();
+    return key ->
+        view.shows(key.network())
+            && (!ownOnly || "".equals(state.evaluation().clusters().get(key)));
+  }
+
+  private void addFailures(RuleState state, NetworkView view, ListAlertsResponse.Builder response) {
+    Predicate<StationKey> shown = shown(view, state);
     var failures =
         state.evaluation().failures().entrySet().stream()
-            .filter(one -> view.shows(one.getKey().network()))
+            .filter(one -> shown.test(one.getKey()))
             .toList();
     failures.stream()
         .limit(FAILURES_MAX)

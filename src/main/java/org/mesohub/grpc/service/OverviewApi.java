@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.Overviews;
 import org.mesohub.api.Reach;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.OverviewCodec;
@@ -21,6 +22,7 @@ import org.mesohub.overview.Overview;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.proto.v1.OverviewResponse;
 import org.mesohub.proto.v1.OverviewServiceGrpcService;
+import org.mesohub.routing.Scope;
 
 /** Serves {@code mesohub.v1.OverviewService}. */
 public final class OverviewApi {
@@ -40,6 +42,7 @@ public final class OverviewApi {
   }
 
   private static void list(Call call, NodeApi node, org.mesohub.proto.v1.OverviewRequest message) {
+    Reach reach = ReadCalls.reach(call, message.getScope());
     var request =
         new OverviewRequest(
             RequestCodec.selection(message.getSelection()),
@@ -50,17 +53,18 @@ public final class OverviewApi {
             message.getSort(),
             Integer.toUnsignedLong(message.getOffset()),
             message.hasLimit() ? Integer.toUnsignedLong(message.getLimit()) : -1,
-            message.hasWaitMs() ? Integer.toUnsignedLong(message.getWaitMs()) : -1);
-    Reach reach = ReadCalls.reach(call, message.getScope());
+            message.hasWaitMs() ? Integer.toUnsignedLong(message.getWaitMs()) : -1,
+            reach.scope() == Scope.ALL,
+            false);
+
     Future<String> peers =
-        message.getScope() == org.mesohub.proto.v1.Scope.SCOPE_LOCAL
+        reach.scope() != Scope.AUTO
             ? Future.succeededFuture("")
             : node.reaching(reach).peerVersions(false);
     peers
         .compose(
             versions ->
-                node.overviews()
-                    .list(request, network -> true)
+                Overviews.of(node, request)
                     .map(own -> versions.isEmpty() ? own : own.withoutPeers()))
         .onComplete(overview -> write(call, overview), call::fail);
   }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Overviews;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
@@ -42,11 +44,16 @@ public final class OverviewRoutes {
     OverviewRequest request = OverviewParams.request(exchange.params());
     FormulaGuard guard = exchange.formulaGuard();
     String mediaType = OverviewWriter.mediaType(format);
-    boolean hasPeers = exchange.isFederated();
+    boolean hasPeers = exchange.isFederated() && !request.federated();
     exchange.then(
-        exchange.local().overviews().list(request, network -> true),
+        Overviews.of(exchange.local(), request),
         own -> {
           Overview overview = hasPeers ? own.withoutPeers() : own;
+          exchange.asCatalogue();
+          exchange.require(
+              overview.incomplete().stream()
+                  .map(peer -> new PeerOutcome(peer, PeerOutcome.State.UNREACHABLE, 0, ""))
+                  .toList());
           // Ages follow the clock, so no other response equals this one.
           var name = new AnswerName("overview " + UUID.randomUUID(), false, Long.MAX_VALUE);
           exchange.serveList(

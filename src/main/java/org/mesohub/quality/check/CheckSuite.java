@@ -65,6 +65,12 @@ public final class CheckSuite {
     this.budget = budget;
   }
 
+  /** Tests whether one of some sites is near enough to a site to be its neighbour. */
+  public static Predicate<CheckedSite> hasNeighbourAmong(Stream<CheckedSite> others) {
+    var index = new NearestSites<>(others, site -> site);
+    return site -> !index.near(site, 1, Background.RADIUS_KM).isEmpty();
+  }
+
   /** The variables that have checks, ascending. */
   public static List<String> variables() {
     return Stream.concat(Limits.BY_VARIABLE.keySet().stream(), Gauges.VARIABLES.stream())

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.station.NetworkDescription;
@@ -69,7 +70,8 @@ final class Attributes {
     all.put(
         "license",
         about.licence().isEmpty() ? "See the sources that each answer names." : about.licence());
-    all.put("sourceUrl", "(local)");
+    String peer = about.peer().isEmpty() ? QualifiedName.owner(dataset.network()) : about.peer();
+    all.put("sourceUrl", peer.isEmpty() ? "(local)" : "(cluster " + peer + ")");
     all.put("standard_name_vocabulary", "CF Standard Name Table v79");
     all.put("subsetVariables", String.join(", ", TableRequest.STATION));
     all.put("summary", summary(dataset));

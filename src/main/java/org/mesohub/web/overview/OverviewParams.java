@@ -39,7 +39,9 @@ public final class OverviewParams {
         params.get("sort"),
         count(params, "offset", 0),
         count(params, "limit", -1),
-        1_000 * count(params, "wait", -1));
+        1_000 * count(params, "wait", -1),
+        params.get("scope").equalsIgnoreCase("all"),
+        false);
   }
 
   private static long count(Params params, String name, long byDefault) {

@@ -156,7 +156,7 @@ public final class OverviewWriter {
   }
 
   private String jsonHead() {
-    return "{\"time\":%s,\"total\":%s,\"counts\":{%s},\"unchecked\":%s,\"notices\":%s,\n\"units\":{%s},\n\"stations\":["
+    return "{\"time\":%s,\"total\":%s,\"counts\":{%s},\"unchecked\":%s,\"notices\":%s%s,\n\"units\":{%s},\n\"stations\":["
         .formatted(
             json(overview.timeMicros() / 1_000_000 * 1_000_000),
             overview.total(),
@@ -165,6 +165,10 @@ public final class OverviewWriter {
                 .collect(Collectors.joining(",")),
             overview.unchecked(),
             json(overview.notices()),
+            overview.cluster().isEmpty()
+                ? ""
+                : ",\"cluster\":%s,\"incomplete\":%s"
+                    .formatted(json(overview.cluster()), json(overview.incomplete())),
             overview.headings().stream()
                 .filter(one -> !one.unit().isEmpty())
                 .map(one -> json(one.name()) + ":" + json(one.unit()))

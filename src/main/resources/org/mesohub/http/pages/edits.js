@@ -91,7 +91,7 @@ export async function historyOf({ key }, signal) {
 }
 
 /**
- * What the configuration says about a station's network; nothing if that cannot be read.
+ * The description of a station's network; nothing if that cannot be read.
  * @type {(station: Station) => Promise<Record<string, string | undefined>>}
  */
 export async function networkOf({ network }) {

@@ -1,6 +1,6 @@
 /** The data of the map: a variable at every station, joined with the overview's states and figures of today. */
 
-import { ask } from "./ask.js";
+import { askOverview } from "./overview-request.js";
 import { TODAY, reported } from "./begin.js";
 import { now } from "./clock.js";
 import { number, reading, unit } from "./words.js";
@@ -94,11 +94,11 @@ export async function withOverview(field, { variable, network, time, units }, si
   if (!today && (time || !field.station.length || now() - Date.parse(field.time) > ARCHIVE_MS)) return field;
   const selection = { network, units, var: "air_temperature", wait: "0", partial: "allow" };
   if (!today && field.newest) {
-    const { total, counts } = await ask("overview.json", { ...selection, limit: "0" }, signal);
+    const { total, counts } = await askOverview({ ...selection, limit: "0" }, signal);
     if (counts.silent === total) return { ...field, silent: total > 0 };
   }
   /** @type {{time: string, units: Record<string, string>, stations: Report[]}} */
-  const overview = await ask("overview.json", { ...selection, state: today ? "" : "silent,late,suspect" }, signal);
+  const overview = await askOverview({ ...selection, state: today ? "" : "silent,late,suspect,unavailable" }, signal);
   const byKey = new Map(overview.stations.map((row) => [`${row.network}/${row.station}`, row]));
   const reports = field.station.map((_, i) => byKey.get(stationKey(field, i)));
   /** @type {(values: Field["value"]) => Field["value"]} */

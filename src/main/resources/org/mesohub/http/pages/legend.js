@@ -53,12 +53,14 @@ function extremes(field, valued, open) {
 function symbols(field, valued, missing) {
   const suspect = valued.filter((i) => isSuspect(field, i)).length;
   const silent = missing.filter((i) => field.reports?.[i]?.state === "silent").length;
+  const unavailable = missing.filter((i) => field.reports?.[i]?.state === "unavailable").length;
   /** @type {(stations: number, text: string, shape: Element) => HTMLElement | null} */
   const entry = (stations, text, shape) => (stations ? h("span", {}, h("svg", { width: 10, height: 10, "aria-hidden": "true" }, shape), `${count(stations)} ${text}`) : null);
   return missing.length + suspect ? h("p", { className: "symbols" },
     entry(silent, "silent", h("path", { class: "cross", d: "M1 1l8 8M9 1l-8 8" })),
     entry(suspect, "suspect", h("rect", { class: "suspect", x: 1, y: 1, width: 8, height: 8 })),
-    entry(missing.length - silent, "without a value", h("circle", { cx: 5, cy: 6, r: 3 }))) : null;
+    entry(unavailable, "unavailable", h("circle", { cx: 5, cy: 6, r: 3 })),
+    entry(missing.length - silent - unavailable, "without a value", h("circle", { cx: 5, cy: 6, r: 3 }))) : null;
 }
 
 /**

@@ -14,6 +14,7 @@ export const STATES = {
   suspect: { label: "Suspect", mark: "▲", meaning: "has open findings of the checks" },
   late: { label: "Late", mark: "◐", meaning: "has missed reports" },
   ok: { label: "OK", mark: "✓", meaning: "reports on time" },
+  unavailable: { label: "Unavailable", mark: "?", meaning: "is at a cluster that does not respond" },
 };
 
 const COMPASS = ["N", "NE", "E", "SE", "S", "SW", "W", "NW"];
@@ -54,11 +55,11 @@ function valueText(row, name, code) {
 
 /** @type {Record<string, (row: Row) => (string | HTMLElement)[]>} */
 const CELLS = {
-  station: ({ network, station, name }) => [
-    h("a", { href: `#/station?${new URLSearchParams({ station: `${network}/${station}` })}` }, name || station), h("small", {}, `${network}/${station}`)],
+  station: ({ network, station, name, peer }) => [
+    h("a", { href: `#/station?${new URLSearchParams({ station: `${network}/${station}` })}` }, name || station), h("small", {}, `${network}/${station}`), peer ? h("small", {}, `cluster ${peer}`) : ""],
   state: ({ state }) => [stateLabel(state)],
-  age: ({ age, interval }) => [age === null ? "never" : age < 0 ? "in the future" : age < 60 ? "just now" : `${span(age - (age % 60))} ago`, h("small", {}, interval ? `every ${span(interval)}` : "")],
-  findings: ({ findings, time }) => findings?.map((text) => h("p", {}, text.replaceAll("_", " ").replace(/(\d)T(\d\d:\d\d):\d\dZ/g, "$1 $2 UTC"))) ?? (time ? [h("small", {}, "not checked yet")] : []),
+  age: ({ age, interval, state }) => [state === "unavailable" ? "unknown" : age === null ? "never" : age < 0 ? "in the future" : age < 60 ? "just now" : `${span(age - (age % 60))} ago`, h("small", {}, interval ? `every ${span(interval)}` : "")],
+  findings: ({ findings, time, state }) => findings?.map((text) => h("p", {}, text.replaceAll("_", " ").replace(/(\d)T(\d\d:\d\d):\d\dZ/g, "$1 $2 UTC"))) ?? (time && state !== "unavailable" ? [h("small", {}, "not checked yet")] : []),
 };
 
 export class StationTable {

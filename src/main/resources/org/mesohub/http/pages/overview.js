@@ -1,12 +1,13 @@
 /** The Stations page: the state of every station, filtered and sorted by the node and polled while it is visible. */
 
-import { ask, sentence, url } from "./ask.js";
+import { askPartial, sentence, url } from "./ask.js";
+import { askOverview } from "./overview-request.js";
 import { COLUMNS, STATES, StationTable, stateLabel } from "./overview-table.js";
 import { downloadLink } from "./snippets.js";
 import { count, h } from "./words.js";
 
 /**
- * @typedef {{time: string, total: number, counts: Record<string, number>, unchecked: number, notices: string[],
+ * @typedef {{time: string, cluster?: string, total: number, counts: Record<string, number>, unchecked: number, notices: string[],
  *   units: Record<string, string>, stations: import("./overview-table.js").Row[]}} Overview
  */
 
@@ -33,7 +34,7 @@ const networks = new Set();
 let descriptions = new Map();
 
 const table = new StationTable((column) => go({ sort: (view.sort || "state") === column ? `-${column}` : column }));
-const chips = ["", ...Object.keys(STATES)].map((state) => h("button", { type: "button", value: state, title: state ? `A station that ${STATES[state].meaning}` : null, onclick: () => go({ state: view.state === state ? "" : state }) },
+const chips = ["", ...Object.keys(STATES)].map((state) => h("button", { type: "button", value: state, hidden: state === "unavailable", title: state ? `A station that ${STATES[state].meaning}` : null, onclick: () => go({ state: view.state === state ? "" : state }) },
   h("b", {}, "–"), state ? stateLabel(state) : h("span", {}, "All")));
 const search = h("input", { type: "search", id: "stations-search", placeholder: "Name or id", ariaLabel: "Search by name or id", oninput: () => go({ search: search.value }, TYPING_MS) });
 const network = h("select", { id: "stations-network", ariaLabel: "Network", onchange: () => go({ network: network.value }) });
@@ -81,7 +82,7 @@ function showView(delay = 0) {
   offerNetworks([view.network]);
   network.value = view.network;
   describeNetwork();
-  csv.replaceChildren(downloadLink("Download CSV", url("overview.csv", { ...view, offset: "", units }).href, "overview.csv"));
+  csv.replaceChildren(downloadLink("Download CSV", url("overview.csv", { ...view, offset: "", units, scope: "all" }).href, "overview.csv"));
   schedule(delay);
 }
 
@@ -97,14 +98,14 @@ function describeNetwork() {
 }
 
 async function loadDescriptions() {
-  descriptions = new Map(Object.entries(await ask("pages/networks")));
+  descriptions = new Map(Object.entries(await askPartial("pages/networks")));
   describeNetwork();
 }
 
 /** The Mesonet API gives a network whose id is a name a number of ten digits, and the id as its short name. */
 async function listNetworks() {
   /** @type {{MNET: {ID: string, SHORTNAME: string}[]}} */
-  const { MNET } = await ask("v2/networks", { scope: "local" });
+  const { MNET } = await askPartial("v2/networks");
   return MNET.map(({ ID, SHORTNAME }) => (ID.length < 10 ? ID : SHORTNAME));
 }
 
@@ -139,7 +140,7 @@ async function refresh() {
   timer = window.setTimeout(() => fail("This node has not responded yet."), TIMEOUT_MS);
   try {
     /** @type {Overview} */
-    const overview = await ask("overview.json", { ...view, units, limit: PAGE_ROWS, wait: 0 }, signal);
+    const overview = await askOverview({ ...view, units, limit: PAGE_ROWS, wait: 0 }, signal);
     if (overview.total > 0 && !overview.stations.length) {
       view.offset = ""; // the list has shrunk
       go({}, 1);
@@ -156,16 +157,19 @@ async function refresh() {
 }
 
 /** @param {Overview} overview */
-function render({ total, counts, notices: sentences, units: codes, stations }) {
+function render({ cluster, total, counts, notices: sentences, units: codes, stations }) {
   const all = Object.values(counts).reduce((sum, n) => sum + n, 0);
   const offset = Number(view.offset);
   const isEmptyNode = !all && !view.search && !view.network;
   setText(failure, "");
   setText(notices, sentences.map(sentence).join(" "));
   setText(updated, `as of ${rendered.time}`);
-  for (const chip of chips) setText(chip.firstChild, count(chip.value ? counts[chip.value] ?? 0 : all));
+  for (const chip of chips) {
+    setText(chip.firstChild, count(chip.value ? counts[chip.value] ?? 0 : all));
+    chip.hidden = chip.value === "unavailable" && !counts.unavailable && view.state !== chip.value;
+  }
   offerNetworks(stations.map((row) => row.network));
-  table.update(stations, codes, view.sort || "state");
+  table.update(stations.map((row) => ({ ...row, peer: row.cluster === cluster ? "" : row.cluster })), codes, view.sort || "state");
   const hiddenRows = total - stations.length;
   setText(range, hiddenRows ? `Stations ${count(offset + 1)} to ${count(offset + stations.length)} of ${count(total)}; ${count(hiddenRows)} are not shown.` : `${count(total)} ${total === 1 ? "station" : "stations"}.`);
   previous.hidden = next.hidden = !hiddenRows;

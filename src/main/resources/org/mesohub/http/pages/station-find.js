@@ -80,6 +80,8 @@ export async function findStation(text, signal, hasReports) {
   if (found.length > 1) throw new NotFound(`Several networks have a station ${text}.`, found);
   if (found.length) return found[0];
   if (/^[^/]+\/./.test(text) && await hasReports(unlisted(text))) return unlisted(text);
+  const [remembered] = incomplete ? (await get("overview.json", { station: text, scope: "all", state: "unavailable", wait: "0" })).stations : [];
+  if (remembered) throw new NotFound(`Station ${text} is unavailable, because cluster ${remembered.cluster} does not respond.`, []);
   throw new NotFound(`Station ${text} is unknown${incomplete ? " here, and another cluster did not respond" : ""}.`, await nearMatches(text, get));
 }
 

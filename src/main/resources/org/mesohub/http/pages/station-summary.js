@@ -36,8 +36,9 @@ export function stationAddress(page, state) {
  * @type {(station: Station, units: string, get: import("./station-find.js").Get) => Promise<Health | null>}
  */
 export async function healthOf({ key }, units, get) {
-  const overview = await get("overview.json", { station: key, units, wait: "0" }).catch(() => null);
-  return overview?.stations.length ? { ...overview.stations[0], units: overview.units } : null;
+  const overview = await get("overview.json", { station: key, units, wait: "0", scope: "all" }).catch(() => null);
+  const row = overview?.stations[0];
+  return row ? { ...row, peer: row.cluster === overview.cluster ? "" : row.cluster, units: overview.units } : null;
 }
 
 /** @param {number} time */
@@ -54,7 +55,8 @@ export function statusLine(station, health, zone) {
     health && h("strong", { className: "health", "data-state": health.state }, health.state),
     last === null ? " No report is known." : ` Last report ${ageText(last)}, at ${localTime(last, zone)} ${zone.label}.`,
     health?.interval ? ` It usually reports every ${span(health.interval).replace(/^1 h$/, "hour").replace(/^1 d$/, "day")}.` : null,
-    health?.state === "ok" && !health.findings && " Its values have not been checked yet.");
+    health?.state === "ok" && !health.findings && " Its values have not been checked yet.",
+    health?.peer ? ` Its data come from cluster ${health.peer}${health.state === "unavailable" ? ", which does not respond" : ""}.` : null);
 }
 
 /** @type {(health: Health | null, zone: Zone) => HTMLElement | ""} */

@@ -3,7 +3,7 @@
 import { Refused, askPartial, logIn, showPartial } from "./ask.js";
 import { availability } from "./availability.js";
 import { climate } from "./climate.js";
-import { listEdits } from "./edits.js";
+import { listEdits, networkOf } from "./edits.js";
 import { aggregation, meteogram } from "./meteogram.js";
 import { PeriodEditor } from "./period-form.js";
 import { precipitation } from "./precipitation.js";
@@ -224,13 +224,16 @@ export function showStation(element, state, go, refresh) {
   if (panel?.key !== key || !panel.view.body.isConnected) {
     panel?.view.stop();
     const subtitle = h("p");
+    const credit = h("p", { className: "credit" });
     const link = h("a", { className: "to-page" }, "Station page");
     const view = stationView("station", go, (context) => {
       const [station] = context?.stations ?? [];
       subtitle.textContent = station ? [station.name, station.networkName || `Network ${station.network}`].filter(Boolean).join(", ") : "";
+      if (station) networkOf(station).then(({ institution, licence }) => { credit.textContent = [institution, licence].filter(Boolean).join(" · "); });
       link.hidden = !context;
     });
     const close = h("button", { className: "close", type: "button", ariaLabel: "Close", onclick: () => go({ station: "" }) }, "×");
+    view.body.querySelector(".site").after(credit);
     element.replaceChildren(h("header", {}, h("h1", {}, key.slice(key.indexOf("/") + 1)), subtitle, link, close), view.body);
     panel = { key, view, link };
   }

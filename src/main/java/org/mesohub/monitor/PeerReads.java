@@ -1,0 +1,365 @@
+package org.mesohub.monitor;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnnouncedNetwork;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.KnownHoldings;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.Reach;
+import org.mesohub.concurrent.Futures;
+import org.mesohub.monitor.Survey.Entry;
+import org.mesohub.monitor.Survey.Route;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Horizon;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.overview.Listing;
+import org.mesohub.quality.Rules;
+import org.mesohub.query.Answer;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.AnswerHeader;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.query.Query;
+import org.mesohub.query.QueryEdits;
+import org.mesohub.query.Selection;
+import org.mesohub.query.VersionRead;
+import org.mesohub.routing.Grant;
+import org.mesohub.routing.Scope;
+import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
+import org.mesohub.station.RecordHistory;
+
+/** Reads the federation as a client does, either anonymously or for all networks. Blocks. */
+final class PeerReads {
+  /** A cluster counts as disconnected after this time without a heartbeat. */
+  private static final long HEARTBEAT_MS_MAX = 3_000;
+
+  private static final long POLL_MS = 250;
+
+  /** A survey is repeated after this time even if no version has changed. */
+  private static final long SURVEY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Older rules concern neither current values nor the recent history of the checks. */
+  private static final long RULES_MICROS = 125 * Day.MICROS;
+
+  /** Some clusters have failed that were not known to be down. */
+  static final class Incomplete extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    final transient List<String> clusters;
+
+    Incomplete(List<String> clusters) {
+      super(clusters.toString(), null, false, false);
+      this.clusters = clusters;
+    }
+  }
+
+  private final Context context;
+  private final StationMonitor.Store store;
+  private final boolean anonymous;
+  private volatile Survey last = Survey.NONE;
+  private List<?> lastKey = List.of();
+
+  PeerReads(Context context, StationMonitor.Store store, boolean anonymous) {
+    this.context = context;
+    this.store = store;
+    this.anonymous = anonymous;
+  }
+
+  /** A survey without stations, which needs no request. */
+  Survey routes() {
+    var routes = new ArrayList<Route>();
+    List<AnnouncedNetwork> announced = store.federation().announced();
+    for (KnownHoldings held : store.federation().holdings()) {
+      Set<String> open =
+          announced.stream()
+              .filter(
+                  one -> one.peer().equals(held.peer()) && one.grants().contains(Grant.ANONYMOUS))
+              .map(AnnouncedNetwork::network)
+              .collect(Collectors.toSet());
+      boolean connected = held.networks() != null && held.silentMillis() < HEARTBEAT_MS_MAX;
+      Set<String> networks = Objects.requireNonNullElse(held.networks(), Set.of());
+      routes.add(new Route(held.cluster(), held.peer(), networks, open, connected));
+    }
+    List<String> legacy = legacyPeers();
+    routes.removeIf(route -> legacy.contains(route.cluster()));
+    return new Survey(routes, Map.of(), List.of(), Set.of());
+  }
+
+  /** The peers of the 2018 contract, which cannot list stations. */
+  List<String> legacyPeers() {
+    return store.federation().peers().stream()
+        .filter(peer -> peer.dial().equals("contract"))
+        .map(FederationApi.PeerState::cluster)
+        .toList();
+  }
+
+  /** What is known without a request, with all clusters counted as down. */
+  Survey offline() {
+    Survey known = routes();
+    Survey down = known.failing(known.routes().stream().map(Route::cluster).toList());
+    return new Survey(down.routes(), remembered(down), List.of(), down.failed());
+  }
+
+  /** The stations of the clusters that are down. */
+  private Map<StationKey, Entry> remembered(Survey known) {
+    Set<String> down = known.down();
+    var stations = new HashMap<>(last.stations());
+    stations
+        .values()
+        .removeIf(
+            one ->
+                !down.contains(one.cluster())
+                    || !known.holders(one.listing().key().network()).contains(one.cluster()));
+    return stations;
+  }
+
+  /** Includes every write that a reachable cluster has acknowledged. */
+  synchronized Survey survey(PinnedReads own, long nowMicros) {
+    if (routes().routes().isEmpty()) {
+      last = Survey.NONE;
+      return last;
+    }
+    var failed = new HashSet<String>();
+    while (true) {
+      try {
+        String versions =
+            await(routes().failing(failed), node -> node.peerVersions(failed.isEmpty()));
+        Survey known = routes().failing(failed);
+        boolean joint = last.stations().values().stream().anyMatch(one -> one.cluster().isEmpty());
+        long commit = joint ? own.state().commit() : own.state().edits().commit();
+        List<?> key = List.of(versions, known, commit, System.nanoTime() / SURVEY_NANOS);
+        if (!key.equals(lastKey)) {
+          last = list(known, own, nowMicros);
+          lastKey = key;
+        }
+        return last;
+      } catch (Incomplete e) {
+        failed.addAll(e.clusters);
+      }
+    }
+  }
+
+  private Survey list(Survey known, PinnedReads own, long nowMicros) {
+    Selection held = networks(known.reachableNetworks(), TimeRange.ALL);
+    var listings = new ArrayList<Listing>();
+    List<Edit> rules = List.of();
+    if (!held.networks().isEmpty()) {
+      var listed = await(known, node -> node.skippingDamage().listStations(held));
+      require(known, listed.peers());
+      listed.items().forEach(one -> listings.add(PinnedReads.listing(one)));
+      rules = rules(known, held, own, nowMicros);
+    }
+    Map<StationKey, Entry> stations = remembered(known);
+    Map<StationKey, String> origins = origins(known, nowMicros);
+    for (Listing one : listings) {
+      String cluster = known.cluster(one.key(), origins.get(one.key()));
+      stations.putIfAbsent(one.key(), new Entry(one, cluster));
+    }
+    addStoredIds(known, origins, stations);
+    return new Survey(known.routes(), stations, rules, known.failed());
+  }
+
+  /** Adds the stations of failed clusters that were not surveyed before, as after a restart. */
+  private void addStoredIds(
+      Survey known, Map<StationKey, String> origins, Map<StationKey, Entry> stations) {
+    Set<String> down = known.down();
+    for (KnownHoldings held : store.federation().holdings()) {
+      for (var network : held.stations().entrySet()) {
+        if (down.contains(held.cluster()) && (!anonymous || known.isOpen(network.getKey()))) {
+          for (String id : network.getValue()) {
+            var key = new StationKey(network.getKey(), id);
+            String cluster = known.cluster(key, origins.getOrDefault(key, held.cluster()));
+            var unknown =
+                new Listing(
+                    key, Description.NONE, 0, 0, 0, List.of(), List.of(), RecordHistory.NONE);
+            stations.putIfAbsent(key, new Entry(unknown, cluster));
+          }
+        }
+      }
+    }
+  }
+
+  private List<Edit> rules(Survey known, Selection held, PinnedReads own, long nowMicros) {
+    // Only a result of versions has the edits of all clusters, in its header.
+    var recent = held.withRange(new TimeRange(nowMicros - RULES_MICROS, Horizon.at(nowMicros)));
+    Query versions = TrackReads.values(recent).asVersions(VersionRead.UNFILTERED);
+    var edits = new ArrayList<>(QueryEdits.of(own.state().edits().ledger(), versions));
+    try (Answer result = open(known, node -> node.query(versions))) {
+      edits.addAll(Objects.requireNonNull(result.header().context()).edits());
+    }
+    var ledger = new Ledger(edits);
+    return Rules.of(ledger).edits().stream()
+        .flatMap(rule -> ledger.renames().byStation(rule).stream())
+        .toList();
+  }
+
+  /**
+   * In networks that several clusters hold, the cluster at which each station's last row was put.
+   */
+  private Map<StationKey, String> origins(Survey known, long nowMicros) {
+    Set<String> own = await(known, NodeApi::networks);
+    var joint = new HashSet<>(known.networks(any -> true));
+    joint.removeIf(network -> !own.contains(network) && known.holders(network).size() == 1);
+    var origins = new HashMap<StationKey, String>();
+    if (joint.isEmpty()) {
+      return origins;
+    }
+    await(known, node -> node.skippingDamage().stations(networks(joint, TimeRange.ALL)))
+        .forEach(one -> origins.put(one.key(), ""));
+    String self = store.federation().cluster();
+    var past = new TimeRange(TimeRange.TIME_MIN_MICROS, Horizon.at(nowMicros));
+    Query keys = Query.builder(networks(joint, past)).variables(Query.KEYS_ONLY).build().stamp();
+    boolean local = Collections.disjoint(joint, known.reachableNetworks());
+    try (Answer latest =
+        open(known, node -> (local ? node.reaching(Reach.LOCAL) : node).latest(keys))) {
+      for (AnswerBatch batch = latest.next(); batch != null; batch = latest.next()) {
+        for (int row = 0; row < batch.rows().rows(); row++) {
+          String origin =
+              batch.origins().get(Objects.requireNonNull(batch.origin())[row]).cluster();
+          origins.put(batch.rows().stationAt(row), origin.equals(self) ? "" : origin);
+        }
+      }
+    }
+    return origins;
+  }
+
+  private static Selection networks(Set<String> networks, TimeRange range) {
+    return new Selection(range, List.of(), networks, null, List.of());
+  }
+
+  /**
+   * Extends a snapshot by the reachable peers. Its reads throw {@link Incomplete}, and one that
+   * names no stations reads the peers' networks.
+   */
+  PinnedReads extend(PinnedReads own, Survey survey) {
+    Set<String> held = survey.reachableNetworks();
+    return new PinnedReads(
+        own.state(),
+        (state, asked) -> {
+          Selection rows = asked.selection();
+          Query query =
+              rows.stations().isEmpty() ? asked.of(networks(held, rows.range()), 0) : asked;
+          return Collections.disjoint(held, query.selection().namedNetworks())
+              ? own.engine().apply(state, query)
+              : open(survey, node -> node.query(query));
+        },
+        own.directory(),
+        e -> e instanceof Incomplete ? ApiException.unavailable("a peer") : own.errors().apply(e),
+        () -> {});
+  }
+
+  private Answer open(Survey known, Function<NodeApi, Future<AnswerStream>> read) {
+    AnswerStream rows =
+        await(
+            known,
+            node ->
+                read.apply(node)
+                    .compose(
+                        begun ->
+                            Futures.attempt(() -> checked(known, begun, begun))
+                                .onFailure(e -> begun.close())));
+    Function<AnswerBatch, AnswerBatch> unchanged = batch -> batch;
+    return new Answer() {
+      @Override
+      public AnswerHeader header() {
+        return rows.header();
+      }
+
+      @Override
+      public @Nullable AnswerBatch next() {
+        return await(
+                known,
+                node ->
+                    rows.next(unchanged)
+                        .compose(batch -> checked(known, rows, Optional.ofNullable(batch))))
+            .orElse(null);
+      }
+
+      @Override
+      public AnswerSources sources() {
+        return rows.sources();
+      }
+
+      @Override
+      public void close() {
+        context.runOnContext(turn -> rows.close());
+      }
+    };
+  }
+
+  private static <T> Future<T> checked(Survey known, AnswerStream rows, T value) {
+    require(known, rows.peers());
+    return Future.succeededFuture(value);
+  }
+
+  private static void require(Survey known, List<PeerOutcome> outcomes) {
+    List<String> others =
+        outcomes.stream()
+            .filter(PeerOutcome::isIncomplete)
+            .map(PeerOutcome::cluster)
+            .filter(cluster -> !known.down().contains(cluster))
+            .toList();
+    if (!others.isEmpty()) {
+      throw new Incomplete(others);
+    }
+  }
+
+  /** Gives up as soon as the heartbeats of another cluster stop, which is before its timeout. */
+  private <T> T await(Survey known, Function<NodeApi, Future<T>> call) {
+    var reach = new Reach(Scope.AUTO, Reach.NO_DEADLINE, action -> {}, anonymous);
+    NodeApi node = store.node().calledBy(new Caller("(overview)", Long.MAX_VALUE)).reaching(reach);
+    var result = new CompletableFuture<T>();
+    context.runOnContext(
+        turn ->
+            Futures.attempt(() -> call.apply(node))
+                .onComplete(
+                    value -> {
+                      if (!result.complete(value) && value instanceof AnswerStream abandoned) {
+                        abandoned.close();
+                      }
+                    },
+                    result::completeExceptionally));
+    while (true) {
+      try {
+        return result.get(POLL_MS, TimeUnit.MILLISECONDS);
+      } catch (TimeoutException e) {
+        SortedSet<String> lost = routes().down();
+        lost.removeAll(known.down());
+        if (!lost.isEmpty()) {
+          result.completeExceptionally(new Incomplete(List.copyOf(lost)));
+        }
+      } catch (ExecutionException e) {
+        throw e.getCause() instanceof RuntimeException cause
+            ? cause
+            : new CompletionException(e.getCause());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw ApiException.shuttingDown(null);
+      }
+    }
+  }
+}
