@@ -1,60 +1,90 @@
 package org.mesohub.forward;
 
+import io.vertx.core.Future;
+import io.vertx.core.net.ProxyOptions;
 import java.util.List;
-import org.mesohub.tls.PinnedKey;
-import org.mesohub.Internal;
-import org.mesohub.config.HostPort;
-import org.mesohub.feed.fetch.WebAddress;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
-import java.util.Optional;
-import io.vertx.core.Future;
-import org.mesohub.proto.internal.v1.PartnerLink;
-import io.vertx.core.net.ProxyOptions;
+import org.mesohub.config.HostPort;
+import org.mesohub.feed.fetch.WebAddress;
 import org.mesohub.forward.FederationSettings.Endpoint;
+import org.mesohub.proto.internal.v1.PartnerLink;
+import org.mesohub.tls.PinnedKey;
 
-/** How this cluster connects with a partner by invitation.
+/**
+ * How this cluster connects with a partner by invitation.
  *
  * @param key the key of this cluster
  * @param listener opens this node's partner listener if necessary, and supplies its loopback port
  */
 @Internal(shared = true)
 public record LinkRoute(PartnerLink link, PinnedKey key, Supplier<Future<Integer>> listener) {
-/** Converts {@code host:port} or a URL to its stored form; fails as INVALID.
- *
- * @param tls whether a port other than 443 is assumed to have TLS
- */
-public static String url(String address, boolean tls) {
-Optional<String> url = WebAddress.isUrl(address) ? Optional.of(address) : HostPort.parse(address).map(at -> (tls || at.port() == 443 ? "https://" : "http://") + at);
-return url.flatMap(WebAddress::tryParse)
-.filter(at -> at.port() > 0 && at.userInfo().isEmpty() && HostPort.parse(authority(at)).isPresent())
-.map(at -> (at.isSecure() ? "https://" : "http://") + authority(at))
-.orElseThrow(() -> ApiException.invalid("--address: expected HOST:PORT, or a URL without credentials such as https://hub.example.org"));
-}
+  /**
+   * Converts {@code host:port} or a URL to its stored form; fails as INVALID.
+   *
+   * @param tls whether a port other than 443 is assumed to have TLS
+   */
+  public static String url(String address, boolean tls) {
+    Optional<String> url =
+        WebAddress.isUrl(address)
+            ? Optional.of(address)
+            : HostPort.parse(address)
+                .map(at -> (tls || at.port() == 443 ? "https://" : "http://") + at);
+    return url.flatMap(WebAddress::tryParse)
+        .filter(
+            at ->
+                at.port() > 0
+                    && at.userInfo().isEmpty()
+                    && HostPort.parse(authority(at)).isPresent())
+        .map(at -> (at.isSecure() ? "https://" : "http://") + authority(at))
+        .orElseThrow(
+            () ->
+                ApiException.invalid(
+                    "--address: expected HOST:PORT, or a URL without credentials such as https://hub.example.org"));
+  }
 
-/** The host and port of a result of {@link #url}. */
-public static HostPort hostPort(String url) { return HostPort.parse(authority(WebAddress.parse(url))).orElseThrow(); }
+  /** The host and port of a result of {@link #url}. */
+  public static HostPort hostPort(String url) {
+    return HostPort.parse(authority(WebAddress.parse(url))).orElseThrow();
+  }
 
-private static String authority(WebAddress url) { return url.host() + ":" + url.port(); }
+  private static String authority(WebAddress url) {
+    return url.host() + ":" + url.port();
+  }
 
-/** The partner's public ports; none if it opens the connections. */
-public List<HostPort> addresses() { return link.getAddressesList().stream().map(LinkRoute::hostPort).toList(); }
+  /** The partner's public ports; none if it opens the connections. */
+  public List<HostPort> addresses() {
+    return link.getAddressesList().stream().map(LinkRoute::hostPort).toList();
+  }
 
-public boolean hasTls(Endpoint endpoint) { return link.getAddressesList().contains("https://" + endpoint); }
+  public boolean hasTls(Endpoint endpoint) {
+    return link.getAddressesList().contains("https://" + endpoint);
+  }
 
-/** Null for a direct connection; fails as INVALID. */
-public @Nullable ProxyOptions proxy() {
-String text = link.getProxy();
-if (text.isEmpty()) { return null; }
-WebAddress url = WebAddress.tryParse(WebAddress.isUrl(text) ? text : "http://" + text).filter(at -> !at.isSecure())
-.orElseThrow(() -> ApiException.invalid("the proxy of --proxy or https_proxy is not supported: expected http://[user:password@]host:port, or --proxy none"));
-var options = new ProxyOptions().setHost(url.host()).setPort(url.port());
-String[] login = url.userInfo().split(":", 2);
-return login.length < 2 ? options : options.setUsername(login[0]).setPassword(login[1]);
-}
+  /** Null for a direct connection; fails as INVALID. */
+  public @Nullable ProxyOptions proxy() {
+    String text = link.getProxy();
+    if (text.isEmpty()) {
+      return null;
+    }
+    WebAddress url =
+        WebAddress.tryParse(WebAddress.isUrl(text) ? text : "http://" + text)
+            .filter(at -> !at.isSecure())
+            .orElseThrow(
+                () ->
+                    ApiException.invalid(
+                        "the proxy of --proxy or https_proxy is not supported: expected http://[user:password@]host:port, or --proxy none"));
+    var options = new ProxyOptions().setHost(url.host()).setPort(url.port());
+    String[] login = url.userInfo().split(":", 2);
+    return login.length < 2 ? options : options.setUsername(login[0]).setPassword(login[1]);
+  }
 
-/** Omits the key and the proxy's password. */
-@Override
-public String toString() { return "LinkRoute" + addresses(); }
+  /** Omits the key and the proxy's password. */
+  @Override
+  public String toString() {
+    return "LinkRoute" + addresses();
+  }
 }

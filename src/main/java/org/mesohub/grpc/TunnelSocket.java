@@ -1,16 +1,16 @@
 package org.mesohub.grpc;
 
-import org.mesohub.Internal;
-import io.vertx.grpc.client.GrpcClientRequest;
-import org.mesohub.proto.v1.LinkMessage;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
+import io.vertx.grpc.client.GrpcClientRequest;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.LinkEnd;
+import org.mesohub.proto.v1.LinkMessage;
 
 /**
  * A socket as one end of a tunnel connection: forwards what it reads to the other end, one buffer
@@ -56,12 +56,18 @@ public final class TunnelSocket implements LinkEnd {
   }
 
   /** Sends bytes on a client's call, on its context. Completes when more may be sent. */
-public static Future<Void> send(GrpcClientRequest<LinkMessage, LinkMessage> request, Buffer bytes) {
-request.write(LinkMessage.newBuilder().setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes())).build());
-return request.writeQueueFull() ? Future.future(writable -> request.drainHandler(drained -> writable.tryComplete())) : Future.succeededFuture();
-}
+  public static Future<Void> send(
+      GrpcClientRequest<LinkMessage, LinkMessage> request, Buffer bytes) {
+    request.write(
+        LinkMessage.newBuilder()
+            .setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes()))
+            .build());
+    return request.writeQueueFull()
+        ? Future.future(writable -> request.drainHandler(drained -> writable.tryComplete()))
+        : Future.succeededFuture();
+  }
 
-@Override
+  @Override
   public Future<Void> write(Buffer bytes) {
     Promise<Void> writable = Promise.promise();
     context.runOnContext(

@@ -1,139 +1,206 @@
 package org.mesohub.service;
 
-import java.util.List;
-import org.mesohub.tls.PinnedKey;
-import org.mesohub.Internal;
-import java.time.Duration;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import static org.mesohub.api.ApiException.invalid;
+
 import io.vertx.core.Vertx;
-import org.mesohub.api.FederationApi;
-import org.mesohub.observation.QualifiedName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
-import org.mesohub.proto.internal.v1.PartnerSetting;
-import org.mesohub.settings.Partner;
+import java.util.stream.Collectors;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.FederationApi;
 import org.mesohub.forward.InviterClient;
 import org.mesohub.forward.LinkRoute;
-import org.mesohub.settings.Settings;
-import java.util.HexFormat;
-import org.mesohub.api.ApiException;
-import org.mesohub.proto.v1.NetworkShare;
-import org.mesohub.settings.ClusterKeys;
-import org.mesohub.settings.InvitationText;
-import static org.mesohub.api.ApiException.invalid;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.PartnerLink;
-import org.mesohub.proto.v1.RedeemRequest;
-import org.mesohub.proto.v1.RedeemResponse;
+import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.v1.Invitation;
 import org.mesohub.proto.v1.JoinPeerRequest;
+import org.mesohub.proto.v1.NetworkShare;
+import org.mesohub.proto.v1.RedeemResponse;
+import org.mesohub.settings.ClusterKeys;
+import org.mesohub.settings.InvitationText;
+import org.mesohub.settings.Partner;
+import org.mesohub.settings.Settings;
+import org.mesohub.tls.PinnedKey;
 
-/** Joins a cluster by its invitation. Nothing is stored until the inviter has accepted a dry run. The own key is stored before the invitation is redeemed, so an interrupted join can be repeated. */
+/**
+ * Joins a cluster by its invitation. Nothing is stored until the inviter has accepted a dry run.
+ * The own key is stored before the invitation is redeemed, so an interrupted join can be repeated.
+ */
 @Internal(shared = true)
-public record Joiner(Vertx vertx, Settings settings, PeerRegistry registry, PeerShares shares, ClusterName name, FederationApi federation) {
-private static final Duration CONNECT_WAIT = Duration.ofSeconds(20);
-private static final long POLL_MS = 100;
+public record Joiner(
+    Vertx vertx,
+    Settings settings,
+    PeerRegistry registry,
+    PeerShares shares,
+    ClusterName name,
+    FederationApi federation) {
+  private static final Duration CONNECT_WAIT = Duration.ofSeconds(20);
+  private static final long POLL_MS = 100;
 
-/** Returns the result for the operator. Blocks; call it on the leader. */
-public synchronized String join(JoinPeerRequest request) {
-try { return join(InvitationText.PEER.read(request.getToken()), request); }
-catch (InterruptedException e) { Thread.currentThread().interrupt(); throw ApiException.shuttingDown(e); }
-}
+  /** Returns the result for the operator. Blocks; call it on the leader. */
+  public synchronized String join(JoinPeerRequest request) {
+    try {
+      return join(InvitationText.PEER.read(request.getToken()), request);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw ApiException.shuttingDown(e);
+    }
+  }
 
-private String join(Invitation invitation, JoinPeerRequest request) throws InterruptedException {
-String peer = invitation.getCluster();
-PartnerLink link = link(invitation, request);
-var keys = new ClusterKeys(settings);
-PinnedKey trial = keys.stored().orElseGet(PinnedKey::create);
-if (trial.fingerprint().equals(link.getFingerprint())) {
-throw invalid("this cluster, or the one whose data folder it was copied from, has issued the invitation: run peer join at " + invitation.getInvited() + " (--node)");
-}
-requireInvitedName(invitation);
-registry.requireFree(peer);
-SortedMap<String, PartnerSetting> partners = settings.all(Partner.KIND);
-partners.values().forEach(other -> requireNoClash(other, peer, link));
-List<NetworkShare> shared = shares.validated(peer, request.getSharesList());
-var inviter = new InviterClient(vertx, invitation, link);
-PartnerSetting known = partners.getOrDefault(peer, PartnerSetting.getDefaultInstance());
-if (inviter.redeem(trial, true).getRepeated() && known.getLink().equals(link)) {
-throw invalid("the invitation was already used: this cluster has joined %s; see mesohub peer status, and change what it reads with mesohub peer share %<s".formatted(peer));
-}
+  private String join(Invitation invitation, JoinPeerRequest request) throws InterruptedException {
+    String peer = invitation.getCluster();
+    PartnerLink link = link(invitation, request);
+    var keys = new ClusterKeys(settings);
+    PinnedKey trial = keys.stored().orElseGet(PinnedKey::create);
+    if (trial.fingerprint().equals(link.getFingerprint())) {
+      throw invalid(
+          "this cluster, or the one whose data folder it was copied from, has issued the invitation: run peer join at "
+              + invitation.getInvited()
+              + " (--node)");
+    }
+    requireInvitedName(invitation);
+    registry.requireFree(peer);
+    SortedMap<String, PartnerSetting> partners = settings.all(Partner.KIND);
+    partners.values().forEach(other -> requireNoClash(other, peer, link));
+    List<NetworkShare> shared = shares.validated(peer, request.getSharesList());
+    var inviter = new InviterClient(vertx, invitation, link);
+    PartnerSetting known = partners.getOrDefault(peer, PartnerSetting.getDefaultInstance());
+    if (inviter.redeem(trial, true).getRepeated() && known.getLink().equals(link)) {
+      throw invalid(
+          "the invitation was already used: this cluster has joined %s; see mesohub peer status, and change what it reads with mesohub peer share %<s"
+              .formatted(peer));
+    }
 
-PinnedKey key = keys.getOrCreate();
-RedeemResponse response = inviter.redeem(key, false);
-var lines = new ArrayList<>(List.of("joined " + peer + " as " + invitation.getInvited()));
-name.set(invitation.getInvited());
-List<NetworkShare> stored = store(peer, link, shared);
-lines.add(shares.describe(peer, stored));
-lines.add("this cluster can read " + received(peer, response.getSharesList(), stored));
-if (!awaitConnection(inviter, key)) { lines.add("warning: the link does not work in both directions yet: see mesohub peer status on both sides"); }
-return String.join("\n", lines);
-}
+    PinnedKey key = keys.getOrCreate();
+    RedeemResponse response = inviter.redeem(key, false);
+    var lines = new ArrayList<>(List.of("joined " + peer + " as " + invitation.getInvited()));
+    name.set(invitation.getInvited());
+    List<NetworkShare> stored = store(peer, link, shared);
+    lines.add(shares.describe(peer, stored));
+    lines.add("this cluster can read " + received(peer, response.getSharesList(), stored));
+    if (!awaitConnection(inviter, key)) {
+      lines.add(
+          "warning: the link does not work in both directions yet: see mesohub peer status on both sides");
+    }
+    return String.join("\n", lines);
+  }
 
-private static PartnerLink link(Invitation invitation, JoinPeerRequest request) {
-boolean tls = invitation.getAddresses(0).startsWith("https:");
-List<String> addresses = request.getAddressesCount() > 0 ? request.getAddressesList() : invitation.getAddressesList();
-return PartnerLink.newBuilder().setFingerprint(HexFormat.of().formatHex(invitation.getFingerprint().toByteArray()))
-.addAllAddresses(addresses.stream().map(one -> LinkRoute.url(one, tls)).distinct().toList()).setProxy(request.getProxy()).build();
-}
+  private static PartnerLink link(Invitation invitation, JoinPeerRequest request) {
+    boolean tls = invitation.getAddresses(0).startsWith("https:");
+    List<String> addresses =
+        request.getAddressesCount() > 0
+            ? request.getAddressesList()
+            : invitation.getAddressesList();
+    return PartnerLink.newBuilder()
+        .setFingerprint(HexFormat.of().formatHex(invitation.getFingerprint().toByteArray()))
+        .addAllAddresses(addresses.stream().map(one -> LinkRoute.url(one, tls)).distinct().toList())
+        .setProxy(request.getProxy())
+        .build();
+  }
 
-private void requireInvitedName(Invitation invitation) {
-String invited = invitation.getInvited();
-if (name.get().equals(invited)) { return; }
-if (name.get().equals(invitation.getCluster())) {
-throw invalid("the inviter and this cluster are both named %s: run mesohub cluster name %s here, or ask for an invitation under another name".formatted(name.get(), invited));
-}
-if (!name.isGenerated()) {
-throw invalid("the invitation is for %s, but this cluster is named %s: ask %s for the result of mesohub peer invite %2$s".formatted(invited, name.get(), invitation.getCluster()));
-}
-if (!federation.peers().isEmpty()) {
-throw invalid("the invitation is for %s, but peers know this cluster by its generated id: first run mesohub cluster name %<s".formatted(invited));
-}
-name.check(invited);
-}
+  private void requireInvitedName(Invitation invitation) {
+    String invited = invitation.getInvited();
+    if (name.get().equals(invited)) {
+      return;
+    }
+    if (name.get().equals(invitation.getCluster())) {
+      throw invalid(
+          "the inviter and this cluster are both named %s: run mesohub cluster name %s here, or ask for an invitation under another name"
+              .formatted(name.get(), invited));
+    }
+    if (!name.isGenerated()) {
+      throw invalid(
+          "the invitation is for %s, but this cluster is named %s: ask %s for the result of mesohub peer invite %2$s"
+              .formatted(invited, name.get(), invitation.getCluster()));
+    }
+    if (!federation.peers().isEmpty()) {
+      throw invalid(
+          "the invitation is for %s, but peers know this cluster by its generated id: first run mesohub cluster name %<s"
+              .formatted(invited));
+    }
+    name.check(invited);
+  }
 
-/** Names and keys of partners correspond one to one. */
-private static void requireNoClash(PartnerSetting other, String peer, PartnerLink link) {
-boolean sameName = other.getCluster().equals(peer);
-boolean sameKey = other.getLink().getFingerprint().equals(link.getFingerprint());
-if (sameName && !sameKey && (other.hasLink() || other.hasInvitation())) {
-throw invalid("the inviter's name %s is taken here by another partner or an invitation: first run mesohub peer remove %<s, or ask the inviter to take another name".formatted(peer));
-}
-if (sameKey && !sameName) {
-throw invalid("the inviter is already the partner %s: first run mesohub peer remove %<s".formatted(other.getCluster()));
-}
-}
+  /** Names and keys of partners correspond one to one. */
+  private static void requireNoClash(PartnerSetting other, String peer, PartnerLink link) {
+    boolean sameName = other.getCluster().equals(peer);
+    boolean sameKey = other.getLink().getFingerprint().equals(link.getFingerprint());
+    if (sameName && !sameKey && (other.hasLink() || other.hasInvitation())) {
+      throw invalid(
+          "the inviter's name %s is taken here by another partner or an invitation: first run mesohub peer remove %<s, or ask the inviter to take another name"
+              .formatted(peer));
+    }
+    if (sameKey && !sameName) {
+      throw invalid(
+          "the inviter is already the partner %s: first run mesohub peer remove %<s"
+              .formatted(other.getCluster()));
+    }
+  }
 
-/** Returns the stored shares. Joining a partner again without naming any keeps the former ones. */
-private List<NetworkShare> store(String peer, PartnerLink link, List<NetworkShare> shared) {
-var next = PartnerSetting.newBuilder();
-settings.update(Partner.KIND, peer, old -> {
-next.clear();
-if (old != null) {
-requireNoClash(old, peer, link);
-if (old.hasLink()) { next.mergeFrom(old); }
-}
-if (!shared.isEmpty()) { next.clearShares().addAllShares(shared); }
-return next.setCluster(peer).setLink(link).build();
-});
-return next.getSharesList();
-}
+  /**
+   * Returns the stored shares. Joining a partner again without naming any keeps the former ones.
+   */
+  private List<NetworkShare> store(String peer, PartnerLink link, List<NetworkShare> shared) {
+    var next = PartnerSetting.newBuilder();
+    settings.update(
+        Partner.KIND,
+        peer,
+        old -> {
+          next.clear();
+          if (old != null) {
+            requireNoClash(old, peer, link);
+            if (old.hasLink()) {
+              next.mergeFrom(old);
+            }
+          }
+          if (!shared.isEmpty()) {
+            next.clearShares().addAllShares(shared);
+          }
+          return next.setCluster(peer).setLink(link).build();
+        });
+    return next.getSharesList();
+  }
 
-private static String received(String peer, List<NetworkShare> offered, List<NetworkShare> own) {
-Set<String> joint = own.stream().filter(NetworkShare::getJoint).map(NetworkShare::getNetwork).collect(Collectors.toSet());
-return offered.isEmpty() ? "no network of " + peer + " yet" : offered.stream().map(NetworkShare::getNetwork).map(network -> joint.contains(network) ? network + " (joint)" : QualifiedName.owner(network).isEmpty() ? QualifiedName.of(network, peer) : network).collect(Collectors.joining(", "));
-}
+  private static String received(String peer, List<NetworkShare> offered, List<NetworkShare> own) {
+    Set<String> joint =
+        own.stream()
+            .filter(NetworkShare::getJoint)
+            .map(NetworkShare::getNetwork)
+            .collect(Collectors.toSet());
+    return offered.isEmpty()
+        ? "no network of " + peer + " yet"
+        : offered.stream()
+            .map(NetworkShare::getNetwork)
+            .map(
+                network ->
+                    joint.contains(network)
+                        ? network + " (joint)"
+                        : QualifiedName.owner(network).isEmpty()
+                            ? QualifiedName.of(network, peer)
+                            : network)
+            .collect(Collectors.joining(", "));
+  }
 
-private boolean awaitConnection(InviterClient inviter, PinnedKey key) throws InterruptedException {
-long start = System.nanoTime();
-try {
-while (System.nanoTime() - start < CONNECT_WAIT.toNanos()) {
-Thread.sleep(POLL_MS);
-if (Inviter.isConnected(federation, inviter.invitation().getCluster()) && inviter.redeem(key, true).getConnected()) { return true; }
-}
-return false;
-} catch (ApiException e) {
-return false; // the join is stored, and the status of the peer shows the cause
-}
-}
+  private boolean awaitConnection(InviterClient inviter, PinnedKey key)
+      throws InterruptedException {
+    long start = System.nanoTime();
+    try {
+      while (System.nanoTime() - start < CONNECT_WAIT.toNanos()) {
+        Thread.sleep(POLL_MS);
+        if (Inviter.isConnected(federation, inviter.invitation().getCluster())
+            && inviter.redeem(key, true).getConnected()) {
+          return true;
+        }
+      }
+      return false;
+    } catch (ApiException e) {
+      return false; // the join is stored, and the status of the peer shows the cause
+    }
+  }
 }

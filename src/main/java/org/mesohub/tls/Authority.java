@@ -92,12 +92,14 @@ public final class Authority {
 
   /** An authority from its PEM files' content; what is none fails as IllegalArgumentException. */
   public static Authority of(String certificatePem, String keyPem, SecureRandom random) {
-Certified own = read(certificatePem, keyPem);
-if (own.certificate().getBasicConstraints() < 0) { throw new IllegalArgumentException("the certificate is not a CA certificate"); }
-return new Authority(own, random);
-}
+    Certified own = read(certificatePem, keyPem);
+    if (own.certificate().getBasicConstraints() < 0) {
+      throw new IllegalArgumentException("the certificate is not a CA certificate");
+    }
+    return new Authority(own, random);
+  }
 
-static Certified read(String certificatePem, String keyPem) {
+  static Certified read(String certificatePem, String keyPem) {
     try {
       PrivateKey key =
           KeyFactory.getInstance("EC")

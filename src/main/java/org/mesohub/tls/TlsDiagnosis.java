@@ -1,6 +1,5 @@
 package org.mesohub.tls;
 
-import org.mesohub.Internal;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.vertx.core.Future;
@@ -11,8 +10,8 @@ import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
-import java.net.UnknownHostException;
 import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilderException;
@@ -26,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import org.mesohub.Internal;
 
 /**
  * Explains a connection failure caused by TLS: the cause, then the next step. In the texts, "it" is
@@ -166,16 +166,20 @@ public enum TlsDiagnosis {
   }
 
   /** Whether the server presented another certificate than the pinned one. */
-@Internal(shared = true)
-public static boolean isOtherKey(Throwable failure) { return has(failure, ClusterTrust.FingerprintMismatch.class); }
+  @Internal(shared = true)
+  public static boolean isOtherKey(Throwable failure) {
+    return has(failure, ClusterTrust.FingerprintMismatch.class);
+  }
 
-/** Whether the connection ended without a TLS error, even if it did so during the handshake. */
-@Internal(shared = true)
-public static boolean isDisconnect(Throwable failure) {
-return CLOSED.equals(failure.getMessage()) || has(failure, ClosedChannelException.class) || has(failure, SocketException.class);
-}
+  /** Whether the connection ended without a TLS error, even if it did so during the handshake. */
+  @Internal(shared = true)
+  public static boolean isDisconnect(Throwable failure) {
+    return CLOSED.equals(failure.getMessage())
+        || has(failure, ClosedChannelException.class)
+        || has(failure, SocketException.class);
+  }
 
-private static boolean wasClosed(Throwable failure) {
+  private static boolean wasClosed(Throwable failure) {
     return (CLOSED.equals(failure.getMessage()) || has(failure, IOException.class))
         && !has(failure, SslHandshakeTimeoutException.class)
         && !neverConnected(failure);

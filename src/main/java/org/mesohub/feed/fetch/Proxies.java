@@ -1,11 +1,11 @@
 package org.mesohub.feed.fetch;
 
-import org.mesohub.Internal;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 
 /**
  * Chooses a proxy by {@code http_proxy}, {@code https_proxy}, {@code all_proxy} and {@code
@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 public record Proxies(Map<String, String> environment) {
   Optional<WebAddress> of(WebAddress target) {
     return setting(target, target.isSecure() ? "https_proxy" : "http_proxy").map(Proxies::parse);
-}
+  }
 
-/** The value of a proxy variable, or else of {@code all_proxy}; empty for an exempt target. */
-public Optional<String> setting(WebAddress target, String name) {
-return isExempt(target) ? Optional.empty() : variable(name).or(() -> variable("all_proxy"));
-}
+  /** The value of a proxy variable, or else of {@code all_proxy}; empty for an exempt target. */
+  public Optional<String> setting(WebAddress target, String name) {
+    return isExempt(target) ? Optional.empty() : variable(name).or(() -> variable("all_proxy"));
+  }
 
   private static WebAddress parse(String value) {
     return WebAddress.tryParse(WebAddress.isUrl(value) ? value : "http://" + value)

@@ -27,8 +27,10 @@ public final class FederationWarnings {
     var announcements = new ArrayList<Heard>();
     for (PeerTracker tracker : trackers) {
       announcements.addAll(tracker.identityLog().announcements(tracker.cluster()));
-      if (tracker.identityLog().isCloned()) { found.add("conflict at cluster " + tracker.cluster() + ": " + PeerIdentityLog.CLONED); }
-if (tracker.identityLog().isSkewed()) {
+      if (tracker.identityLog().isCloned()) {
+        found.add("conflict at cluster " + tracker.cluster() + ": " + PeerIdentityLog.CLONED);
+      }
+      if (tracker.identityLog().isSkewed()) {
         found.add(
             "the clock of %s differs from this node's by more than %d s: for rows with the same key, the one that"
                     .formatted(tracker.cluster(), PeerIdentityLog.SKEW_MICROS_MAX / 1_000_000)

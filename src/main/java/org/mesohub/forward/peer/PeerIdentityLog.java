@@ -18,13 +18,14 @@ public final class PeerIdentityLog {
   /** Clock skew is reported above this, until it falls to half of it. */
   static final long SKEW_MICROS_MAX = 10_000_000;
 
-static final String CLONED = "two clones of it are running, as when a data folder was copied; results that need it are incomplete until one is stopped";
+  static final String CLONED =
+      "two clones of it are running, as when a data folder was copied; results that need it are incomplete until one is stopped";
 
   private final Map<String, Seen> direct = new LinkedHashMap<>();
   private Map<String, About> downstream = Map.of();
   private long clockAheadMicros;
   private boolean skewed;
-private volatile boolean cloned;
+  private volatile boolean cloned;
 
   private record Seen(About about, long nanos) {}
 
@@ -60,11 +61,15 @@ private volatile boolean cloned;
     return clockAheadMicros;
   }
 
-  public void recordClones(boolean running) { cloned = running; }
+  public void recordClones(boolean running) {
+    cloned = running;
+  }
 
-boolean isCloned() { return cloned; }
+  boolean isCloned() {
+    return cloned;
+  }
 
-synchronized boolean isSkewed() {
+  synchronized boolean isSkewed() {
     return skewed;
   }
 

@@ -1,11 +1,6 @@
 package org.mesohub.forward.tunnel;
 
-import org.mesohub.grpc.PartnerPort;
-import io.vertx.core.net.NetSocket;
-import org.mesohub.forward.LinkRoute;
-import org.mesohub.grpc.TunnelSocket;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,6 +9,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import java.util.HashSet;
@@ -25,8 +21,11 @@ import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.concurrent.Backoff;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.FederationSettings.Peer;
+import org.mesohub.forward.LinkRoute;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerFailure;
+import org.mesohub.grpc.PartnerPort;
+import org.mesohub.grpc.TunnelSocket;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.LinkHello;
 import org.mesohub.proto.v1.LinkMessage;
@@ -37,8 +36,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The dialling end of a reverse tunnel, for networks that block inbound connections. It holds
  * connections to one endpoint of a peer open, one more than are in use; through each the peer
- * reaches this node's public port, or an inviter its partner listener. Pings detect a dead path, such as an expired NAT mapping, within
- * seconds. Confined to one context.
+ * reaches this node's public port, or an inviter its partner listener. Pings detect a dead path,
+ * such as an expired NAT mapping, within seconds. Confined to one context.
  */
 public final class TunnelClient {
   private static final Logger LOG = LoggerFactory.getLogger(TunnelClient.class);
@@ -215,11 +214,14 @@ public final class TunnelClient {
     }
 
     private Future<NetSocket> connectLocally() {
-LinkRoute link = peer.link();
-return link == null ? sockets.connect(localEndpoint.port(), localEndpoint.host()) : onContext(link.listener().get()).compose(port -> sockets.connect(port, PartnerPort.HOST));
-}
+      LinkRoute link = peer.link();
+      return link == null
+          ? sockets.connect(localEndpoint.port(), localEndpoint.host())
+          : onContext(link.listener().get())
+              .compose(port -> sockets.connect(port, PartnerPort.HOST));
+    }
 
-/** Returns a future that completes on this client's context. */
+    /** Returns a future that completes on this client's context. */
     private <T> Future<T> onContext(Future<T> future) {
       return Future.fromCompletionStage(future.toCompletionStage(), context);
     }
@@ -234,7 +236,7 @@ return link == null ? sockets.connect(localEndpoint.port(), localEndpoint.host()
               return;
             }
             sentNanos = System.nanoTime();
-TunnelSocket.send(request, bytes).onComplete(writable);
+            TunnelSocket.send(request, bytes).onComplete(writable);
           });
       return writable.future();
     }
@@ -372,6 +374,6 @@ TunnelSocket.send(request, bytes).onComplete(writable);
     vertx.cancelTimer(pingTimer);
     Set.copyOf(tunnels).forEach(tunnel -> tunnel.ended(null));
     sockets.close();
-client.close();
+    client.close();
   }
 }

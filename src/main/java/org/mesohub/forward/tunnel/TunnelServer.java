@@ -1,7 +1,5 @@
 package org.mesohub.forward.tunnel;
 
-import java.util.function.Consumer;
-import org.mesohub.grpc.TunnelSocket;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -13,11 +11,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.FederationSettings.Peer;
+import org.mesohub.grpc.TunnelSocket;
 
 /**
  * The accepting end of a reverse tunnel from a cluster that cannot be dialled. Each connection to a
@@ -44,17 +44,19 @@ public final class TunnelServer {
   private final Deque<NetSocket> pendingSockets = new ArrayDeque<>();
   private Runnable tunnelListener = () -> {};
   private Consumer<Boolean> cloneListener = running -> {};
-private final Deque<Dialler> superseded = new ArrayDeque<>();
-private boolean cloned;
-private volatile int count;
+  private final Deque<Dialler> superseded = new ArrayDeque<>();
+  private boolean cloned;
+  private volatile int count;
   private @Nullable NetServer server;
 
   /** A connection of one of the peer's nodes. A node opens tunnels only on its latest one. */
-private record Dialler(String node, long epoch) {
-boolean rivals(Dialler other) { return node.equals(other.node) && epoch != other.epoch; }
-}
+  private record Dialler(String node, long epoch) {
+    boolean rivals(Dialler other) {
+      return node.equals(other.node) && epoch != other.epoch;
+    }
+  }
 
-/** One connection that the peer holds open. */
+  /** One connection that the peer holds open. */
   private final class Tunnel implements LinkEnd {
     private final Dialler dialler;
     private final LinkEnd remote;
@@ -64,7 +66,8 @@ boolean rivals(Dialler other) { return node.equals(other.node) && epoch != other
 
     private volatile @Nullable TunnelSocket socket;
 
-    Tunnel(Dialler dialler, LinkEnd remote) { this.dialler = dialler;
+    Tunnel(Dialler dialler, LinkEnd remote) {
+      this.dialler = dialler;
       this.remote = remote;
     }
 
@@ -106,9 +109,11 @@ boolean rivals(Dialler other) { return node.equals(other.node) && epoch != other
   }
 
   /** Reports when clones of the peer begin and cease to run. No call reaches it meanwhile. */
-public void onClones(Consumer<Boolean> listener) { cloneListener = listener; }
+  public void onClones(Consumer<Boolean> listener) {
+    cloneListener = listener;
+  }
 
-/** Accepts a tunnel. A new epoch drops its node's other tunnels. Callable from any thread. */
+  /** Accepts a tunnel. A new epoch drops its node's other tunnels. Callable from any thread. */
   public LinkEnd attach(String node, long epoch, LinkEnd remote) {
     var tunnel = new Tunnel(new Dialler(node, epoch), remote);
     context.runOnContext(v -> add(tunnel));
@@ -116,7 +121,10 @@ public void onClones(Consumer<Boolean> listener) { cloneListener = listener; }
   }
 
   private void add(Tunnel tunnel) {
-    if (!superseded.contains(tunnel.dialler) && tunnels.stream().noneMatch(existing -> existing.dialler.equals(tunnel.dialler))) { supersede(tunnel.dialler); }
+    if (!superseded.contains(tunnel.dialler)
+        && tunnels.stream().noneMatch(existing -> existing.dialler.equals(tunnel.dialler))) {
+      supersede(tunnel.dialler);
+    }
     if (tunnels.size() >= TUNNELS_MAX) {
       tunnel.remote.refuse(
           ApiException.overloaded(
@@ -127,7 +135,7 @@ public void onClones(Consumer<Boolean> listener) { cloneListener = listener; }
     tunnels.add(tunnel);
     count = tunnels.size();
     detectClones();
-NetSocket localSocket = pendingSockets.poll();
+    NetSocket localSocket = pendingSockets.poll();
     if (localSocket == null) {
       idle.add(tunnel);
     } else {
@@ -137,30 +145,41 @@ NetSocket localSocket = pendingSockets.poll();
   }
 
   private void supersede(Dialler latest) {
-for (Tunnel existing : new ArrayList<>(tunnels)) {
-if (existing.dialler.rivals(latest)) {
-superseded.add(existing.dialler);
-if (superseded.size() > TUNNELS_MAX) { superseded.remove(); }
-existing.remote.reset();
-drop(existing);
-}
-}
-}
+    for (Tunnel existing : new ArrayList<>(tunnels)) {
+      if (existing.dialler.rivals(latest)) {
+        superseded.add(existing.dialler);
+        if (superseded.size() > TUNNELS_MAX) {
+          superseded.remove();
+        }
+        existing.remote.reset();
+        drop(existing);
+      }
+    }
+  }
 
-/** After a restart or a change of address, the superseded connection is dead. If it opens another tunnel instead, two processes run as one node, and each may have rows that the other lacks. */
-private void detectClones() {
-boolean found = tunnels.stream().anyMatch(one -> tunnels.stream().anyMatch(other -> one.dialler.rivals(other.dialler)));
-if (found == cloned) { return; }
-cloned = found;
-cloneListener.accept(found);
-if (found) {
-pendingSockets.forEach(NetSocket::close);
-pendingSockets.clear();
-tunnels.stream().filter(one -> one.localSocket != null).toList().forEach(this::drop);
-} else { tunnelListener.run(); }
-}
+  /**
+   * After a restart or a change of address, the superseded connection is dead. If it opens another
+   * tunnel instead, two processes run as one node, and each may have rows that the other lacks.
+   */
+  private void detectClones() {
+    boolean found =
+        tunnels.stream()
+            .anyMatch(one -> tunnels.stream().anyMatch(other -> one.dialler.rivals(other.dialler)));
+    if (found == cloned) {
+      return;
+    }
+    cloned = found;
+    cloneListener.accept(found);
+    if (found) {
+      pendingSockets.forEach(NetSocket::close);
+      pendingSockets.clear();
+      tunnels.stream().filter(one -> one.localSocket != null).toList().forEach(this::drop);
+    } else {
+      tunnelListener.run();
+    }
+  }
 
-private void drop(Tunnel tunnel) {
+  private void drop(Tunnel tunnel) {
     if (tunnels.remove(tunnel)) {
       idle.remove(tunnel);
       count = tunnels.size();
@@ -172,7 +191,7 @@ private void drop(Tunnel tunnel) {
         onLocalConnect(localSocket); // nothing was forwarded yet, so another tunnel can serve it
       }
       tunnel.remote.end();
-detectClones();
+      detectClones();
     }
   }
 

@@ -80,9 +80,11 @@ public final class ConnectionTracker {
     this.slots = new Shares(limits.connectionsMax());
   }
 
-  public boolean isOpen(HttpConnection connection) { return open.containsKey(connection); }
+  public boolean isOpen(HttpConnection connection) {
+    return open.containsKey(connection);
+  }
 
-public long size() {
+  public long size() {
     return slots.taken();
   }
 

@@ -1,8 +1,5 @@
 package org.mesohub.grpc.peer;
 
-import org.mesohub.grpc.PartnerPort;
-import io.vertx.core.net.NetSocket;
-import org.mesohub.grpc.TunnelSocket;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -10,19 +7,23 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.net.NetSocket;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.LinkEnd;
+import org.mesohub.grpc.PartnerPort;
+import org.mesohub.grpc.TunnelSocket;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.v1.LinkHello;
 import org.mesohub.proto.v1.LinkMessage;
 
-/** Serves a call that carries one connection, and represents its dialling end as a {@code LinkEnd}. */
+/**
+ * Serves a call that carries one connection, and represents its dialling end as a {@code LinkEnd}.
+ */
 public final class TunnelCall implements LinkEnd {
   private static final long PING_MS = 5_000;
 
@@ -41,22 +42,28 @@ public final class TunnelCall implements LinkEnd {
   }
 
   /** Joins a {@code Connect} call to a local socket, on the call's context. */
-public static void relay(Call call, Future<NetSocket> socket) {
-Vertx vertx = call.vertx();
-var own = new TunnelCall(call, vertx.getOrCreateContext());
-own.schedulePing(vertx, System.nanoTime());
-long heartbeat = vertx.setPeriodic(PartnerPort.HEARTBEAT_MS, id -> call.write(LinkMessage.getDefaultInstance()));
-call.cleanup(() -> vertx.cancelTimer(heartbeat));
-Future<TunnelSocket> local = socket.map(open -> TunnelSocket.join(own.context, open, own)).onFailure(call::fail);
-call.cleanup(() -> local.onSuccess(TunnelSocket::end));
-Inbound.feed(call, bytes -> {
-own.lastReceivedNanos = System.nanoTime();
-byte[] data = Messages.parse(LinkMessage.parser(), bytes).getData().toByteArray();
-return local.compose(open -> open.write(Buffer.buffer(data)));
-}, call::end);
-}
+  public static void relay(Call call, Future<NetSocket> socket) {
+    Vertx vertx = call.vertx();
+    var own = new TunnelCall(call, vertx.getOrCreateContext());
+    own.schedulePing(vertx, System.nanoTime());
+    long heartbeat =
+        vertx.setPeriodic(
+            PartnerPort.HEARTBEAT_MS, id -> call.write(LinkMessage.getDefaultInstance()));
+    call.cleanup(() -> vertx.cancelTimer(heartbeat));
+    Future<TunnelSocket> local =
+        socket.map(open -> TunnelSocket.join(own.context, open, own)).onFailure(call::fail);
+    call.cleanup(() -> local.onSuccess(TunnelSocket::end));
+    Inbound.feed(
+        call,
+        bytes -> {
+          own.lastReceivedNanos = System.nanoTime();
+          byte[] data = Messages.parse(LinkMessage.parser(), bytes).getData().toByteArray();
+          return local.compose(open -> open.write(Buffer.buffer(data)));
+        },
+        call::end);
+  }
 
-/** Serves a {@code Link} call on its own context. */
+  /** Serves a {@code Link} call on its own context. */
   static void serve(Vertx vertx, Call call, FederationApi federation, String nodeId) {
     Context context = vertx.getOrCreateContext();
     var other = new AtomicReference<@Nullable LinkEnd>();
@@ -151,7 +158,6 @@ return local.compose(open -> open.write(Buffer.buffer(data)));
     vertx.setTimer(
         PING_MS,
         next -> {
-          
           if (call.isDone()) {
             return;
           }
