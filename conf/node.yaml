@@ -202,6 +202,8 @@ federation:
   # Clusters whose deletions, arriving by push or pull, remove the copies stored here: [idaho]. Rows put here are never removed.
   # Copies from other clusters stay readable with scope local; merged results hide them.
   acceptDeletionsFrom: []
+  # A copy of at most this age serves the networks of a peer that is down. 0s: none does, unless the request accepts it.
+  maxCopyAge: 0s
 
 http:
   # When another cluster does not respond: false fails the request with 503; true returns the remaining rows with status 200, marked
