@@ -156,8 +156,11 @@ public final class DigestBarrier {
               // One route to a cluster is enough.
               covered.addAll(versions.keySet());
               for (PeerTracker tracker : trackers) {
-                // A hub that is only slow does not show that the clusters behind it are down.
-                if (tracker.view().of(tracker.cluster()).isCurrent(System.nanoTime())) {
+                // Neither the hop limit nor a slow hub shows that the clusters behind it are down.
+                PeerView view = tracker.view().without(covered);
+                if (view.behind().stream().anyMatch(other -> other.hops() >= ticket.hopsLeft())) {
+                  tracker.markDigestStale();
+                } else if (view.of(tracker.cluster()).isCurrent(System.nanoTime())) {
                   tracker.markDigestsStale(cluster -> !covered.contains(cluster));
                 }
               }
@@ -176,7 +179,7 @@ public final class DigestBarrier {
         .andThen(
             response -> {
               if (response.succeeded()) {
-                tracker.onConfirmed();
+                tracker.onConfirmed(response.result().getVersionsMap().keySet());
               } else if (PeerClient.failure(response.cause()).state()
                   != PeerOutcome.State.REFUSED) {
                 tracker.onUnconfirmed(sentNanos);

@@ -100,6 +100,8 @@ public final class PeerTracker {
   private final long createdNanos = System.nanoTime();
   private volatile long lastContactNanos = createdNanos;
   private volatile boolean unresponsive;
+  private Set<String> confirmed = Set.of();
+  private long confirmedNanos;
   private final CompletableFuture<Boolean> firstContact =
       new CompletableFuture<Boolean>()
           .completeOnTimeout(false, SILENCE_MAX.toNanos(), TimeUnit.NANOSECONDS);
@@ -317,8 +319,10 @@ public final class PeerTracker {
     firstContact.complete(true);
   }
 
-  /** Records that the peer has responded to a read barrier. */
-  public synchronized void onConfirmed() {
+  /** Records that the peer, and some clusters behind it, have responded to a read barrier. */
+  public synchronized void onConfirmed(Set<String> clusters) {
+    confirmed = clusters;
+    confirmedNanos = System.nanoTime();
     lastContactNanos = System.nanoTime();
     unresponsive = false;
   }
@@ -399,6 +403,9 @@ public final class PeerTracker {
     long now = System.nanoTime();
     if (isDown() || !contacted || cluster.equals(cluster())) {
       return isDown() ? (now - lastContactNanos) / 1_000_000 : -1;
+    }
+    if (confirmed.contains(cluster) && now - confirmedNanos < SILENCE_MAX.toNanos()) {
+      return -1;
     }
     PeerView behind = view.of(cluster);
     if (behind.digest() == null) {

@@ -134,7 +134,9 @@ class FederatedTablesIT {
     clusters.stop("b");
 
     for (String path : paths) {
-      assertThat(get(path, 503).body()).contains("cluster b", "&.partial=allow");
+      // Catalogues are partial by default.
+      String strict = path.startsWith(TABLE) ? path : path + "&.partial=deny";
+      assertThat(get(strict, 503).body()).contains("cluster b", "&.partial=allow");
       assertThat(get(path + "&.partial=allow", 200).headers().firstValue("mesohub-incomplete"))
           .as(path)
           .isPresent();

@@ -430,6 +430,10 @@ public class FederationIT {
   @Test
   void a_peer_that_is_away_is_missed_also_for_a_day_that_is_here() throws Exception {
     start(false, "a b", "b");
+    put(at("b"), "11", "s2", 1, "2.0");
+    eventually(
+        "a has the digest of b",
+        () -> assertThat(rows(at("a"), query(Scope.SCOPE_AUTO))).hasSize(1));
     put(at("a"), "11", "s1", 0, "1.0");
     at("b").stop();
     QueryRequest.Builder query = query(Scope.SCOPE_AUTO).toBuilder();
@@ -440,7 +444,8 @@ public class FederationIT {
           return 0;
         });
     query.getSelectionBuilder().addNetworks("11").setToUs(MONDAY + DAY);
-    assertThat(peers(at("a"), query.build())).hasSize(1);
+    eventually(
+        "the digest of b is stale", () -> assertThat(peers(at("a"), query.build())).hasSize(1));
     assertThat(rows(at("a"), query.build())).containsExactly("11/s1 0: 1.0");
   }
 

@@ -48,9 +48,10 @@ class OutageIT {
   static void start() throws Exception {
     all = new Organisations(folder);
     all.start("hub", "federation: {transit: true}", "owner: {uni: hub}");
-    for (String spoke : List.of("lab", "farm", "mine")) {
-      all.start(spoke);
-    }
+    all.start("lab", "federation: {policies: {secret: hub}}");
+    all.start("farm");
+    all.start("mine");
+    put("lab", "secret", "VAULT");
     put("hub", "uni", "FUEN");
     put("hub", "city", "PARK");
     put("hub", "city", "ROOF");
@@ -275,11 +276,27 @@ class OutageIT {
 
   @Test
   @Order(3)
+  void anonymous_readers_are_served_and_see_no_restricted_name() throws Exception {
+    assertThat(get("hub", "/erddap/info/index.csv")).contains("network_secret");
+    all.node("hub").close();
+    all.start("hub", "security: {anonymous: [read]}", "federation: {policies: {uni: private}}");
+
+    requests("city", "PARK")
+        .forEach(path -> assertThat(get("hub", path)).as(path).startsWith("200 [] "));
+    assertThat(get("hub", TABLE + "observations.csv")).startsWith("503 [lab");
+    assertThat(get("hub", "/erddap/info/index.csv"))
+        .startsWith("200 [lab")
+        .contains("network_valley")
+        .doesNotContain("secret", "network_uni", "city@mine");
+  }
+
+  @Test
+  @Order(4)
   void with_damaged_files_only_a_partner_is_ruled_out() throws Exception {
-    all.node("hub").stop();
+    all.node("hub").close();
     Files.writeString(file("hub", "lab"), "damaged");
     Files.writeString(file("hub", "mine"), "");
-    all.node("hub").start();
+    all.start("hub");
     assertThat(get("hub", TABLE + "network_city.csv"))
         .startsWith("503 [lab")
         .doesNotContain("mine");

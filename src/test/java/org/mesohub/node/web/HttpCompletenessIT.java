@@ -37,11 +37,9 @@ class HttpCompletenessIT {
           TABLE + "parquet?station",
           "/v2/stations/metadata?network=1",
           "/v2/stations/latest?stid=HERE",
-          FIELD,
           "/pages/series" + STATION,
           "/plot.png" + STATION,
-          REPORT,
-          "/pages/holdings?scope=auto");
+          REPORT);
 
   @RegisterExtension static final Chromium CHROMIUM = new Chromium();
   @TempDir Path folder;
@@ -89,11 +87,12 @@ class HttpCompletenessIT {
       http.get(path, "range", "bytes=1-2").expect(503);
       http.get(path, "te", "trailers", "sec-fetch-dest", "document").expect(503);
       http.get(with(path, "partial=maybe")).expect(400);
-      assertThat(
-              http.get(with(path.replace("scope=auto", ""), "scope=local"))
-                  .expect(200)
-                  .header(HEADER))
-          .isEmpty();
+      assertThat(http.get(with(path, "scope=local")).expect(200).header(HEADER)).isEmpty();
+    }
+    for (String catalogue : List.of(FIELD + "&", "/pages/holdings?")) {
+      assertPartial(http.get(catalogue));
+      assertThat(http.get(catalogue + "partial=deny").expect(503).text()).contains("cluster b");
+      assertThat(http.get(catalogue + "scope=local").expect(200).header(HEADER)).isEmpty();
     }
     for (String method : List.of("Query", "Latest", "Stations", "Days")) {
       assertThat(http.send(http.json(method, "{}")).expect(503).text())
@@ -175,7 +174,7 @@ class HttpCompletenessIT {
   @Test
   void theConfigurationGivesConsentAndAnOwnerNeedsNone() throws Exception {
     HttpProbe http = startA("http: {allowPartial: true}\nowner: {\"1\": a}");
-    assertPartial(http.get(FIELD));
+    assertPartial(http.get(TABLE + "csv?station"));
     assertPartial(http.send(http.json("Query", "{}")));
     http.get(FIELD + "&partial=deny").expect(503);
     for (String own :

@@ -153,7 +153,7 @@ class SynopticFederationIT {
             "latest?bbox=0,0,1,1",
             "metadata?stid=both",
             "../networks?id=1")) {
-      SynopticResponse strict = get(query);
+      SynopticResponse strict = get(query.contains("networks") ? query + "&partial=deny" : query);
       assertThat(List.of(strict.status(), strict.code())).as(query).containsExactly(503, 400);
       assertThat(strict.body()).contains("cluster b", "partial=allow");
       SynopticResponse partial = get(query + "&partial=allow");
