@@ -160,7 +160,7 @@ final class ResultWarnings {
   private boolean selects(Selection selection, String network) {
     Set<String> named = selection.namedNetworks();
     List<StationInfo> own = lists.get(federation.cluster());
-    if (selection.stations().isEmpty() || own == null || own.isEmpty()) {
+    if (selection.stations().isEmpty() || !named.isEmpty() || own == null || own.isEmpty()) {
       return named.isEmpty() || named.contains(network);
     }
     return own.stream()

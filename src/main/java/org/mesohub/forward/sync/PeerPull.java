@@ -126,6 +126,10 @@ public final class PeerPull implements AutoCloseable {
 
   private void fetch() throws InterruptedException {
     Choice current = copies.choice(tracker);
+    if (current == null && tracker.peer().pull() != null && tracker.view().digest() == null) {
+      // A retry comes sooner than the configured interval.
+      throw ApiException.unavailable("it has not announced its networks yet");
+    }
     if (current != null && !current.equals(choice)) {
       forget();
       choice = current;
@@ -136,7 +140,7 @@ public final class PeerPull implements AutoCloseable {
       forget();
       return;
     }
-    copies.refill(tracker.cluster(), choice, this::startOver);
+    copies.refill(tracker.cluster(), choice, this::startOverDurably);
     PassCursor cursor = checkpoint.current(commits.now(), Long.MAX_VALUE);
     if (!cursor.isBegun()) {
       identity.await();
@@ -301,6 +305,14 @@ public final class PeerPull implements AutoCloseable {
     forget();
     checkpoint.advance(start, true);
     return start;
+  }
+
+  private void startOverDurably() {
+    checkpoint.current(commits.now(), Long.MAX_VALUE); // loads the version to replace
+    startOver();
+    if (checkpoint.current(commits.now(), Long.MAX_VALUE).isBegun()) {
+      throw ApiException.unavailable("another node has moved its cursor");
+    }
   }
 
   private void forget() {

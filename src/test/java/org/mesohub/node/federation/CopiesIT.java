@@ -193,6 +193,7 @@ class CopiesIT {
     assertThat(hub("get --network valley").err()).doesNotContain("warning");
 
     hub("delete --network valley@lab --yes");
+    all.node("hub").restart();
     all.run("lab", "peer share hub valley");
     eventually(
         "the owner's rows are read",
