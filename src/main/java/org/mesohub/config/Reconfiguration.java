@@ -101,7 +101,8 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
         old.transit(),
         old.queriesPerSecond(),
         old.closed(),
-        old.acceptDeletionsFrom());
+        old.acceptDeletionsFrom(),
+        old.maxCopyAge());
   }
 
   private static NodeConfig.Peer withCredentials(NodeConfig.Peer old, List<NodeConfig.Peer> next) {
