@@ -3,6 +3,7 @@ package org.mesohub.query;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.SelectionVector;
@@ -109,5 +110,11 @@ public record AnswerBatch(
   /** Some rows from the first on; all when there are no more. */
   public AnswerBatch first(int count) {
     return ResultBatches.slice(this, 0, Math.min(count, rows.rows()));
+  }
+
+  /** The rows at some positions, in the order given. */
+  @Internal(shared = true)
+  public AnswerBatch gather(int[] picks) {
+    return ResultBatches.gather(this, picks);
   }
 }

@@ -106,6 +106,13 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
                   outcome.unchanged(),
                   outcome.removed()));
       outcome.notes().forEach(console::message);
+      for (String cluster : new ExportSource(client, query.build()).otherHolders()) {
+        console.message(
+            "warning: cluster "
+                + cluster
+                + " may have rows of these stations that are not exported"
+                + USE_GET);
+      }
       return outcome.rows() > 0
           ? ExitCode.OK
           : new ReadNotices(

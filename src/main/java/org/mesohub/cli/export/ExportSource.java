@@ -2,6 +2,7 @@ package org.mesohub.cli.export;
 
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -12,6 +13,7 @@ import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.export.ExportException;
 import org.mesohub.export.MonthSorter;
 import org.mesohub.export.Snapshot;
+import org.mesohub.grpc.FederationCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
@@ -23,6 +25,7 @@ import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
+import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.query.AnswerBatch;
 
 /** Reads the selected rows of one cluster, range by range, as of one commit. */
@@ -76,6 +79,31 @@ final class ExportSource {
           client.node() + " does not identify its days for an export; upgrade the cluster");
     }
     return new Snapshot(last.getCluster(), last.getCommit(), days);
+  }
+
+  /** The other clusters that have named stations or networks, or that could not be queried. */
+  List<String> otherHolders() {
+    Selection named = query.getSelection();
+    if (named.getNetworksCount() + named.getStationsCount() == 0) {
+      return List.of();
+    }
+    var request =
+        StationsRequest.newBuilder()
+            .setScope(Scope.SCOPE_AUTO)
+            .addAllNetworks(named.getNetworksList())
+            .addAllStations(named.getStationsList());
+    var clusters = new ArrayList<String>();
+    try (var pages =
+        ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request.build())) {
+      for (var page = pages.next(); page != null; page = pages.next()) {
+        FederationCodec.outcomes(page.getPeersList()).stream()
+            .filter(peer -> peer.rows() > 0 || peer.isIncomplete())
+            .forEach(peer -> clusters.add(peer.cluster()));
+      }
+    } catch (CallException e) {
+      // The export itself needs no station list.
+    }
+    return clusters;
   }
 
   /** The commit whose rows are read: the one requested, else that of the snapshot. */

@@ -18,7 +18,6 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.Ticket;
 import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.result.ResultBatches;
 import org.mesohub.routing.LinkNames;
 
 /**
@@ -119,7 +118,7 @@ public final class LinkMessages {
       if (picks.length == 0) {
         return null;
       }
-      accepted = ResultBatches.gather(batch, picks);
+      accepted = batch.gather(picks);
     }
     local.entrySet().removeIf(name -> name.getKey().equals(name.getValue()));
     return new AnswerBatch(

@@ -105,7 +105,11 @@ class QualifiedNamesIT {
   }
 
   private static String http(String path, int status) throws Exception {
-    var uri = URI.create("http://127.0.0.1:" + all.node("hub").port() + path);
+    return http("hub", path, status);
+  }
+
+  private static String http(String at, String path, int status) throws Exception {
+    var uri = URI.create("http://127.0.0.1:" + all.node(at).port() + path);
     var response =
         HTTP.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
     assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
@@ -208,6 +212,28 @@ class QualifiedNamesIT {
     assertThat(rows("lab", "-s PASS")).containsOnly("valley/PASS=5");
     all.run("hub", "station set valley/PASS --name Mine");
     assertThat(all.run("farm", "stations -s PASS")).doesNotContain("Mine");
+  }
+
+  @Test
+  void an_export_warns_of_a_partners_rows() {
+    var output =
+        all.attempt(
+            "hub", "export", folder.resolve("export").toString(), "--network", "default,valley");
+    assertThat(output.err()).contains("cluster lab may have rows").doesNotContain("farm");
+  }
+
+  @Test
+  void a_bare_name_resolves_within_a_tokens_networks() throws Exception {
+    all.start("desk");
+    all.partners("desk", "", "lab", "--share soil");
+    all.partners("desk", "", "farm", "--share soil");
+    String admin = all.run("desk", "token create admin --rights admin,read").strip();
+    String create = " --token " + admin + " --rights read --network ";
+    String qualified = all.run("desk", "token create one" + create + "soil@lab").strip();
+    String other = all.run("desk", "token create two" + create + "own").strip();
+    String path = "/stats.csv?network=soil&var=air_temperature&token=";
+    assertThat(http("desk", path + qualified, 200)).contains("soil@lab").doesNotContain("farm");
+    assertThat(http("desk", path + other, 403)).doesNotContain("soil@");
   }
 
   @Test
