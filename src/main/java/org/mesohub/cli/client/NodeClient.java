@@ -267,6 +267,11 @@ public final class NodeClient implements AutoCloseable {
     if (status == GrpcStatus.OK) {
       return null;
     }
+    if (status == GrpcStatus.UNIMPLEMENTED
+        && StatusText.of(response).contains("SettingsService/")) {
+      return CallException.of(
+          status, "the node at " + node() + " runs a release without this command: upgrade it");
+    }
     return status == null
         ? CallException.lost(
             "the connection to " + node() + " closed before the response was complete")
