@@ -217,7 +217,7 @@ class SharesIT {
   void an_open_stream_fails_when_its_network_is_unshared() throws Exception {
     var random = new Random(5);
     var file = new StringBuilder("network,station,time,TMPF,DWPF,RELH,SKNT,DRCT");
-    for (int row = 0; row < 60_000; row++) {
+    for (int row = 0; row < 240_000; row++) { // more than the send buffer holds
       file.append("\nbulk,s")
           .append(row % 100)
           .append(",2010-03-10T")
