@@ -60,7 +60,7 @@ public final class LegacyAccessPolicy {
     if (access.allowsAll()) {
       return Future.succeededFuture(selection);
     }
-    Selection canonical = node.canonical(selection);
+    Selection canonical = node.relayed(1).canonical(selection);
     return node.days(canonical.range().intersect(TimeRange.ALL))
         .map(
             days -> {

@@ -211,7 +211,7 @@ public final class FederationService {
         call,
         federation,
         query.ticket().path(),
-        node.canonical(query.query().selection()).namedNetworks());
+        node.relayed(1).canonical(query.query().selection()).namedNetworks());
     if (message.hasStatistics()) {
       statistics(call, query, PeerStatisticsCodec.read(message.getStatistics()));
       return;

@@ -22,6 +22,7 @@ import org.mesohub.api.Reach;
 import org.mesohub.api.Right;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.EditCodec;
+import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
@@ -86,16 +87,7 @@ public final class StationApi {
   private static Future<NetworksResponse> networks(Map<String, NetworkDescription> shown) {
     var response = NetworksResponse.newBuilder();
     shown.forEach(
-        (network, about) ->
-            response
-                .addNetworksBuilder()
-                .setNetwork(network)
-                .setTitle(about.title())
-                .setInstitution(about.institution())
-                .setContact(about.contact())
-                .setLicence(about.licence())
-                .setCitation(about.citation())
-                .setDoi(about.doi()));
+        (network, about) -> response.addNetworks(AnnouncementCodec.write(network, about)));
     return Future.succeededFuture(response.build());
   }
 
