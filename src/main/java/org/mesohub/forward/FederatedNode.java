@@ -336,12 +336,13 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<String> confirmPeers(Selection selection) {
-    return peerVersions(federation.mayInvolvePeers(selection));
+    return resolved(selection).map(federation::mayInvolvePeers).compose(this::peerVersions);
   }
 
   @Override
   public Future<Set<String>> unaffectedPeers(Selection selection) {
-    return federation.lister().unaffected(local, selection, reach.scope());
+    return resolved(selection)
+        .compose(meant -> federation.lister().unaffected(local, meant, reach.scope()));
   }
 
   /** Confirms the digests first, for results that may become empty when the caller filters them. */
