@@ -159,7 +159,7 @@ public record RoutePlanner(
                     names,
                     view.of(known.cluster()).isCurrent(now),
                     assumeDown || known.isDown(),
-                    required,
+                    known.hops() == 0 ? required : Set.of(),
                     copies));
   }
 

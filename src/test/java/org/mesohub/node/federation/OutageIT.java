@@ -286,8 +286,8 @@ class OutageIT {
     assertThat(get("hub", TABLE + "observations.csv")).startsWith("503 [lab");
     assertThat(get("hub", "/erddap/info/index.csv"))
         .startsWith("200 [lab")
-        .contains("network_valley")
-        .doesNotContain("secret", "network_uni", "city@mine");
+        .contains("network_valley", "city@mine")
+        .doesNotContain("secret", "network_uni");
   }
 
   @Test
