@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.proto.v1.ListEditsRequest;
@@ -93,17 +94,7 @@ public final class StationCalls {
             () -> client.call(StationServiceGrpcClient.Networks, request))
         .getNetworksList()
         .stream()
-        .collect(
-            Collectors.toMap(
-                one -> one.getNetwork(),
-                one ->
-                    new NetworkDescription(
-                        one.getTitle(),
-                        one.getInstitution(),
-                        one.getContact(),
-                        one.getLicence(),
-                        one.getCitation(),
-                        one.getDoi())));
+        .collect(Collectors.toMap(one -> one.getNetwork(), AnnouncementCodec::read));
   }
 
   private static <T> T supported(NodeClient client, Supplier<T> call) {
