@@ -57,17 +57,18 @@ class ArchitectureTest {
       report: observation station quality query statistics;
       web: hash observation station quality format segment query statistics overview report;
       export: hash observation format station;
-      routing: hash;
+      routing: hash observation;
       tls:;
       bus: concurrent placement tls;
       store: disk concurrent segment placement;
       replication: proto concurrent segment placement catalog routing tls store;
       cluster: disk concurrent proto placement catalog;
       api: observation station format segment placement catalog query statistics overview routing store;
+      settings: concurrent proto observation catalog routing tls cluster api;
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
       analysis: hash observation station quality format query statistics api report access;
-      monitor: heap concurrent observation station quality catalog query statistics overview api analysis;
+      monitor: heap routing concurrent observation station quality catalog query statistics overview api analysis;
       config: observation station format query placement tls api;
       retrieval: concurrent heap observation station quality segment catalog query store cluster api admission;
       cache: heap concurrent hash observation query routing api;
@@ -77,29 +78,29 @@ class ArchitectureTest {
           retrieval ingest;
       upkeep: heap proto concurrent observation segment catalog query store cluster api access retrieval
           ingest;
-      deletion: proto concurrent observation station segment catalog query store cluster api access retrieval
+      deletion: proto ingest concurrent observation station segment catalog query store cluster api access retrieval
           upkeep;
-      backup: proto concurrent segment catalog query routing store cluster api retrieval
+      backup: proto settings concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep disk config;
       feed: disk proto segment config;
-      alerts: proto hash concurrent observation station catalog query overview cluster api analysis config;
+      alerts: proto routing hash concurrent observation station catalog query overview cluster api analysis config;
       mqtt: heap hash concurrent observation format api config;
       http: heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
-      grpc: heap concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report;
+      grpc: heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report;
       senders: hash observation format api admission access config grpc;
-      forward: disk heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
+      forward: disk config feed settings heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc;
       recovery: disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: placement tls store cluster config ingest recovery;
-      service: heap proto observation station segment catalog query routing tls store replication cluster
+      service: heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;
-      node: heap concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
+      node: heap disk settings station concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
-      cli: disk concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
+      cli: disk forward http settings concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
           node report analysis backup feed;
       """;
 

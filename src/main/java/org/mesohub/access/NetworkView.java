@@ -1,6 +1,5 @@
 package org.mesohub.access;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Collection;
 import java.util.Collections;
@@ -87,7 +86,7 @@ public record NetworkView(
             + "\n"
             + String.join("\t", restricted)
             + (access.owners().isEmpty() ? "" : "\n" + access.owners() + access.granted());
-    return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(UTF_8)), 0, 16);
+    return HexFormat.of().formatHex(Sha256.of(text), 0, 16);
   }
 
   /**

@@ -69,9 +69,7 @@ public final class NewRounds {
   }
 
   private Future<@Nullable Round> poll(List<Map.Entry<Day, DayEntry>> days) {
-    if (subscriber.revoked().getAsBoolean()) {
-      throw Caller.revocation();
-    }
+    subscriber.requireValid();
     long newest = days.stream().mapToLong(day -> day.getValue().version()).max().orElse(0);
     // A cursor that is ahead comes from another store, or from one that was reset.
     if (delivered < 0 || delivered > newest) {

@@ -14,6 +14,7 @@ import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Registers;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.StoredAccess;
 
@@ -28,6 +29,8 @@ final class BackedUpSettings {
           NameRegisters.FORMER,
           UnaryOperator.identity(),
           StoredAccess.REMOVED,
+          UnaryOperator.identity(),
+          AccessRules.REMOVED,
           UnaryOperator.identity(),
           StoredAccess.TOKEN_HOLDER,
           UnaryOperator.identity(),

@@ -45,7 +45,7 @@ public record InviterClient(Vertx vertx, Invitation invitation, PartnerLink link
               + cluster
               + ": "
               + String.valueOf(e.getMessage()).replace("PERMISSION_DENIED: ", "");
-      throw e.state() == PeerOutcome.State.REFUSED
+      throw e.state() == PeerOutcome.State.REFUSED || PeerClient.isDenied(e)
           ? ApiException.invalid(text)
           : ApiException.unavailable(
               text + "; the command can be repeated, also with --address or --proxy");

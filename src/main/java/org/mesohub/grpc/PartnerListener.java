@@ -50,10 +50,12 @@ final class PartnerListener extends VerticleBase {
     this.relay = relay;
   }
 
-  static ApiException notInvited() {
+  static ApiException notInvited(String detail) {
     return new ApiException(
         ApiException.Reason.FORBIDDEN,
-        "it has removed this cluster, or has no invitation for it: ask its operator for a new invitation");
+        "it has removed this cluster, or has no invitation for it"
+            + detail
+            + ": ask its operator for a new invitation");
   }
 
   int port() {
@@ -117,7 +119,7 @@ final class PartnerListener extends VerticleBase {
               ApiException.Reason.FORBIDDEN,
               "a link serves only the calls between clusters: use the public port"));
     } else if (!path.equals(REDEEM) && !isPartner.test(fingerprint)) {
-      refuse(request, notInvited());
+      refuse(request, notInvited(""));
     } else {
       // Loopback may be a trusted proxy, but a partner is none.
       MultiMap headers =

@@ -6,11 +6,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.net.NetClient;
 import io.vertx.grpc.server.Service;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -49,6 +51,7 @@ public final class PartnerPort {
   private final Vertx vertx;
   private final Context owner;
   private final ClusterKeys keys;
+  private final LongSupplier clockMicros;
 
   /** One thread, so that strangers cannot occupy the node's workers. */
   private final WorkerExecutor redeeming;
@@ -63,12 +66,16 @@ public final class PartnerPort {
    * @param redeem gets the fingerprint of the caller's key; blocks
    */
   public PartnerPort(
-      Vertx vertx, Settings settings, BiFunction<String, RedeemRequest, RedeemResponse> redeem) {
+      Vertx vertx,
+      Settings settings,
+      LongSupplier clockMicros,
+      BiFunction<String, RedeemRequest, RedeemResponse> redeem) {
     this.vertx = vertx;
     this.owner = vertx.getOrCreateContext();
     this.keys = new ClusterKeys(settings);
     this.partners = settings.view(Partner.KIND, Map::values);
     this.redeem = redeem;
+    this.clockMicros = clockMicros;
     this.redeeming = vertx.createSharedWorkerExecutor("mesohub-redeem", 1);
   }
 
@@ -121,15 +128,23 @@ public final class PartnerPort {
   }
 
   private void connect(Call call, NetClient sockets) {
-    long expected =
-        partners.get().stream()
-            .filter(
-                one ->
-                    one.hasInvitation()
-                        || (one.hasLink() && one.getLink().getAddressesCount() == 0))
-            .count();
+    long expected = 0;
+    long expiresMicros = 0;
+    for (PartnerSetting one : partners.get()) {
+      expiresMicros = Math.max(expiresMicros, one.getInvitation().getExpiresUs());
+      if (one.hasInvitation()
+          ? clockMicros.getAsLong() <= one.getInvitation().getExpiresUs()
+          : one.hasLink() && one.getLink().getAddressesCount() == 0) {
+        expected++;
+      }
+    }
     if (expected == 0) {
-      throw PartnerListener.notInvited();
+      throw PartnerListener.notInvited(
+          expiresMicros == 0
+              ? ""
+              : " (its last invitation expired at "
+                  + Instant.ofEpochSecond(expiresMicros / 1_000_000)
+                  + ")");
     }
     String address = call.caller().name();
     if (links.heldBy(address) >= expected * LINKS_PER_PARTNER || !links.tryTake(address, 1)) {

@@ -82,7 +82,7 @@ final class BrokerSession {
   }
 
   private static String digest(String text) {
-    return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(UTF_8)), 0, 8);
+    return HexFormat.of().formatHex(Sha256.of(text), 0, 8);
   }
 
   /** Connects or disconnects as needed; to be called several times a second. */

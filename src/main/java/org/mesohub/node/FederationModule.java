@@ -119,7 +119,7 @@ final class FederationModule {
     this.settingsCalls = new SettingsCalls(vertx);
     this.partners = settings.view(Partner.KIND, Partner::all);
     this.appliedPartners = partners.get();
-    this.links = new LinkModule(vertx, settings);
+    this.links = new LinkModule(vertx, settings, clockMicros);
     this.appliedRoutes = links.routes();
     this.registry =
         new PeerRegistry(

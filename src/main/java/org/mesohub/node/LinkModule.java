@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ClusterApi;
@@ -29,11 +30,12 @@ final class LinkModule {
   private final Supplier<Map<String, LinkRoute>> routes;
   private volatile @Nullable Inviter inviter;
 
-  LinkModule(Vertx vertx, Settings settings) {
+  LinkModule(Vertx vertx, Settings settings, LongSupplier clockMicros) {
     this.port =
         new PartnerPort(
             vertx,
             settings,
+            clockMicros,
             (fingerprint, request) -> Objects.requireNonNull(inviter).redeem(fingerprint, request));
     var keys = new ClusterKeys(settings);
     Supplier<Future<Integer>> listener = port::port; // one instance, so that routes stay equal

@@ -1,6 +1,5 @@
 package org.mesohub.senders;
 
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,9 @@ final class ConsoleKeys {
   ConsoleKeys(List<SenderSettings.Console> consoles, Map<String, String> aliases) {
     this.known =
         consoles.stream()
-            .map(console -> new Known(resolved(console.station(), aliases), hash(console.key())))
+            .map(
+                console ->
+                    new Known(resolved(console.station(), aliases), Sha256.of(console.key())))
             .toList();
   }
 
@@ -31,7 +32,7 @@ final class ConsoleKeys {
   }
 
   @Nullable StationKey station(String key) {
-    byte[] hash = hash(key);
+    byte[] hash = Sha256.of(key);
     StationKey found = null;
     for (Known one : known) {
       if (MessageDigest.isEqual(one.hash, hash)) {
@@ -39,9 +40,5 @@ final class ConsoleKeys {
       }
     }
     return found;
-  }
-
-  private static byte[] hash(String key) {
-    return Sha256.newDigest().digest(key.getBytes(StandardCharsets.UTF_8));
   }
 }

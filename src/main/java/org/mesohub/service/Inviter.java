@@ -89,7 +89,7 @@ public record Inviter(
                   .setInvitation(pending)
                   .build();
             });
-    if (former != null) {
+    if (former != null && former.hasInvitation()) {
       notes.add("the earlier invitation for " + peer + " is no longer valid");
     }
     notes.add("once it has joined, " + shares.describe(peer, shared));

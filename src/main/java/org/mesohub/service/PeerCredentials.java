@@ -15,6 +15,7 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.Principals;
 import org.mesohub.retrieval.ApiErrors;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.StoredAccess;
 import org.mesohub.tls.ClusterTrust;
@@ -41,15 +42,31 @@ public final class PeerCredentials implements SharedPeers {
 
   @Override
   public Future<String> add(PeerSettings peer) {
-    return peers.add(peer);
+    String cluster = peer.cluster();
+    String revived =
+        principals.stored().removed().contains(cluster) && !remainingAccess(cluster).isEmpty()
+            ? "\nits former token is valid again: see mesohub token list"
+            : "";
+    return peers
+        .add(peer)
+        .compose(text -> set(StoredAccess.REMOVED + cluster, false).map(text + revived));
   }
 
   @Override
   public Future<String> remove(String cluster) {
     Registers registers = catalogue.state().registers();
-    if (registers.get(StoredAccess.ADDED + cluster) == null
-        && !Partner.all(Partner.KIND.in(registers)).containsKey(cluster)) {
-      return peers.remove(cluster);
+    boolean partner = Partner.all(Partner.KIND.in(registers)).containsKey(cluster);
+    if (registers.get(StoredAccess.ADDED + cluster) == null && !partner) {
+      return peers
+          .remove(cluster)
+          .recover(
+              failure ->
+                  failure instanceof ApiException e
+                          && e.reason() == ApiException.Reason.NOT_FOUND
+                          && principals.stored().removed().contains(cluster)
+                          && registers.get(AccessRules.REMOVED + cluster) == null
+                      ? discardRemoval(cluster)
+                      : Future.<String>failedFuture(failure));
     }
     boolean invited = principals.stored().invited().containsValue(cluster);
     String open =
@@ -64,7 +81,20 @@ public final class PeerCredentials implements SharedPeers {
                 principals.stored().removed().contains(cluster)
                     ? set(StoredAccess.TOKEN_HOLDER + cluster, false)
                         .map(text + open + remainingAccess(cluster))
-                    : Future.succeededFuture(text));
+                    : Future.succeededFuture(
+                        partner ? text + open + remainingAccess(cluster) : text));
+  }
+
+  /** Lets a removed peer have a new token, although this cluster does not query it. */
+  private Future<String> discardRemoval(String cluster) {
+    if (principals.tokens().stream().anyMatch(token -> token.getPrincipal().equals(cluster))) {
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          cluster
+              + " was already removed; to allow it a new token without adding it, revoke its tokens or remove them from every member's file, and repeat this command");
+    }
+    return set(StoredAccess.REMOVED + cluster, false)
+        .map(cluster + " was already removed, and can now be given a new token");
   }
 
   private String remainingAccess(String cluster) {

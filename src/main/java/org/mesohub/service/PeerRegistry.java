@@ -40,6 +40,7 @@ import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
+import org.mesohub.settings.StoredAccess;
 import org.mesohub.tls.ClusterTrust;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +54,7 @@ public final class PeerRegistry implements SharedPeers {
   private static final Logger LOG = LoggerFactory.getLogger(PeerRegistry.class);
 
   /** Names of the registers: this and the cluster's name. */
-  private static final String PREFIX = "peer/";
+  private static final String PREFIX = StoredAccess.ADDED;
 
   private static final String IDENTITY = Registers.CLUSTER_IDENTITY;
   private static final int IDENTITY_BYTES = 16;

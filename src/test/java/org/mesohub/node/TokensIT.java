@@ -34,6 +34,7 @@ import org.mesohub.node.access.Client;
 import org.mesohub.node.federation.Organisations;
 import org.mesohub.placement.Member;
 import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.settings.Partner;
 import org.mesohub.tls.Authority;
 import org.mesohub.tls.Certified;
@@ -222,7 +223,8 @@ class TokensIT {
 
     assertThat(lab.ok("peer remove hub")).contains("suspended");
     awaitOutput(hub, "peer status", "hub was removed");
-    lab.ok(addHub);
+    assertThat(lab.refused("peer remove hub", "")).contains("revoke its tokens");
+    assertThat(lab.ok(addHub)).contains("valid again");
     awaitOutput(hub, GET, "ROOF");
     eventually(
         "the token is recorded",
@@ -234,6 +236,12 @@ class TokensIT {
     hub.ok(addLab);
     awaitOutput(hub, "peer status", "hub was given a token");
     assertThat(hub.refused(GET, "")).contains("lab");
+
+    lab.ok("peer remove hub");
+    assertThat(lab.refused("token create hub --rights peer", "")).contains("was removed");
+    lab.ok("peer remove hub");
+    lab.ok("token create hub --rights peer");
+    assertThat(lab.ok("token list")).contains(",hub,peer,");
   }
 
   private static void awaitOutput(Client client, String command, String text)
@@ -252,6 +260,9 @@ class TokensIT {
       eventually("the share", () -> open.ok("peer copy lab valley"));
       awaitOutput(open, GET + " --scope local", "VALE");
       open.ok("peer invite farm");
+      all.start("gone");
+      all.partners("hub", "--share uni", "gone", "--joint shared");
+      open.ok("peer remove gone");
       Client ops = client(all.node("hub"), open.ok(CREATE_ADMIN));
       Client guest =
           client(all.node("hub"), ops.ok("token create guest --rights read --network valley"));
@@ -264,6 +275,7 @@ class TokensIT {
       Registers saved = Snapshots.decode(Files.readAllBytes(catalogue)).registers();
       assertThat(saved.startingWith(Registers.SETTINGS))
           .containsOnlyKeys("setting/network-name/old", "setting/partner/lab");
+      assertThat(saved.get(AccessRules.REMOVED + "gone")).isNotNull();
       assertThat(Partner.KIND.in(saved).values())
           .containsExactly(PartnerSetting.newBuilder().setCluster("lab").build());
 

@@ -302,7 +302,6 @@ final class DataPackage {
   }
 
   private static String sha256(String text) {
-    return HexFormat.of()
-        .formatHex(Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of().formatHex(Sha256.of(text));
   }
 }

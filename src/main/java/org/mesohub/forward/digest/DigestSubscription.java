@@ -208,7 +208,7 @@ public final class DigestSubscription {
       return;
     }
     backoffMs.reset();
-    if (tracker.connected(address())) {
+    if (tracker.connected(client.endpoint().toString())) {
       LOG.info("receiving digests of peer {} from {}", tracker.cluster(), address());
     }
     if (update.hasAbout()) {

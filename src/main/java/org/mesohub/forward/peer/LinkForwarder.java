@@ -159,7 +159,7 @@ final class LinkForwarder {
               e ->
                   fail(
                       e.getMessage()
-                          + "; check the address, and that a web server there has HTTP/2 and passes /mesohub.v1. to a running node (conf/nginx-location.conf)"));
+                          + "; check the address, and that a web server there has HTTP/2 and passes /mesohub.v1.LinkService/Connect to a running node (conf/nginx-location.conf)"));
       socket.resume();
     }
 

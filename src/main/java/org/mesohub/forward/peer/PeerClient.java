@@ -215,7 +215,9 @@ public final class PeerClient {
 
   /** An endpoint that is down must not hide the TLS problem of another. */
   private static Throwable moreSpecific(Throwable earlier, Throwable later) {
-    return String.valueOf(earlier.getMessage()).startsWith(UNREACHABLE_PREFIX) ? later : earlier;
+    return String.valueOf(earlier.getMessage()).startsWith(UNREACHABLE_PREFIX) || isDenied(later)
+        ? later
+        : earlier;
   }
 
   private <T> Future<T> openAt(Function<Endpoint, Future<T>> opener, Endpoint endpoint) {
@@ -351,5 +353,10 @@ public final class PeerClient {
     boolean anonymous = status == GrpcStatus.UNAUTHENTICATED && text.startsWith(NO_CREDENTIALS);
     return new PeerFailure(
         state, status.name() + ": " + (anonymous ? NO_CREDENTIALS_ADVICE : text));
+  }
+
+  /** Whether the peer has denied a call, or the link that would carry it. */
+  public static boolean isDenied(Throwable failure) {
+    return String.valueOf(failure.getMessage()).contains(GrpcStatus.PERMISSION_DENIED.name());
   }
 }

@@ -1,6 +1,5 @@
 package org.mesohub.query.series;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +34,7 @@ record TilePeriod(TimeRange range, Set<String> networks, @Nullable TileSet files
     for (Object part : parts) {
       text.append(part.toString().length()).append(' ').append(part);
     }
-    byte[] hash = Sha256.newDigest().digest(text.toString().getBytes(StandardCharsets.UTF_8));
+    byte[] hash = Sha256.of(text.toString());
     return HexFormat.of().formatHex(hash, 0, 16);
   }
 

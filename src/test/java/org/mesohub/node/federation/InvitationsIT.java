@@ -9,6 +9,9 @@ import static org.mesohub.node.NodeFixture.eventually;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.net.NetClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -89,7 +92,9 @@ class InvitationsIT {
         .doesNotContain("warning");
     assertBothRead(hub, lab);
     assertThat(run(lab, "peer status")).contains("127.0.0.1:" + hub.port());
-    assertThat(run(hub, "peer status --json")).doesNotContain("127.0.0.1");
+    assertThat(run(hub, "peer status")).doesNotContain("127.0.0.1");
+    assertThat(run(hub, "peer status --json"))
+        .containsPattern("\"endpoint\" ?: ?\"127\\.0\\.0\\.1:\\d+\"");
     assertThat(refused(lab, "peer join " + invitation)).contains("already used");
     assertThat(refused(hub, "peer invite lab")).contains("taken", "peer remove lab");
     assertThat(refused(lab, "peer join " + run(hub, "peer invite farm")))
@@ -139,7 +144,12 @@ class InvitationsIT {
     assertThat(refused(lab, "peer join " + valid + " --proxy socks5://" + closed))
         .contains("not supported");
     aheadMicros.set(61_000_000);
-    assertThat(refused(lab, "peer join " + valid)).contains("expired at");
+    assertThat(refused(lab, "peer join " + valid))
+        .contains("its last invitation expired at", "a new invitation")
+        .doesNotContain("can be repeated");
+    run(hub, "peer invite farm"); // admits links again
+    assertThat(refused(lab, "peer join " + valid)).contains("the invitation expired at");
+    run(hub, "peer remove farm");
     assertThat(run(lab, "peer status --json")).isEqualTo(before);
   }
 
@@ -210,6 +220,7 @@ class InvitationsIT {
       assertThat(run(lab, join + "me:p%40ss@" + proxy)).doesNotContain("warning");
       assertBothRead(hub, lab);
       assertThat(targets).containsOnly("localhost:" + port);
+      assertOtherCallsAreNotPublished(port);
 
       // More than nginx's default limit of a request body.
       var rows = new StringBuilder("network,station,time,TMPF\n");
@@ -473,5 +484,20 @@ http { access_log off; %s
             environment);
     return new Output(
         Cli.run(command.split(" "), console), out.toString(UTF_8), err.toString(UTF_8));
+  }
+
+  private void assertOtherCallsAreNotPublished(int port) {
+    var http = vertx.createHttpClient(new HttpClientOptions().setSsl(true).setTrustAll(true));
+    int status =
+        http.request(HttpMethod.POST, port, "127.0.0.1", "/mesohub.v1.FederationService/Peers")
+            .compose(
+                request ->
+                    request
+                        .putHeader("content-type", "application/grpc")
+                        .send(Buffer.buffer(new byte[5])))
+            .await()
+            .statusCode();
+    http.close();
+    assertThat(status).isEqualTo(404);
   }
 }
