@@ -37,6 +37,9 @@ import org.mesohub.routing.Ticket;
 public final class DigestBarrier {
   private static final long POLL_MS = 1;
 
+  /** Among confirmed versions, means that a downstream cluster is up but could not be confirmed. */
+  private static final String LAGGING = "(lagging)";
+
   private final Vertx vertx;
   private final Context loop;
   private final FederationSettings settings;
@@ -135,6 +138,9 @@ public final class DigestBarrier {
                 .transform(
                     confirmed -> {
                       if (confirmed.succeeded()) {
+                        if (confirmed.result().containsKey(LAGGING)) {
+                          tracker.markDigestStale();
+                        }
                         confirmed
                             .result()
                             .forEach(
@@ -163,6 +169,11 @@ public final class DigestBarrier {
                 } else if (view.of(tracker.cluster()).isCurrent(System.nanoTime())) {
                   tracker.markDigestsStale(cluster -> !covered.contains(cluster));
                 }
+                if (!tracker.isDown()
+                    && view.digest() != null
+                    && !tracker.view().of(tracker.cluster()).isCurrent(System.nanoTime())) {
+                  versions.put(LAGGING, 0L);
+                }
               }
               return versions;
             });
@@ -179,7 +190,7 @@ public final class DigestBarrier {
         .andThen(
             response -> {
               if (response.succeeded()) {
-                tracker.onConfirmed(response.result().getVersionsMap().keySet());
+                tracker.onConfirmed(response.result().containsVersions(LAGGING));
               } else if (PeerClient.failure(response.cause()).state()
                   != PeerOutcome.State.REFUSED) {
                 tracker.onUnconfirmed(sentNanos);

@@ -100,8 +100,10 @@ public final class PeerTracker {
   private final long createdNanos = System.nanoTime();
   private volatile long lastContactNanos = createdNanos;
   private volatile boolean unresponsive;
-  private Set<String> confirmed = Set.of();
-  private long confirmedNanos;
+
+  /** Until then, a stale digest does not show that a cluster behind the peer is down. */
+  private long laggingUntilNanos = createdNanos;
+
   private final CompletableFuture<Boolean> firstContact =
       new CompletableFuture<Boolean>()
           .completeOnTimeout(false, SILENCE_MAX.toNanos(), TimeUnit.NANOSECONDS);
@@ -319,10 +321,15 @@ public final class PeerTracker {
     firstContact.complete(true);
   }
 
-  /** Records that the peer, and some clusters behind it, have responded to a read barrier. */
-  public synchronized void onConfirmed(Set<String> clusters) {
-    confirmed = clusters;
-    confirmedNanos = System.nanoTime();
+  /**
+   * Records that the peer has responded to a read barrier.
+   *
+   * @param lagging whether a cluster behind it is up, but has a stale digest
+   */
+  public synchronized void onConfirmed(boolean lagging) {
+    if (lagging) {
+      laggingUntilNanos = System.nanoTime() + PeerView.CONFIRMED_NANOS;
+    }
     lastContactNanos = System.nanoTime();
     unresponsive = false;
   }
@@ -404,7 +411,7 @@ public final class PeerTracker {
     if (isDown() || !contacted || cluster.equals(cluster())) {
       return isDown() ? (now - lastContactNanos) / 1_000_000 : -1;
     }
-    if (confirmed.contains(cluster) && now - confirmedNanos < SILENCE_MAX.toNanos()) {
+    if (now - laggingUntilNanos < 0) {
       return -1;
     }
     PeerView behind = view.of(cluster);
