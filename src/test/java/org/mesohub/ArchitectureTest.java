@@ -68,7 +68,7 @@ class ArchitectureTest {
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
       analysis: hash observation station quality format query statistics api report access;
-      monitor: heap routing concurrent observation station quality catalog query statistics overview api analysis;
+      monitor: heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
       config: observation station format query placement tls api;
       retrieval: concurrent heap observation station quality segment catalog query store cluster api admission;
       cache: heap concurrent hash observation query routing api;
@@ -180,6 +180,8 @@ class ArchitectureTest {
           "LocalNode.countDays/1",
           // The innermost node has no peers and no access control, as these defaults assume.
           "LocalNode.asksPeers/1",
+          "LocalNode.confirmPeers/1",
+          "LocalNode.unaffectedPeers/1",
           "LocalNode.checkAccess/1",
           "LocalNode.listDays/1",
           "LocalNode.listStations/1",

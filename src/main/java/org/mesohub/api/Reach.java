@@ -30,9 +30,9 @@ public record Reach(
   @Internal(shared = true)
   public Reach {}
 
-  /** With the configured maximum age of copies. */
+  /** Accepts no copy, as befits a caller that cannot state its age. */
   public Reach(Scope scope, long deadlineNanos, Consumer<Runnable> whenGone, boolean anonymous) {
-    this(scope, deadlineNanos, whenGone, anonymous, null);
+    this(scope, deadlineNanos, whenGone, anonymous, Duration.ZERO);
   }
 
   /** Without cancellation. */

@@ -474,7 +474,9 @@ final class FederatedNode implements NodeApi {
                     && federation.closedTo(Ticket.ANONYMOUS, false).contains(network));
     var meant = new HashMap<String, String>();
     return stored.mapNetworks(
-        given -> meant.computeIfAbsent(given, name -> federation.owners().resolve(name, visible)));
+        given ->
+            meant.computeIfAbsent(
+                given, name -> federation.owners().resolve(name, visible, !scope.publicOnly())));
   }
 
   private Future<Selection> resolved(Selection selection) {

@@ -105,8 +105,14 @@ record ReadWarnings(
       boolean down = peer.state() == State.UNREACHABLE || peer.state() == State.TIMEOUT;
       long micros =
           down && wanted != null
-              ? CopyLedger.completeMicros(
-                  state, peer.cluster(), wanted, withoutStations(peer.cluster()))
+              ? trackers.stream()
+                  .filter(tracker -> tracker.cluster().equals(peer.cluster()))
+                  .mapToLong(
+                      tracker ->
+                          CopyLedger.completeMicros(
+                              state, tracker, wanted, withoutStations(tracker)))
+                  .findFirst()
+                  .orElse(0)
               : 0;
       if (micros != 0 && !frozen.containsKey(peer.cluster())) {
         var covered = new PeerOutcome(peer.cluster(), peer.state(), 0, "", List.of(), micros);
@@ -117,10 +123,9 @@ record ReadWarnings(
   }
 
   /** The networks of a peer that are known to have none of the named stations. */
-  private SortedSet<String> withoutStations(String peer) {
-    return trackers.stream()
-        .filter(tracker -> tracker.cluster().equals(peer) && !selection.stations().isEmpty())
-        .flatMap(tracker -> tracker.remembered().stations().entrySet().stream())
+  private SortedSet<String> withoutStations(PeerTracker peer) {
+    return peer.remembered().stations().entrySet().stream()
+        .filter(ids -> !selection.stations().isEmpty())
         .filter(
             ids ->
                 selection.stations().stream()

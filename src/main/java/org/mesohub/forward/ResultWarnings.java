@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -31,16 +32,21 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds to the outcomes of clients' reads the age of a copy that stands in for a peer, and warnings
- * of frozen copies and of position conflicts. These are found in the background. Thread-safe.
+ * of unshared networks, frozen copies and position conflicts. The last two are found in the
+ * background. Thread-safe.
  */
 final class ResultWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(ResultWarnings.class);
   private static final long COPIES_INTERVAL_MS = 200;
   private static final long STATIONS_INTERVAL_MS = 2_000;
 
+  /** A comparison is followed by one idle interval for this many stations. */
+  private static final int STATIONS_PER_INTERVAL = 1_000;
+
   private final ForwardingVerticle federation;
   private final PartnerCopies copies;
   private final CopyLedger ledger;
+  private final AtomicInteger idleIntervals = new AtomicInteger();
   private volatile Duration maxCopyAge = Duration.ZERO;
   private volatile List<Frozen> frozen = List.of();
   private volatile List<PositionConflict> conflicts = List.of();
@@ -66,7 +72,7 @@ final class ResultWarnings {
         vertx,
         STATIONS_INTERVAL_MS,
         () ->
-            federation.hasPeers() || exist()
+            (federation.hasPeers() || exist()) && idleIntervals.getAndDecrement() <= 0
                 ? local
                     .networks()
                     .compose(networks -> ownStations(local, networks))
@@ -87,7 +93,11 @@ final class ResultWarnings {
   }
 
   private @Nullable Void updateCopies() {
-    frozen = copies.frozen(federation.trackers());
+    List<Frozen> found = copies.frozen(federation.trackers());
+    if (!found.equals(frozen)) {
+      lists = Map.of(); // they may lack the copy's last stations
+      frozen = found;
+    }
     ledger.update(federation.trackers());
     return null;
   }
@@ -107,6 +117,7 @@ final class ResultWarnings {
   private @Nullable Void compare(List<StationInfo> own) {
     var current = new LinkedHashMap<>(Map.of(federation.cluster(), own));
     federation.trackers().forEach(peer -> current.put(peer.cluster(), peer.stations()));
+    idleIntervals.set(current.values().stream().mapToInt(List::size).sum() / STATIONS_PER_INTERVAL);
     if (!current.equals(lists)) {
       conflicts = PositionConflict.among(current);
       lists = current;
@@ -139,6 +150,18 @@ final class ResultWarnings {
           && selects(selection, copy.network())
           && !(federated && announces(copy.peer(), copy.network(), Set.of()))) {
         stale.merge(copy.peer(), copy.text(), (one, other) -> one + "; " + other);
+      }
+    }
+    for (String network : selection.namedNetworks()) {
+      if (federated
+          && federation.hasPeers()
+          && federation.owners().isUnshared(network)
+          && frozen.stream().noneMatch(copy -> copy.network().equals(network))) {
+        stale.merge(
+            QualifiedName.owner(network),
+            "network '%s' is not shared with this cluster, or was renamed; mesohub peer status lists the shared networks"
+                .formatted(network),
+            (one, other) -> one + "; " + other);
       }
     }
     Stream<PositionConflict> merged =

@@ -123,7 +123,7 @@ public final class FederationCodec {
         Collections.unmodifiableSortedSet(new TreeSet<>(about.getOwnedList())));
   }
 
-  @Internal
+  @Internal(shared = true)
   public static CopiedRows write(Copied copied) {
     Choice choice = copied.choice();
     return CopiedRows.newBuilder()

@@ -6,9 +6,11 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -61,6 +63,7 @@ final class NodeMetrics {
   private static final int DAMAGE_SERIES_MAX = 1_000;
 
   private final MeterRegistry registry;
+  private final Set<String> registeredPeers = new HashSet<>();
 
   NodeMetrics(MeterRegistry registry) {
     this.registry = registry;
@@ -261,7 +264,7 @@ final class NodeMetrics {
   }
 
   /** Registers the metrics of the current peers, and removes those of former ones. */
-  void peers(FederationApi federation) {
+  synchronized void peers(FederationApi federation) {
     List<String> clusters = federation.peers().stream().map(PeerState::cluster).toList();
     registry.getMeters().stream()
         .map(Meter::getId)
@@ -269,7 +272,11 @@ final class NodeMetrics {
         .filter(id -> !clusters.contains(id.getTag("peer")))
         .toList()
         .forEach(registry::remove);
+    registeredPeers.retainAll(clusters);
     for (String cluster : clusters) {
+      if (!registeredPeers.add(cluster)) {
+        continue;
+      }
       peerGauge(PEERS + "current", federation, cluster, state -> state, s -> s.current() ? 1 : 0);
       peerCounter("asked", federation, cluster, Counts::asked);
       peerCounter("avoided", federation, cluster, Counts::avoided);

@@ -1,6 +1,8 @@
 package org.mesohub.routing;
 
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
@@ -99,6 +101,14 @@ public record LinkNames(
   public @Nullable StationKey toLocal(StationKey remote) {
     String network = toLocal(remote.network());
     return network == null ? null : new StationKey(network, remote.station());
+  }
+
+  /** Extends the aliases for a 2018 cluster's rows, so that they yield local names. */
+  public Map<String, String> localAliases(Map<String, String> aliases) {
+    var local = new HashMap<>(aliases);
+    apart.forEach(name -> local.putIfAbsent(name, name));
+    local.replaceAll((alias, name) -> apart.contains(name) ? qualified(name) : name);
+    return local;
   }
 
   /** The local names of the accepted networks. An empty result means none, not all. */

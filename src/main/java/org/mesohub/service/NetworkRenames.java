@@ -16,7 +16,7 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.NetworkRename;
 import org.mesohub.catalog.Registers;
 import org.mesohub.config.NodeConfig;
-import org.mesohub.forward.ReplicationPeers;
+import org.mesohub.forward.ExchangedRows;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.CommitRecord;
@@ -139,17 +139,22 @@ public record NetworkRenames(
 
   private void checkPeers(NetworkRename rename, Registers registers) {
     Set<String> partners = Partner.KIND.in(registers).keySet();
-    Set<String> holders =
-        ReplicationPeers.withCopies(rename.from(), registers, peer -> mayPush(peer, rename.from()));
-    Partner.all(Partner.KIND.in(registers))
-        .forEach(
-            (name, partner) ->
-                refuseIf(
-                    holders.remove(name) && partner.granted(Grant.COPY).contains(rename.from()),
-                    rename,
-                    "%s would read its copy too; have it stop and delete the copy, and share the network without --allow copy first"
-                        .formatted(name)));
-    holders.addAll(ReplicationPeers.withOriginals(rename.from(), registers));
+    String network = rename.from();
+    var holders = new ArrayList<String>();
+    for (ExchangedRows rows : ExchangedRows.all(registers)) {
+      Partner partner = Partner.all(Partner.KIND.in(registers)).get(rows.peer());
+      boolean copied = rows.isPulled(network) || (rows.hasPush() && mayPush(rows.peer(), network));
+      refuseIf(
+          copied && partner != null && partner.granted(Grant.COPY).contains(network),
+          rename,
+          rows.peer()
+              + " would read its copy too; have it stop and delete the copy, and share the network without --allow copy first");
+      if ((copied && partner == null)
+          || rows.received().contains(network)
+          || rows.overflowed().contains(network)) {
+        holders.add(rows.peer());
+      }
+    }
     refuseIf(
         !holders.isEmpty(),
         rename,

@@ -31,6 +31,7 @@ import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.config.ConfigProblem;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.forward.ExchangedRows;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.Applied;

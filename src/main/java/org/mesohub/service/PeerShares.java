@@ -16,6 +16,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.forward.ExchangedRows;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;

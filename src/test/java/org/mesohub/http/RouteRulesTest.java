@@ -46,12 +46,12 @@ class RouteRulesTest {
           new Rule(
               "use the node that Exchange.serve passes",
               "Exchange\\.(node|require)|NodeApi\\.reaching",
-              "Exchange ColumnCache StationCache FederatedStationCache MetadataCaches"),
+              "Exchange ColumnCache StationCache FederatedStationCache MetadataCaches OverviewRoutes"),
           new Rule(
               "use Exchange.serve, query or listStations, which check for failed peers",
               "NodeApi\\.(query|latest|count|listStations|listDays)",
-              // StatusPageData reads only Exchange.local.
-              "Exchange PreparedReads ColumnCache FederatedStationCache MetadataCaches StatusPageData"),
+              // StatusPageData reads only Exchange.local, and StationCache only the outcomes.
+              "Exchange PreparedReads ColumnCache StationCache FederatedStationCache MetadataCaches StatusPageData"),
           new Rule(
               "use completeStations, or check for lost chunks and add the class here",
               "MetadataCaches\\.stations",

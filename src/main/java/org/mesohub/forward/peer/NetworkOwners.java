@@ -41,6 +41,9 @@ public final class NetworkOwners {
 
   private long recordedCommit;
 
+  /** The networks that partners have offered since this node started. */
+  private final Set<String> seen = ConcurrentHashMap.newKeySet();
+
   public NetworkOwners(
       FederationSettings settings, LocalCommits commits, Supplier<List<PeerTracker>> peers) {
     this.settings = settings;
@@ -93,16 +96,22 @@ public final class NetworkOwners {
     return networks;
   }
 
-  /** Finds the own networks that have no rows yet. Blocks. */
+  /** Records the partners' networks, and finds the own ones that have no rows yet. Blocks. */
   public synchronized @Nullable Void refresh() {
+    for (PeerTracker peer : peers.get()) {
+      if (peer.peer().joint() != null && seen.size() < CACHED_MAX) {
+        seen.addAll(at(peer));
+      }
+    }
     CatalogueState state = commits.now();
     long commit = Math.max(state.edits().commit(), NameRegisters.lastRename(state.registers()));
     if (commit != recordedCommit && !settings.partners().get().isEmpty()) {
-      recordedCommit = commit;
+
       recorded =
           commits.editsAfter(0).stream()
               .map(edit -> edit.station().network())
               .collect(Collectors.toSet());
+      recordedCommit = commit;
     }
     return null;
   }
@@ -112,32 +121,53 @@ public final class NetworkOwners {
    * Fails as INVALID if several partners have it.
    *
    * @param visible the networks that the reader may see; no other is returned or revealed
+   * @param withFormer whether a network that is no longer shared counts if there is no other
    */
-  public String resolve(String name, Predicate<String> visible) {
+  public String resolve(String name, Predicate<String> visible, boolean withFormer) {
     if (name.isEmpty() || recorded.contains(name) || isInDigest(name) || isOwn(name)) {
       return name;
     }
     var known = new HashSet<String>();
     peers.get().forEach(peer -> known.addAll(at(peer)));
-    if (known.contains(name)) {
+    if (known.contains(name) || mayBeLegacy(name)) {
       return name;
     }
     String bare = QualifiedName.bare(name);
     if (QualifiedName.owner(name).equals(settings.cluster()) && isOwn(bare) && visible.test(bare)) {
       return bare;
     }
-    List<String> candidates =
-        known.stream()
-            .filter(one -> QualifiedName.bare(one).equals(name))
-            .filter(visible)
-            .sorted()
-            .toList();
+    Predicate<String> meant = one -> QualifiedName.bare(one).equals(name) && visible.test(one);
+    Set<String> among = withFormer && known.stream().noneMatch(meant) ? seen : known;
+    List<String> candidates = among.stream().filter(meant).sorted().toList();
     if (candidates.size() > 1) {
       throw ApiException.invalid(
           "network '%s' is at several clusters; name one of %s"
               .formatted(name, String.join(", ", candidates)));
     }
     return candidates.isEmpty() ? name : candidates.get(0);
+  }
+
+  /** A 2018 cluster announces no networks, so it may hold any that has a number. */
+  private boolean mayBeLegacy(String network) {
+    return peers.get().stream()
+            .anyMatch(peer -> peer.peer().dial() == FederationSettings.Dial.CONTRACT)
+        && (network.matches("[0-9]+") || settings.aliases().containsValue(network));
+  }
+
+  /** Whether a name refers to another cluster's network that no peer is known to offer. */
+  public boolean isUnshared(String network) {
+    String owner = QualifiedName.owner(network);
+    return !owner.isEmpty()
+        && !isInDigest(network)
+        && !isOwn(network)
+        && (seen.contains(network) || isForeign(network))
+        && peers.get().stream()
+            .noneMatch(
+                peer ->
+                    at(peer).contains(network)
+                        || peer.holdings().stream()
+                            .anyMatch(
+                                held -> held.cluster().equals(owner) && held.networks() == null));
   }
 
   /** A fast path for selections that list all networks. */

@@ -175,7 +175,7 @@ public record SubqueryAttempts(
             template.workers(),
             template.sources(),
             budget,
-            template.settings().aliases());
+            names.localAliases(template.settings().aliases()));
     long millis = budget.millisUntilDeadline();
     Duration deadline = millis == WaitBudget.NO_DEADLINE ? null : Duration.ofMillis(millis);
     return new Attempt(

@@ -19,6 +19,7 @@ import org.mesohub.catalog.SharedRows;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.grpc.FederationCodec;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.CopyRecord;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.Digest;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class CopyLedger {
   private static final Logger LOG = LoggerFactory.getLogger(CopyLedger.class);
   private static final String PREFIX = "copy/";
-  private static final long SAVE_INTERVAL_MICROS = 60_000_000;
+  private static final long SAVE_INTERVAL_MICROS = 600_000_000;
   private static final int SAMPLES_MAX = 1_000;
 
   private final LocalCommits commits;
@@ -65,7 +66,8 @@ public final class CopyLedger {
 
   /** When the copy last had all that a request needs of a peer; 0 if it does not cover it. */
   public static long completeMicros(
-      CatalogueState state, String peer, Wanted wanted, SortedSet<String> unneeded) {
+      CatalogueState state, PeerTracker tracker, Wanted wanted, SortedSet<String> unneeded) {
+    String peer = tracker.cluster();
     CopyRecord copy = of(state, peer);
     Choice asked =
         new Choice(
@@ -77,6 +79,10 @@ public final class CopyLedger {
     boolean covers =
         needed != null
             && copy.getUncopiedList().stream().noneMatch(asked::has)
+            // The record of a stopped copy lacks the networks that were shared later.
+            && tracker.remembered().networks().stream()
+                .filter(network -> asked.has(network) && QualifiedName.owner(network).equals(peer))
+                .allMatch(copy.getCopiedList()::contains)
             && copy.getGapsList().stream()
                 .noneMatch(
                     gap ->
@@ -160,7 +166,10 @@ public final class CopyLedger {
     return copy;
   }
 
-  /** A newer time alone is saved once a minute, and when the peer goes down. */
+  /**
+   * A newer time alone is saved when the peer goes down, and otherwise rarely, because it causes a
+   * checkpoint.
+   */
   private void save(PeerTracker peer, CopyRecord latest) {
     CatalogueState state = commits.now();
     CopyRecord stored = of(state, peer.cluster());

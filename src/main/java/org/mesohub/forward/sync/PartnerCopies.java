@@ -87,7 +87,9 @@ public record PartnerCopies(FederationSettings settings, LocalCommits commits) {
     long begun = begunCommit(state, peer);
     if (DeletionExchange.outgoing(state.tombstones(), peer, choice)
         .filter(deletion -> deletion.commit() > begun && deletion.cluster().isEmpty())
-        .flatMap(deletion -> deletion.networks().stream())
+        .flatMap(
+            deletion ->
+                (deletion.networks().isEmpty() ? choice.networks() : deletion.networks()).stream())
         .anyMatch(network -> QualifiedName.owner(network).equals(peer))) {
       restart.run();
       Registers.Value before = state.registers().get(BEGUN + peer);

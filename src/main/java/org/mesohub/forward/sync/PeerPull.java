@@ -141,6 +141,9 @@ public final class PeerPull implements AutoCloseable {
       return;
     }
     copies.refill(tracker.cluster(), choice, this::startOverDurably);
+    if (tracker.peer().pull() == null && isCurrent()) {
+      return;
+    }
     PassCursor cursor = checkpoint.current(commits.now(), Long.MAX_VALUE);
     if (!cursor.isBegun()) {
       identity.await();
@@ -235,6 +238,16 @@ public final class PeerPull implements AutoCloseable {
             .setLastDay(choice.lastDay())
             .addAllGiven(toRemote(policies.replicatedNetworks(tracker.cluster())));
     return (storesEdits ? request.setEditsAfter(editsAfter) : request).build();
+  }
+
+  /** Whether the peer's heartbeats show that a round would bring nothing. */
+  private boolean isCurrent() {
+    Copied last = mirrored();
+    return last != null
+        && tracker.isStreaming()
+        && last.commit() >= tracker.view().version()
+        && deletionsAfter == last.commit()
+        && editsAfter == last.commit();
   }
 
   private boolean isPartner() {

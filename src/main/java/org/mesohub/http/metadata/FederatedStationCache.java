@@ -38,7 +38,8 @@ final class FederatedStationCache {
   private record Snapshot(
       String versions, long epoch, long endedNanos, Listed<StationInfo> stations) {
     boolean isValid(String currentVersions, long currentEpoch, long nowNanos) {
-      boolean incomplete = stations.peers().stream().anyMatch(PeerOutcome::isIncomplete);
+      boolean incomplete =
+          stations.peers().stream().anyMatch(peer -> peer.isIncomplete() || peer.copyMicros() != 0);
       return versions.equals(currentVersions)
           && epoch >= currentEpoch
           && nowNanos - endedNanos < (incomplete ? RETRY_NANOS : AGE_MAX_NANOS)
@@ -54,7 +55,7 @@ final class FederatedStationCache {
 
   FederatedStationCache(NodeApi node, Scope scope, LongSupplier nanoTime) {
     this.node = node;
-    this.reach = new Reach(scope, Reach.NO_DEADLINE);
+    this.reach = new Reach(scope, Reach.NO_DEADLINE, action -> {}, false, null);
     this.nanoTime = nanoTime;
   }
 

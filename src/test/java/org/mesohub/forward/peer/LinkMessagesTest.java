@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.TextFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -132,5 +133,11 @@ class LinkMessagesTest {
       }
     }
     return !listed.isEmpty();
+  }
+
+  @Test
+  void a_2018_clusters_network_stays_apart_from_a_former_name() {
+    assertThat(names(null).localAliases(Map.of("8", "former", "9", "uni")))
+        .isEqualTo(Map.of("former", "former@hub", "8", "former@hub", "9", "uni"));
   }
 }

@@ -289,4 +289,33 @@ class CopiesIT {
         () -> assertThat(hub("stations" + admin).err()).contains("no longer updated"));
     assertThat(hub("get").toString() + hub("stations")).doesNotContain("valley");
   }
+
+  @Test
+  void a_copy_follows_reverts_and_does_not_stand_in_for_a_network_shared_later() throws Exception {
+    all.start("hub");
+    all.start("lab");
+    put("hub", "uni/U1", 1, "60.2,24.9", 1);
+    put("lab", "valley/V1", 1, "46.51,8.12", 4.5);
+    put("lab", "valley/V1", 1, "46.51,8.12", 7.5);
+    put("lab", "soil/S1", 1, "46.51,8.12", 2.5);
+    all.partners("hub", "--share uni", "lab", "--share valley --allow copy");
+    eventually("the grant arrives", () -> hub("peer copy lab valley"));
+    awaitRecord();
+    String copy = "get --network valley@lab --scope local";
+    assertThat(hub(copy).out()).contains("7.5");
+
+    all.run("lab", "revert --commit 2 --yes");
+    eventually(
+        "the revert arrives",
+        () -> assertThat(hub(copy).out()).contains("4.5").doesNotContain("7.5"));
+
+    hub("peer copy lab valley --stop");
+    eventually(
+        "the copy is frozen",
+        () -> assertThat(hub("peer status").out()).contains("no longer updated"));
+    all.run("lab", "peer share hub soil");
+    eventually("the share arrives", () -> assertThat(hub("get").out()).contains("2.5"));
+    all.node("lab").stop();
+    assertThat(all.refused("hub", "get --max-copy-age 1h")).contains("INCOMPLETE");
+  }
 }

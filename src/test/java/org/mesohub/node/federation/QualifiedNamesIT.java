@@ -215,6 +215,16 @@ class QualifiedNamesIT {
   }
 
   @Test
+  void a_network_that_is_not_shared_is_not_silently_empty() throws Exception {
+    put("lab", "private,X,1");
+    assertThat(all.attempt("hub", "get", "--network", "private@lab,valley").err())
+        .contains("'private@lab' is not shared")
+        .doesNotContain("'valley@lab'");
+    assertThat(all.attempt("hub", "stations", "--network", "private@lab").err())
+        .contains("'private@lab' is not shared");
+  }
+
+  @Test
   void an_export_warns_of_a_partners_rows() {
     var output =
         all.attempt(

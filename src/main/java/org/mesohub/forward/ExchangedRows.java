@@ -1,9 +1,11 @@
-package org.mesohub.service;
+package org.mesohub.forward;
 
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.SharedRows;
 import org.mesohub.forward.sync.DeletionExchange;
@@ -11,15 +13,31 @@ import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.Sharing;
 
 /** The networks of which replication or overflow has moved rows between this cluster and a peer. */
-record ExchangedRows(Registers registers, String peer) {
+@Internal(shared = true)
+public record ExchangedRows(Registers registers, String peer) {
+  private static final String PUSH = "push/";
+
+  /** For every current or former peer with which rows were exchanged, by name. */
+  public static List<ExchangedRows> all(Registers registers) {
+    return Stream.of(PUSH, SharedRows.PULLED_BY, Sharing.GIVEN, NotedDays.OVERFLOW)
+        .flatMap(
+            prefix ->
+                registers.startingWith(prefix).keySet().stream()
+                    .map(name -> name.substring(prefix.length())))
+        .distinct()
+        .sorted()
+        .map(peer -> new ExchangedRows(registers, peer))
+        .toList();
+  }
+
   /** Those of which the peer's rows are stored here. */
-  SortedSet<String> received() {
+  public SortedSet<String> received() {
     Registers.Value given = registers.get(Sharing.GIVEN + peer);
     return new TreeSet<>(given == null ? List.of() : given.bytes().toStringUtf8().lines().toList());
   }
 
   /** Those with rows that only the peer stores, because this cluster was full. */
-  SortedSet<String> overflowed() {
+  public SortedSet<String> overflowed() {
     Registers.Value noted = registers.get(NotedDays.OVERFLOW + peer);
     var networks = new TreeSet<String>();
     NotedDays.read(noted == null ? null : noted.bytes().toByteArray())
@@ -30,15 +48,20 @@ record ExchangedRows(Registers registers, String peer) {
   }
 
   /** Whether the peer's last pull asked for a network. */
-  boolean isPulled(String network) {
+  public boolean isPulled(String network) {
     Registers.Value pull = registers.get(SharedRows.PULLED_BY + peer);
     return pull != null && DeletionExchange.puller(pull).choice().has(network);
   }
 
+  /** Whether any network was pushed to the peer. */
+  public boolean hasPush() {
+    return registers.get(PUSH + peer) != null;
+  }
+
   /** What remains at the peer after its access has ended, for the operator. */
-  String remainingThere() {
+  public String remainingThere() {
     Registers.Value pull = registers.get(SharedRows.PULLED_BY + peer);
-    if (pull == null && registers.get("push/" + peer) == null) {
+    if (pull == null && !hasPush()) {
       return "no copy was replicated to " + peer + "; it keeps only what its users have downloaded";
     }
     Set<String> networks =
