@@ -471,7 +471,7 @@ final class FederatedNode implements NodeApi {
         network ->
             scope.permits(network)
                 && !(scope.publicOnly()
-                    && federation.closedTo(Ticket.ANONYMOUS, false).contains(network));
+                    && !federation.accessOf(Ticket.ANONYMOUS, false).allows(network));
     var meant = new HashMap<String, String>();
     return stored.mapNetworks(
         given ->

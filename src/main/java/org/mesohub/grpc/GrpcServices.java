@@ -175,6 +175,7 @@ public record GrpcServices(
               federation.list(),
               federation.nodeId(),
               limiter,
+              principals,
               guard));
     }
     return services;

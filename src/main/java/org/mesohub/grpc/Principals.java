@@ -453,4 +453,15 @@ public final class Principals implements Authenticator {
   private static ApiException unauthenticated(String message) {
     return new ApiException(ApiException.Reason.UNAUTHENTICATED, message);
   }
+
+  /** Whether the limits of a cluster's peer tokens, if it has any, permit a network. */
+  @Internal(shared = true)
+  public boolean permitsPeer(String cluster, String network) {
+    return rules().hashedTokens.stream()
+        .map(HashedToken::principal)
+        .filter(holder -> holder.name().equals(cluster) && holder.rights().contains(Right.PEER))
+        .map(holder -> holder.scope().permits(network))
+        .reduce(Boolean::logicalOr)
+        .orElse(true);
+  }
 }

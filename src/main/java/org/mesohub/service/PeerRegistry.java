@@ -253,7 +253,7 @@ public final class PeerRegistry implements SharedPeers {
             ? ""
             : "\nits rows of "
                 + String.join(", ", rows.received())
-                + " remain here: see mesohub delete --help");
+                + " remain here, and would merge with those of a later partner of this name: see mesohub delete --help");
   }
 
   /** The configured or added peer of a name. */

@@ -257,6 +257,12 @@ public final class DigestPublisher {
   }
 
   private void poll() {
+    if (!cluster.equals(name.get())) {
+      cluster = name.get();
+      holdings.clear();
+      firstGeneration = clockMicros.getAsLong();
+      end(ApiException.unavailable("this cluster is now named " + cluster));
+    }
     applyShares();
     listeners.removeIf(listener -> listener.cancelled);
     hasListeners = !listeners.isEmpty();

@@ -205,7 +205,10 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
                             : digest.networks().contains(network)));
   }
 
-  /** Adds a route within the hop limit. Of several to one cluster, the freshest wins. */
+  /**
+   * Adds a route of up to one hop beyond the limit, so that a result which lacks that cluster is
+   * reported as incomplete. Of several routes to one cluster, the freshest wins.
+   */
   private void add(
       PeerView view,
       @Nullable Digest digest,
@@ -214,7 +217,7 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
       String subscriber,
       long nowNanos,
       Map<String, Reachable> routes) {
-    if (hops < settings.hops()
+    if (hops <= settings.hops()
         && !view.peer().equals(subscriber)
         && !view.peer().equals(settings.cluster())) {
       long age = digest == null ? -1 : (nowNanos - view.confirmedNanos()) / 1_000_000;

@@ -172,6 +172,8 @@ public record ListFanOut(
     if (access.only() != null) {
       Set<String> networks =
           access.among(selection.networks().isEmpty() ? access.only() : selection.networks());
+      // Their owners are asked, so that an outage is reported; their items are removed below.
+      networks.addAll(policies.undecided(ticket, selection.networks()));
       if (networks.isEmpty()) {
         return Future.succeededFuture(Listed.own(List.of()));
       }

@@ -82,7 +82,11 @@ public final class NetworkOwners {
   }
 
   private static Set<String> behind(PeerTracker peer) {
-    return peer.view().behind().stream().map(one -> one.view().peer()).collect(Collectors.toSet());
+    // A restarted hub does not announce what is behind a cluster that is down.
+    var clusters = new HashSet<>(peer.remembered().clusters().keySet());
+    clusters.remove(peer.cluster());
+    peer.view().behind().forEach(one -> clusters.add(one.view().peer()));
+    return clusters;
   }
 
   /** The networks that a peer and the clusters behind it are known to have, or hold jointly. */

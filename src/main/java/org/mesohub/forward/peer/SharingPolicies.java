@@ -170,6 +170,26 @@ public final class SharingPolicies implements PassedPolicies {
         .toList();
   }
 
+  /**
+   * Those of some networks (empty: all shared ones) that are withheld from a request only because
+   * the owner of a copy has not announced its grants. They must not be left out silently.
+   */
+  public List<String> undecided(Ticket ticket, Set<String> networks) {
+    AccessRules shares = now();
+    List<String> unknown =
+        trackers.get().stream()
+            .filter(peer -> shares.isPartner(peer.cluster()) && isUnknown(peer))
+            .map(PeerTracker::cluster)
+            .filter(owner -> ticket.mayAsk(owner) && !shares.unreached().contains(owner))
+            .toList();
+    Set<String> only = shares.along(ticket.path()).only();
+    return (only != null ? only : shares.transit() ? networks : Set.<String>of())
+        .stream()
+            .filter(network -> networks.isEmpty() || networks.contains(network))
+            .filter(network -> unknown.contains(QualifiedName.owner(network)))
+            .toList();
+  }
+
   private static boolean isSource(PeerTracker peer, AccessRules shares, NetworkAccess access) {
     SortedSet<String> only = access.only();
     if (!shares.isPartner(peer.cluster())
@@ -183,7 +203,14 @@ public final class SharingPolicies implements PassedPolicies {
     if (isUnknown(peer)) {
       return only == null
           ? shares.transit()
-          : only.stream().map(QualifiedName::owner).anyMatch(peer.cluster()::equals);
+          : only.stream()
+              .filter(network -> !shares.received().containsKey(network))
+              .map(QualifiedName::owner)
+              // An owner that is not a partner may be behind any peer.
+              .anyMatch(
+                  owner ->
+                      owner.equals(peer.cluster())
+                          || !(owner.isEmpty() || shares.isPartner(owner)));
     }
     return peer.announced().stream()
         .anyMatch(

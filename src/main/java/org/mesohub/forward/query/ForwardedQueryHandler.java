@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.ReadableStations;
@@ -62,6 +63,7 @@ public record ForwardedQueryHandler(
             .of(
                 local.relayed(ticket.clusters()).canonical(relayed.query().selection()),
                 relayed.query().limit());
+    requireDecided(ticket, query.selection());
     TimeRange days = query.selection().range();
     if (!parts.isEmpty()) {
       query = query.of(within(query.selection(), parts), query.limit());
@@ -126,6 +128,7 @@ public record ForwardedQueryHandler(
     Ticket ticket = guard.admit(relayed.ticket(), caller);
     guard.deduplicate(ticket, List.of(), reach.deadlineNanos());
     Selection requested = local.relayed(ticket.clusters()).canonical(relayed.query().selection());
+    requireDecided(ticket, requested);
     SortedSet<String> networks = policies.now().along(ticket.path()).among(requested.networks());
     List<PeerTracker> sources = policies.sources(ticket.path());
     if (networks.isEmpty()) {
@@ -259,5 +262,15 @@ public record ForwardedQueryHandler(
         networks,
         selection.bbox(),
         selection.where());
+  }
+
+  private void requireDecided(Ticket ticket, Selection selection) {
+    List<String> undecided = policies.undecided(ticket, selection.namedNetworks());
+    if (!undecided.isEmpty()) {
+      throw new ApiException(
+          ApiException.Reason.FORBIDDEN,
+          "%s cannot pass on %s until the owner is reachable: try again later, or name other networks"
+              .formatted(settings.cluster(), String.join(", ", undecided)));
+    }
   }
 }

@@ -80,6 +80,7 @@ public final class FederationService {
       SharedPeers list,
       String nodeId,
       ObjectReadLimiter limiter,
+      Principals principals,
       WebGuard guard) {
     var service = new FederationService(federation, node, guard);
     var objects = new PeerObjectCalls(federation, limiter);
@@ -110,7 +111,8 @@ public final class FederationService {
             "Peers",
             Right.READ,
             PeersRequest.parser(),
-            (principal, request) -> Future.succeededFuture(service.peers(principal, nodeId)))
+            (principal, request) ->
+                Future.succeededFuture(service.peers(principal, nodeId, principals)))
         .unary(
             "AddPeer",
             Right.ADMIN,
@@ -309,11 +311,11 @@ public final class FederationService {
         .onComplete(call::end, call::fail);
   }
 
-  private PeersResponse peers(Principal principal, String nodeId) {
+  private PeersResponse peers(Principal principal, String nodeId, Principals principals) {
     var response = PeersResponse.newBuilder().setCluster(federation.cluster()).setNode(nodeId);
     federation.peers().forEach(peer -> response.addPeers(peer(peer)));
     if (principal.scope().isAll()) {
-      PeerScope.addShares(federation, response);
+      PeerScope.addShares(federation, principals, response);
     }
     // Notices may name networks.
     return response

@@ -17,6 +17,7 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.grpc.AnnouncementCodec;
+import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
@@ -149,13 +150,18 @@ final class PeerScope {
   }
 
   /** Adds to a status what each peer may read here, and this cluster there. */
-  static void addShares(FederationApi federation, PeersResponse.Builder status) {
+  static void addShares(
+      FederationApi federation, Principals principals, PeersResponse.Builder status) {
     var received =
         federation.announced().stream().collect(Collectors.groupingBy(AnnouncedNetwork::peer));
     for (PeerStatus.Builder peer : status.getPeersBuilderList()) {
       String name = peer.getCluster();
+      List<AnnouncedNetwork> offered =
+          federation.offeredTo(name).stream()
+              .filter(one -> principals.permitsPeer(name, one.network()))
+              .toList();
       peer.setPartner(federation.shares().isPartner(name))
-          .addAllShared(AnnouncementCodec.write(federation.offeredTo(name)).getSharesList())
+          .addAllShared(AnnouncementCodec.write(offered).getSharesList())
           .addAllReceived(
               AnnouncementCodec.write(received.getOrDefault(name, List.of())).getSharesList());
     }

@@ -25,6 +25,8 @@ class DigestPublisherTest {
   private static final CatalogueState NOTHING = CatalogueState.empty("here");
 
   private final Vertx vertx = Vertx.vertx();
+  private volatile String name = "here";
+  private final LinkedBlockingQueue<Throwable> ended = new LinkedBlockingQueue<>();
   private final LinkedBlockingQueue<Told> told = new LinkedBlockingQueue<>();
 
   @AfterEach
@@ -42,7 +44,7 @@ class DigestPublisherTest {
           var feed =
               new DigestPublisher(
                   vertx,
-                  () -> "here",
+                  () -> name,
                   () -> NOTHING,
                   () -> Future.succeededFuture(NOTHING),
                   () -> 0,
@@ -50,7 +52,7 @@ class DigestPublisherTest {
                   () -> AccessRules.of(sharing),
                   (asker, nanos) -> List.of(new Reachable("spoke", 1, 1, 0, spoke, null)));
           feed.start();
-          feed.listen("asker", told::add, failure -> {});
+          feed.listen("asker", told::add, ended::add);
         });
   }
 
@@ -76,5 +78,13 @@ class DigestPublisherTest {
   void networks_that_an_asker_must_not_know_are_in_no_digest_of_a_hub() throws Exception {
     listen(new Sharing(Map.of("65", Set.<String>of())));
     assertThat(next().reachable().get(0).digest().networks()).containsExactly("8");
+  }
+
+  @Test
+  void a_new_cluster_name_ends_the_subscriptions() throws Exception {
+    listen(Sharing.OPEN);
+    next();
+    name = "named";
+    assertThat(ended.poll(PATIENCE_S, TimeUnit.SECONDS)).hasMessageContaining("now named named");
   }
 }

@@ -321,9 +321,13 @@ class SharesIT {
     all.run("lab", "peer separate site --share valley");
     all.run("site", "peer add lab -e 127.0.0.1:" + all.node("lab").port() + admin);
     all.run("site", "peer separate lab" + admin);
+    all.run("site", "peer share lab within beyond" + admin);
+    all.run("site", "token create lab --rights peer --network within" + admin);
+    assertThat(all.run("site", "peer status" + admin)).contains("can read here: within\n");
     eventually(
         "shared", 15, () -> assertThat(all.run("site", "get" + admin)).contains("valley@lab"));
     assertThat(stationsRead("site")).isEmpty();
+    assertThat(all.attempt("site", "get", "--network", "valley").toString()).doesNotContain("@lab");
     assertThat(all.refused("site", "get --network valley@lab")).contains("no anonymous access");
     assertThat(all.run("site", "peer status --json")).doesNotContain("valley");
 
@@ -342,5 +346,45 @@ class SharesIT {
     all.run("hub", "peer share farm objects");
     eventually("shared", 15, () -> assertThat(all.run("farm", "objects")).contains("radar"));
     all.run("hub", "peer unshare farm objects");
+  }
+
+  @Test
+  void a_hub_that_has_lost_its_holdings_reports_the_outage_behind_it(@TempDir Path folder)
+      throws Exception {
+    try (var chain = new Organisations(folder)) {
+      for (String name : List.of("owner", "far", "near", "reader")) {
+        chain.start(name);
+      }
+      chain.put("owner", "network,station,time,TMPF", "deep,D,2020-01-01T00:00Z,1");
+      chain.put("far", "network,station,time,TMPF", "kept,K,2020-01-01T00:00Z,2");
+      chain.partners("owner", "--share deep --allow forward", "far", "");
+      chain.partners("far", "--share kept --allow forward,copy", "near", "");
+      chain.partners("near", "", "reader", "");
+      eventually(
+          "at far", 15, () -> chain.run("far", "peer share near deep@owner --allow forward"));
+      eventually("at near", 15, () -> chain.run("near", "peer share reader deep@owner kept@far"));
+      chain.run("near", "peer copy far kept");
+      eventually(
+          "copied",
+          15,
+          () -> assertThat(chain.run("near", "get --scope local")).contains("kept@far"));
+      eventually(
+          "passed on",
+          15,
+          () -> assertThat(chain.run("reader", "get")).contains("deep@owner", "kept@far"));
+
+      chain.node("far").stop();
+      chain.node("near").stop();
+      Files.move(folder.resolve("near/peers"), folder.resolve("lost"));
+      chain.node("near").start();
+      eventually(
+          "copy withheld",
+          15,
+          () ->
+              assertThat(chain.refused("reader", "get --network kept@far"))
+                  .contains("cannot pass on kept@far"));
+      chain.run("near", "peer unshare reader kept@far");
+      assertThat(chain.refused("reader", "get --network deep@owner")).contains("far");
+    }
   }
 }
