@@ -43,12 +43,14 @@ public final class NetworkDescriptions {
 
   /** {@link NetworkDescription#NONE} if the network is hidden or not described. */
   public NetworkDescription of(String network, NetworkView view) {
-    return shownTo(view).getOrDefault(network, NetworkDescription.NONE);
+    return view.shows(network)
+        ? described(view).getOrDefault(network, NetworkDescription.NONE)
+        : NetworkDescription.NONE;
   }
 
   /** The described networks that a view shows, by id. */
   public SortedMap<String, NetworkDescription> shownTo(NetworkView view) {
-    var shown = new TreeMap<>(view.scope().publicOnly() ? merged().anonymous : merged().all);
+    var shown = new TreeMap<>(described(view));
     shown.keySet().removeIf(network -> !view.shows(network));
     return shown;
   }
@@ -56,6 +58,10 @@ public final class NetworkDescriptions {
   /** A short text for cache keys, which changes with any description. */
   public String key() {
     return merged().key;
+  }
+
+  private Map<String, NetworkDescription> described(NetworkView view) {
+    return view.scope().publicOnly() ? merged().anonymous : merged().all;
   }
 
   private synchronized Merged merged() {

@@ -23,6 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.mesohub.Internal;
@@ -38,6 +39,7 @@ import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
 import org.mesohub.proto.internal.v1.AlertMessage;
+import org.mesohub.query.Selection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,6 +80,7 @@ public final class AlertService implements Alerts {
       NodeApi node,
       Supplier<Future<List<Health>>> health,
       Supplier<FederationHealth> federation,
+      Predicate<Selection> peersHold,
       Supplier<Set<String>> untracked,
       CatalogueLog catalogue,
       BooleanSupplier isLeader,
@@ -113,7 +116,12 @@ public final class AlertService implements Alerts {
     this.store = new LedgerStore(() -> catalogue.state().registers(), catalogue::propose);
     this.evaluator =
         new Evaluator(
-            context, parts.node(), parts.health(), parts.federation(), parts.cluster().get());
+            context,
+            parts.node(),
+            parts.health(),
+            parts.federation(),
+            parts.peersHold(),
+            parts.cluster().get());
     this.courier = new Courier(parts.vertx(), parts.cluster());
     this.metrics = new AlertMetrics(parts.registry(), this::rules);
     publish();

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -20,7 +21,6 @@ import org.mesohub.api.Alerts.Evaluation;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.AlertSettings.Rule;
-import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -54,6 +54,7 @@ final class Evaluator {
   private final NodeApi node;
   private final Supplier<Future<List<Health>>> health;
   private final Supplier<FederationHealth> federation;
+  private final Predicate<Selection> peersHold;
   private final String cluster;
 
   /** The destinations and clusters for which an earlier rule of this round reports an outage. */
@@ -69,8 +70,10 @@ final class Evaluator {
       NodeApi node,
       Supplier<Future<List<Health>>> health,
       Supplier<FederationHealth> federation,
+      Predicate<Selection> peersHold,
       String cluster) {
     this.federation = federation;
+    this.peersHold = peersHold;
     this.calls = new NodeCalls(context);
     this.node = node;
     this.health = health;
@@ -154,16 +157,12 @@ final class Evaluator {
     }
   }
 
-  private static boolean coversPeers(Rule rule, Selection asked, Round round) {
+  private boolean coversPeers(Rule rule, Selection asked, Round round) {
     if (!rule.scope().equals("auto")) {
       return rule.scope().equals("all");
     }
-    // A partner's network counts as missing even if this cluster has a copy.
-    List<Health> own =
-        round.stations().stream()
-            .filter(one -> QualifiedName.owner(one.station().network()).isEmpty())
-            .toList();
-    return !BlindSpots.unmatched(asked, own, round.renames()::idsOf).isEmpty();
+    return !BlindSpots.unmatched(asked, round.stations(), round.renames()::idsOf).isEmpty()
+        && peersHold.test(asked);
   }
 
   /** Of the last step that succeeded. */

@@ -432,4 +432,10 @@ public interface FederationApi {
   default List<KnownHoldings> holdings() {
     return List.of();
   }
+
+  /** By network, the warning for each stored copy that is no longer updated. */
+  @Internal(shared = true)
+  default Map<String, String> frozenCopies() {
+    return Map.of();
+  }
 }

@@ -47,7 +47,7 @@ public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
    * @param margin in the unit of the condition; null if every false value is within it
    * @param stations as {@code ID} or {@code NETWORK/ID}
    * @param scope {@code all}, {@code local}, or {@code auto}: all if it names what this cluster
-   *     lacks
+   *     lacks, and selects stations of a peer
    */
   @Internal(shared = true)
   public record Rule(

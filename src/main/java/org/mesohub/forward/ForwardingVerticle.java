@@ -810,4 +810,10 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   NetworkOwners owners() {
     return started(peers).owners;
   }
+
+  @Override
+  @Internal(shared = true)
+  public Map<String, String> frozenCopies() {
+    return resultWarnings.frozenCopies();
+  }
 }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
@@ -123,6 +124,12 @@ final class ResultWarnings {
       lists = current;
     }
     return null;
+  }
+
+  Map<String, String> frozenCopies() {
+    return frozen.stream()
+        .collect(
+            Collectors.toMap(Frozen::network, Frozen::text, (one, other) -> one + "; " + other));
   }
 
   boolean exist() {

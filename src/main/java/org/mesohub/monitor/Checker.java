@@ -270,7 +270,7 @@ final class Checker implements AutoCloseable {
 
   private Survey survey(PinnedReads snapshot, long nowMicros) {
     try {
-      return peers.survey(snapshot, nowMicros);
+      return peers.recentSurvey(snapshot, nowMicros);
     } catch (RuntimeException e) {
       LOG.debug("the checks go on without the stations of peers", e);
       return peers.offline();

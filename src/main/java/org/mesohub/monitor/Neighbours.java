@@ -33,7 +33,12 @@ final class Neighbours {
                 unlisted.remove(one.cluster());
               }
               if (one.listing().lastMicros() >= from) {
-                (down.contains(one.cluster()) ? missing : available).put(key, one.listing());
+                (down.contains(one.cluster()) ? missing : available)
+                    .merge(
+                        key,
+                        one.listing(),
+                        (stored, listed) ->
+                            stored.lastMicros() > listed.lastMicros() ? stored : listed);
               }
             });
     // A cluster whose stations are unknown may have some anywhere.

@@ -63,6 +63,11 @@ final class PeerReads {
   /** A survey is repeated after this time even if no version has changed. */
   private static final long SURVEY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** Checks reuse a survey of more stations than this for {@link #LARGE_SURVEY_NANOS}. */
+  private static final int LARGE_STATIONS = 1_000;
+
+  private static final long LARGE_SURVEY_NANOS = TimeUnit.MINUTES.toNanos(15);
+
   /** Older rules concern neither current values nor the recent history of the checks. */
   private static final long RULES_MICROS = 125 * Day.MICROS;
 
@@ -82,6 +87,8 @@ final class PeerReads {
   private final boolean anonymous;
   private volatile Survey last = Survey.NONE;
   private List<?> lastKey = List.of();
+  private volatile long listedNanos;
+  private volatile long listedEdits;
 
   PeerReads(Context context, StationMonitor.Store store, boolean anonymous) {
     this.context = context;
@@ -137,9 +144,22 @@ final class PeerReads {
     return stations;
   }
 
+  /** A survey for choosing neighbours, which change far less often than their rows. */
+  Survey recentSurvey(PinnedReads own, long nowMicros) {
+    Survey known = last;
+    boolean reusable =
+        known.stations().size() > LARGE_STATIONS
+            && System.nanoTime() - listedNanos < LARGE_SURVEY_NANOS
+            && listedEdits == own.state().edits().commit()
+            && legacyPeers().containsAll(known.failed())
+            && known.routes().equals(routes().routes());
+    return reusable ? known : survey(own, nowMicros);
+  }
+
   /** Includes every write that a reachable cluster has acknowledged. */
   synchronized Survey survey(PinnedReads own, long nowMicros) {
     if (routes().routes().isEmpty()) {
+      lastKey = List.of();
       last = Survey.NONE;
       return last;
     }
@@ -155,6 +175,8 @@ final class PeerReads {
         if (!key.equals(lastKey)) {
           last = list(known, own, nowMicros);
           lastKey = key;
+          listedNanos = System.nanoTime();
+          listedEdits = own.state().edits().commit();
         }
         return last;
       } catch (Incomplete e) {

@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
+import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.Overviews;
@@ -31,6 +33,7 @@ import org.mesohub.concurrent.Threads;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.monitor.PeerMonitor.Peers;
+import org.mesohub.observation.StationKey;
 import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
 import org.mesohub.overview.Overview;
@@ -201,7 +204,8 @@ public final class StationMonitor implements Overviews, AutoCloseable {
         updated.compose(
             board ->
                 onWorker(
-                    board.stations().size(), () -> health(new View(board, Peers.NONE), networks))));
+                    board.stations().size(),
+                    () -> health(new View(board, Peers.NONE), networks.and(copies()::isOwn)))));
   }
 
   private List<Health> health(View view, Predicate<String> networks) {
@@ -216,7 +220,33 @@ public final class StationMonitor implements Overviews, AutoCloseable {
    */
   public FederationHealth federationHealth() {
     var view = new View(followed, peers.recent());
-    return new FederationHealth(health(view, any -> true), Set.copyOf(view.down(any -> true)));
+    StoredCopies copies = copies();
+    return new FederationHealth(
+        health(view, any -> true).stream()
+            .filter(one -> !one.cluster().isEmpty() || copies.isOwn(one.station().network()))
+            .toList(),
+        Set.copyOf(view.down(any -> true)));
+  }
+
+  /** Whether a peer may hold a selected station, by what it last announced. */
+  public boolean peersHold(Selection selection) {
+    Set<String> named = selection.namedNetworks();
+    for (KnownHoldings held : store.federation().holdings()) {
+      for (String network : Objects.requireNonNullElse(held.networks(), Set.<String>of())) {
+        Set<String> ids = held.stations().get(network);
+        if ((named.isEmpty() || named.contains(network))
+            && (ids == null
+                || selection.stations().isEmpty()
+                || ids.stream().anyMatch(id -> selection.covers(new StationKey(network, id))))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private StoredCopies copies() {
+    return new StoredCopies(peers.reads.routes(), store.federation().frozenCopies());
   }
 
   @Override
@@ -267,6 +297,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                     .toList(),
                 now,
                 waitMillis);
+    StoredCopies copies = copies();
     Supplier<Overview> table =
         () ->
             OverviewTable.of(
@@ -276,11 +307,20 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                             others,
                             selected.stream(),
                             networks.and(evidence(request, view.own)::contains))
+                        .map(copies::mark)
                         .toList(),
                     stored,
                     store.federation().cluster(),
                     now)
                 .withDamaged(view.own.damaged(request.selection(), networks))
+                .withNotices(
+                    selected.stream()
+                        .map(Status::key)
+                        .filter(view::isOnlyStored)
+                        .map(StationKey::network)
+                        .distinct()
+                        .flatMap(network -> copies.warning(network).stream())
+                        .toList())
                 .withoutLegacy(peers.reads.legacyPeers())
                 .without(view.down(networks.and(one -> named.isEmpty() || named.contains(one))));
     return onContext(CompletableFuture.allOf(await.apply(checker), await.apply(others.checker)))

@@ -60,6 +60,11 @@ final class View {
     return peers.read().containsKey(station.key());
   }
 
+  /** Whether a station is known only from this cluster's store. */
+  boolean isOnlyStored(StationKey station) {
+    return !peers.survey().stations().containsKey(station);
+  }
+
   StationStatus report(Status station, @Nullable Checked checked, Predicate<String> evidence) {
     var report = StationStatus.of(station, checked, evidence, own.timeMicros());
     Survey.Entry entry = peers.survey().stations().get(station.key());

@@ -81,6 +81,10 @@ public record Overview(
             incomplete);
   }
 
+  public Overview withNotices(List<String> more) {
+    return more.isEmpty() ? this : with(String.join("; ", more), incomplete);
+  }
+
   private Overview with(String notice, List<String> clusters) {
     return new Overview(
         timeMicros,

@@ -89,33 +89,16 @@ public record OverviewRequest(
   }
 
   public OverviewRequest selecting(Selection other) {
-    return new OverviewRequest(
-        other,
-        states,
-        search,
-        variables,
-        units,
-        sort,
-        offset,
-        limit,
-        waitMillis,
-        federated,
-        anonymous);
+    return with(other, anonymous);
   }
 
   public OverviewRequest anonymously() {
+    return with(selection, true);
+  }
+
+  private OverviewRequest with(Selection rows, boolean open) {
     return new OverviewRequest(
-        selection,
-        states,
-        search,
-        variables,
-        units,
-        sort,
-        offset,
-        limit,
-        waitMillis,
-        federated,
-        true);
+        rows, states, search, variables, units, sort, offset, limit, waitMillis, federated, open);
   }
 
   /** The time to wait for the checks of some stations. */

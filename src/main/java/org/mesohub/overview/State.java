@@ -12,7 +12,7 @@ public enum State {
   LATE,
   SILENT,
   SUSPECT,
-  /** Its cluster does not respond. */
+  /** Its cluster does not respond, or it is known only from a copy that is no longer updated. */
   UNAVAILABLE;
 
   private static final long MINUTE = 60_000_000L;

@@ -4,7 +4,9 @@ import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.AlertDestination;
 import org.mesohub.proto.v1.AlertRule;
@@ -141,11 +144,23 @@ public final class AlertApi {
    * Rules read peers with this cluster's rights, so anonymous readers see only its own stations.
    */
   private Predicate<StationKey> shown(NetworkView view, RuleState state) {
-    boolean ownOnly =
-        view.scope().publicOnly() && federation != null && !federation.peers().isEmpty();
-    return key ->
-        view.shows(key.network())
-            && (!ownOnly || "".equals(state.evaluation().clusters().get(key)));
+    if (!view.scope().publicOnly() || federation == null || federation.peers().isEmpty()) {
+      return key -> view.shows(key.network());
+    }
+    Set<String> ofPeers =
+        federation.holdings().stream()
+            .flatMap(held -> Objects.requireNonNullElse(held.networks(), Set.<String>of()).stream())
+            .collect(Collectors.toSet());
+    return key -> {
+      String network = key.network();
+      String cluster = state.evaluation().clusters().get(key); // a follower has no evaluation
+      return view.shows(network)
+          && (cluster != null
+              ? cluster.isEmpty()
+              : !network.isEmpty()
+                  && QualifiedName.owner(network).isEmpty()
+                  && !ofPeers.contains(network));
+    };
   }
 
   private void addFailures(RuleState state, NetworkView view, ListAlertsResponse.Builder response) {

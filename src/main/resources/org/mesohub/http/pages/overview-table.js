@@ -14,7 +14,7 @@ export const STATES = {
   suspect: { label: "Suspect", mark: "▲", meaning: "has open findings of the checks" },
   late: { label: "Late", mark: "◐", meaning: "has missed reports" },
   ok: { label: "OK", mark: "✓", meaning: "reports on time" },
-  unavailable: { label: "Unavailable", mark: "?", meaning: "is at a cluster that does not respond" },
+  unavailable: { label: "Unavailable", mark: "?", meaning: "is at a cluster that does not respond or no longer shares it" },
 };
 
 const COMPASS = ["N", "NE", "E", "SE", "S", "SW", "W", "NW"];

@@ -56,7 +56,7 @@ export function statusLine(station, health, zone) {
     last === null ? " No report is known." : ` Last report ${ageText(last)}, at ${localTime(last, zone)} ${zone.label}.`,
     health?.interval ? ` It usually reports every ${span(health.interval).replace(/^1 h$/, "hour").replace(/^1 d$/, "day")}.` : null,
     health?.state === "ok" && !health.findings && " Its values have not been checked yet.",
-    health?.peer ? ` Its data come from cluster ${health.peer}${health.state === "unavailable" ? ", which does not respond" : ""}.` : null);
+    health?.peer ? ` Its data come from cluster ${health.peer}${health.state === "unavailable" ? ", which does not respond or no longer shares them" : ""}.` : null);
 }
 
 /** @type {(health: Health | null, zone: Zone) => HTMLElement | ""} */

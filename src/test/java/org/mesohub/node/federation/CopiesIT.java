@@ -188,6 +188,15 @@ class CopiesIT {
         "the copy is frozen",
         () -> assertThat(hub("peer status").out()).contains("mesohub delete --network valley@lab"));
     assertThat(hub("get --network valley@lab").err()).contains("no longer updated (complete at");
+    eventually(
+        "the overview marks it",
+        () ->
+            assertThat(get("/overview.csv?scope=all").body())
+                .contains("valley@lab,V1,,lab,unavailable"));
+    assertThat(get("/overview.json").body()).contains("no longer updated");
+    assertThat(get("/overview.csv?state=silent").body())
+        .contains("valley,V1")
+        .doesNotContain("valley@lab");
     assertThat(hub("stats --network valley@lab" + STATS).err()).contains("no longer updated");
     assertThat(warning(TABLE + "V1%22")).contains("no longer updated");
     assertThat(hub("get --network valley").err()).doesNotContain("warning");
