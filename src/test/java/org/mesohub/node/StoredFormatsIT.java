@@ -20,7 +20,15 @@ import org.mesohub.proto.v1.StationPeriod;
 class StoredFormatsIT {
   /** The commits that introduced a format. */
   static final List<String> RELEASES =
-      List.of("f50ea64", "2f0278b", "62b4932", "b5db9b12", "b0d75a20", "b1491c7d", "6c6cf85e");
+      List.of(
+          "f50ea64",
+          "2f0278b",
+          "62b4932",
+          "b5db9b12",
+          "b0d75a20",
+          "b1491c7d",
+          "6c6cf85e",
+          "6959fb09");
 
   @TempDir Path folder;
 
@@ -94,6 +102,22 @@ class StoredFormatsIT {
     try (var node = new NodeFixture(folder.resolve("empty"))) {
       RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).succeeded();
       assertWhole(node);
+    }
+  }
+
+  @Test
+  void settings_keep_their_effect() throws IOException {
+    unpack("6959fb09");
+    String token = Files.readString(folder.resolve("expected/token.txt")).strip();
+    try (var node = RecoveryRig.start(RecoveryRig.configure(folder.resolve("restricted"), ""))) {
+      assertThat(RecoveryRig.run(node, "get", "-n", "valley").err()).contains("token");
+      assertThat(RecoveryRig.run(node, "peer", "status", "--token", token).text())
+          .contains("utah", "farm", "valley (copy)");
+      assertThat(
+              RecoveryRig.run(node, "get", "-n", "former", "-f", "csv", "--token", token)
+                  .succeeded()
+                  .out())
+          .contains("valley,F,2018-03-18T01:00:00Z");
     }
   }
 
