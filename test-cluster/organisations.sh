@@ -139,7 +139,7 @@ check "lab's credit travels two hops" "$ok(?=.*Valley Laboratory)(?=.*CC-BY-NC-4
 
 echo "== A spoke is switched off"
 stop lab
-eventually "status shows it" 'lab.*(down|unreachable)' on hub status
+eventually "status shows it" 'peer down +lab' on hub status
 own_requests "without lab"
 stop hub
 start hub

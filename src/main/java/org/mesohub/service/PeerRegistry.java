@@ -36,7 +36,9 @@ import org.mesohub.grpc.FederationCodec;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.proto.v1.NetworkShare;
 import org.mesohub.retrieval.ApiErrors;
+import org.mesohub.retrieval.Blocking;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.settings.Partner;
@@ -62,6 +64,9 @@ public final class PeerRegistry implements SharedPeers {
 
   /** Most clusters, those of the configuration included. */
   private static final int PEERS_MAX = 200;
+
+  /** Time for a change of shares to reach a connected partner: four heartbeats. */
+  private static final long ANNOUNCE_MS = 2_000;
 
   private static final String SYSTEM = "system";
 
@@ -223,12 +228,30 @@ public final class PeerRegistry implements SharedPeers {
     return ApiErrors.translated(vertx.executeBlocking(() -> removing(name), false));
   }
 
+  /**
+   * Ends the shares while the tunnel is open: an inviter cannot tell its closing from an outage.
+   */
+  private void announceRemoval(PartnerSetting partner) {
+    // A change of the joint networks would reconnect.
+    List<NetworkShare> joint =
+        partner.getSharesList().stream().filter(NetworkShare::getJoint).toList();
+    if (partner.getLink().getAddressesCount() > 0 && joint.size() < partner.getSharesCount()) {
+      settings.update(
+          Partner.KIND,
+          partner.getCluster(),
+          stored ->
+              stored == null ? null : stored.toBuilder().clearShares().addAllShares(joint).build());
+      Blocking.pause(ANNOUNCE_MS);
+    }
+  }
+
   private String removing(String name) {
     PartnerSetting partner = settings.all(Partner.KIND).get(name);
     if (partner == null) {
       return removeAdded(name);
     }
     if (!partner.hasInvitation()) {
+      announceRemoval(partner);
       set(AccessRules.REMOVED + name, ByteString.copyFromUtf8("1"));
     }
     String result =

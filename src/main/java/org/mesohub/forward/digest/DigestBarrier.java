@@ -38,7 +38,7 @@ public final class DigestBarrier {
   private static final long POLL_MS = 1;
 
   /** Among confirmed versions, means that a downstream cluster is up but could not be confirmed. */
-  private static final String LAGGING = "(lagging)";
+  static final String LAGGING = "(lagging)";
 
   private final Vertx vertx;
   private final Context loop;

@@ -48,6 +48,9 @@ public final class DigestSubscription {
   /** Grace period for the queries in flight on a replaced connection. */
   private static final long GRACE_MS = 30_000;
 
+  /** A removal counts after this many refusals, since a member whose log lags refuses too. */
+  private static final int REMOVALS_MIN = 3;
+
   private final Vertx vertx;
   private final Supplier<About> about;
   private final LongSupplier clockMicros;
@@ -57,6 +60,7 @@ public final class DigestSubscription {
   private final Backoff backoffMs = new Backoff(200, 5_000);
   private long timer = -1;
   private int attempts;
+  private int removals;
   private boolean backingOff;
   private long reconnectedNanos = System.nanoTime() - 1_000_000 * GRACE_MS;
   private @Nullable GrpcClientRequest<DigestsRequest, DigestUpdate> call;
@@ -208,6 +212,7 @@ public final class DigestSubscription {
       return;
     }
     backoffMs.reset();
+    removals = 0;
     if (tracker.connected(client.endpoint().toString())) {
       LOG.info("receiving digests of peer {} from {}", tracker.cluster(), address());
     }
@@ -309,6 +314,11 @@ public final class DigestSubscription {
     String text = String.valueOf(failure.getMessage());
     if (tracker.recordError(text)) {
       LOG.warn("peer {}: {}; trying again", tracker.cluster(), tracker.lastError());
+    }
+    if (tracker.peer().joint() != null
+        && PeerClient.failure(failure).isRemoval()
+        && ++removals >= REMOVALS_MIN) {
+      tracker.onAnnouncement(List.of());
     }
     long pause = backoffMs.nextWithJitter();
     if (PeerClient.failure(failure).state() != State.REFUSED) {

@@ -75,8 +75,9 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
   /** Removes from some clusters those of which a partner must not learn. */
   public void retainKnown(String subscriber, Set<String> clusters) {
     if (policies.now().isPartner(subscriber)) {
-      clusters.retainAll(
-          at(subscriber, System.nanoTime()).stream().map(Reachable::cluster).toList());
+      List<String> known =
+          at(subscriber, System.nanoTime()).stream().map(Reachable::cluster).toList();
+      clusters.removeIf(name -> !known.contains(name) && !name.equals(DigestBarrier.LAGGING));
     }
   }
 

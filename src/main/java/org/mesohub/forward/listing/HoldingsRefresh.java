@@ -108,7 +108,9 @@ public final class HoldingsRefresh {
   }
 
   private void poll(PeerTracker peer, Progress progress) {
-    if (peer.view().digest() == null) {
+    boolean heard = peer.view().digest() != null;
+    // A removal clears a restored announcement without any digest.
+    if (!heard && peer.remembered().networks().isEmpty()) {
       return;
     }
     HoldingsFile current = HoldingsFile.of(peer);
@@ -127,7 +129,7 @@ public final class HoldingsRefresh {
             }
           });
     }
-    if (!progress.busy && !peer.isDown()) {
+    if (heard && !progress.busy && !peer.isDown()) {
       List<Object> versions =
           List.of(
               peer.connects(),

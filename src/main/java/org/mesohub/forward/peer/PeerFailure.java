@@ -40,6 +40,12 @@ public final class PeerFailure extends RuntimeException {
     return String.valueOf(getMessage()).startsWith(GrpcStatus.UNIMPLEMENTED.name());
   }
 
+  /** Whether the peer refuses the key or token of this cluster because it has removed it. */
+  public boolean isRemoval() {
+    String text = String.valueOf(getMessage());
+    return text.contains("it has removed this cluster") || text.contains("was removed as a peer");
+  }
+
   public State state() {
     return state;
   }

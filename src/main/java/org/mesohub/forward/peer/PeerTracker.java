@@ -387,8 +387,8 @@ public final class PeerTracker {
   /** What the peer and each cluster behind it are known to hold, and whether they are down. */
   public synchronized List<KnownHoldings> holdings() {
     var all = new ArrayList<KnownHoldings>();
-    remembered
-        .with(view)
+    remembered()
+        .with(view())
         .clusters()
         .forEach(
             (name, cluster) -> {

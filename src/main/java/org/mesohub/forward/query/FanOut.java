@@ -91,6 +91,8 @@ public final class FanOut {
   /** Maximum restarts of a read for edits that peers report; each can reveal more station ids. */
   private static final int RESTARTS_MAX = 3;
 
+  private static final long OUTAGE_POLL_MS = 200;
+
   private final Vertx vertx;
   private final EditAuthority authority;
   private final FederationSettings settings;
@@ -98,11 +100,13 @@ public final class FanOut {
   private final Function<String, PeerTracker> peers;
   private final Function<String, PeerClient> clients;
   private final Function<Request, Future<AnswerStream>> router;
+  private final Function<Request, Future<Ticket>> skipping;
 
   /**
    * Peers and clients are looked up by cluster id.
    *
    * @param router plans and begins another read
+   * @param skipping rules out the clusters that are down now, and that a request cannot concern
    */
   FanOut(
       Vertx vertx,
@@ -110,7 +114,8 @@ public final class FanOut {
       WorkerExecutor workers,
       Function<String, PeerTracker> peers,
       Function<String, PeerClient> clients,
-      Function<Request, Future<AnswerStream>> router) {
+      Function<Request, Future<AnswerStream>> router,
+      Function<Request, Future<Ticket>> skipping) {
     this.vertx = vertx;
     this.settings = settings;
     this.authority = new EditAuthority(settings);
@@ -118,6 +123,7 @@ public final class FanOut {
     this.peers = peers;
     this.clients = clients;
     this.router = router;
+    this.skipping = skipping;
   }
 
   /**
@@ -219,7 +225,9 @@ public final class FanOut {
       subqueries.addAll(subqueries(request, part, plan.shares(), alone, sources));
       Future<?> begun = Future.join(subqueries.stream().map(PeerSubquery::begin).toList());
       request.reach().whenGone().accept(cancel);
+      long timer = vertx.setPeriodic(OUTAGE_POLL_MS, id -> dismissUnaffected(request, subqueries));
       return begun
+          .andThen(done -> vertx.cancelTimer(timer))
           .compose(started -> withReportedEdits(request, plan, reports(plan, subqueries)))
           .compose(
               known -> {
@@ -236,6 +244,19 @@ public final class FanOut {
     } catch (RuntimeException e) {
       cancel.run();
       throw e;
+    }
+  }
+
+  /** Stops waiting for the peers that would have been skipped if their outage had been known. */
+  private void dismissUnaffected(Request request, List<PeerSubquery> subqueries) {
+    if (subqueries.stream().anyMatch(PeerSubquery::isStalled)) {
+      skipping
+          .apply(request)
+          .onSuccess(
+              ticket ->
+                  subqueries.stream()
+                      .filter(sub -> sub.isStalled() && !ticket.mayAsk(sub.cluster()))
+                      .forEach(PeerSubquery::dismiss));
     }
   }
 

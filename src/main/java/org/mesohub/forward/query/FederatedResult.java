@@ -85,7 +85,7 @@ final class FederatedResult implements AnswerStream {
       responding.get(i).setMergedRows(merge.taken(i + 1));
     }
     return PeerOutcomes.of(
-        subqueries.stream().map(PeerSubquery::outcome).toList(),
+        subqueries.stream().filter(sub -> !sub.isDismissed()).map(PeerSubquery::outcome).toList(),
         subqueries.stream()
             .filter(PeerSubquery::isLeftToOthers)
             .map(PeerSubquery::cluster)

@@ -64,7 +64,8 @@ public final class Forwarder {
             workers,
             this::peer,
             this::client,
-            request -> execute(request, commit -> null));
+            request -> execute(request, commit -> null),
+            request -> skippingUnaffected(request).map(Request::ticket));
     this.splitter = new ReadSplitter(vertx, planner, this::peer, this::client);
   }
 

@@ -68,6 +68,12 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   private final AnswerSources sources;
   private final WaitBudget budget;
   private final Queue<Buffered> buffer = new ArrayDeque<>();
+
+  /**
+   * Completes with the response headers. Fails on close, since the read pins a snapshot until then.
+   */
+  private final Promise<Void> responding = Promise.promise();
+
   private long bufferedBytes;
   private boolean requested;
   private @Nullable AnswerCall call;
@@ -127,10 +133,12 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
       finished = true;
       return Future.succeededFuture();
     }
+    client
+        .openQuery(hedge)
+        .compose(opened -> send(opened, request))
+        .onComplete(responding::tryComplete, responding::tryFail);
     return budget
-        .await(
-            client.openQuery(hedge).compose(opened -> send(opened, request)),
-            "it has not started to respond")
+        .await(responding.future(), "it has not started to respond")
         .compose(started -> nextMessage())
         .map(this::header)
         .andThen(
@@ -437,5 +445,6 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     if (!callEnded && opened != null) {
       opened.cancel();
     }
+    responding.tryFail(cancelled());
   }
 }

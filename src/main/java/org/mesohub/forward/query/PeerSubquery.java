@@ -46,6 +46,7 @@ public final class PeerSubquery {
   private boolean begun;
   private boolean retried;
   private boolean settled;
+  private boolean dismissed;
   private long received;
   private long mergedRows;
 
@@ -207,6 +208,22 @@ public final class PeerSubquery {
   /** See {@link RemoteRowSource#context}. */
   VersionRead.@Nullable Context context() {
     return rows == null ? null : rows.context();
+  }
+
+  /** Whether the peer has gone down before it began to respond. */
+  boolean isStalled() {
+    return !begun && !settled && peer.isDown();
+  }
+
+  /** Ends a sub-query that the result does not need; it then has no outcome. */
+  void dismiss() {
+    dismissed = true;
+    settle(false);
+    closeRows();
+  }
+
+  boolean isDismissed() {
+    return dismissed;
   }
 
   boolean hasRows() {

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.node.CapturedLog;
 import org.mesohub.node.federation.Organisations.Output;
 
@@ -326,5 +328,32 @@ class CopiesIT {
     eventually("the share arrives", () -> assertThat(hub("get").out()).contains("2.5"));
     all.node("lab").stop();
     assertThat(all.refused("hub", "get --max-copy-age 1h")).contains("INCOMPLETE");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void removal_by_the_owner_freezes_a_copy_and_ends_its_grants(boolean ownerInvites)
+      throws Exception {
+    String admin = " --token secret-of-the-operator";
+    String share = " --share valley --allow copy,anonymous";
+    all.start(
+        "hub",
+        "security: {anonymous: [read], tokens: [{principal: ops, token: secret-of-the-operator, rights: [read, admin]}]}");
+    all.start("lab");
+    put("lab", "valley/V1", 1, "46.51,8.12", 4.5);
+    if (ownerInvites) {
+      hub("peer join " + all.run("lab", "peer invite hub" + share).strip() + admin);
+    } else {
+      all.run("lab", "peer join " + hub("peer invite lab" + admin).out().strip() + share);
+    }
+    eventually("the grant arrives", () -> hub("peer copy lab valley" + admin));
+    awaitRecord();
+    assertThat(hub("get --scope local").out()).contains("4.5");
+
+    all.run("lab", "peer remove hub");
+    eventually(
+        "the copy is frozen",
+        () -> assertThat(hub("get --scope local" + admin).err()).contains("no longer updated"));
+    assertThat(hub("get --scope local").out()).doesNotContain("4.5");
   }
 }

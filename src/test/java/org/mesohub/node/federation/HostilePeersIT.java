@@ -584,4 +584,16 @@ class HostilePeersIT {
                         .setDigest(digest))
                 .build()));
   }
+
+  @Test
+  void a_count_that_is_cancelled_before_a_peer_responds_releases_its_snapshot() throws Exception {
+    bad.script = (reply, q) -> {};
+    int asked = bad.asked.size();
+    var count = node.<QueryRequest, QueryResponse>talk(ObservationServiceGrpcClient.Query);
+    count.send(query(Scope.SCOPE_AUTO).toBuilder().setCountOnly(true).build());
+    count.end();
+    NodeFixture.eventually("counting", () -> assertThat(bad.asked).hasSizeGreaterThan(asked));
+    count.cancel();
+    node.assertReleased(Duration.ofSeconds(15));
+  }
 }

@@ -72,6 +72,7 @@ class OutageIT {
     all.add("farm", "hub");
     awaitStored("farm", "hub", "WEST");
     toMine.pause();
+    assertThat(all.run("hub", "get -s PARK")).as("before the hang is noticed").contains("11.5");
     all.node("lab").stop();
     eventually(
         "both are down",
