@@ -72,7 +72,7 @@ put() {
 own_requests() {
   local path
   for path in "$(rows uni)" "$(rows uni)&time%3E=now-2hours" '/stats.csv?network=uni&var=air_temperature&every=day' \
-    '/v2/stations/latest?stid=FUEN' '/report.json?station=FUEN' '/plot.png?station=FUEN' /erddap/info/index.csv /edr/collections; do
+    '/v2/stations/latest?stid=FUEN' "/report.json?station=FUEN&month=$month" '/plot.png?station=FUEN' /erddap/info/index.csv /edr/collections; do
     check "$1: hub serves $path" "$ok" fetch hub "$path"
   done
   check "$1: farm serves its own rows" "$ok.*FIELD" fetch farm "$(rows agro)"
@@ -82,6 +82,7 @@ own_requests() {
 
 all='/erddap/tabledap/observations.csv?network,station,air_temperature'
 rows() { echo "$all&network=%22$1%22"; }
+month=$(date -u +%Y-%m)
 ok='^HTTP/1.1 200'
 refused='^HTTP/1.1 40[134]'
 
