@@ -23,12 +23,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.mesohub.Internal;
 import org.mesohub.alerts.Outbox.Attempt;
 import org.mesohub.api.Alerts;
+import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.Retention;
 import org.mesohub.catalog.Snapshots;
@@ -39,7 +39,6 @@ import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
 import org.mesohub.proto.internal.v1.AlertMessage;
-import org.mesohub.query.Selection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,7 +79,7 @@ public final class AlertService implements Alerts {
       NodeApi node,
       Supplier<Future<List<Health>>> health,
       Supplier<FederationHealth> federation,
-      Predicate<Selection> peersHold,
+      Supplier<List<KnownHoldings>> holdings,
       Supplier<Set<String>> untracked,
       CatalogueLog catalogue,
       BooleanSupplier isLeader,
@@ -120,7 +119,7 @@ public final class AlertService implements Alerts {
             parts.node(),
             parts.health(),
             parts.federation(),
-            parts.peersHold(),
+            parts.holdings(),
             parts.cluster().get());
     this.courier = new Courier(parts.vertx(), parts.cluster());
     this.metrics = new AlertMetrics(parts.registry(), this::rules);

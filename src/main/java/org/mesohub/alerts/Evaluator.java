@@ -9,18 +9,21 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Alerts.Evaluation;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -54,7 +57,7 @@ final class Evaluator {
   private final NodeApi node;
   private final Supplier<Future<List<Health>>> health;
   private final Supplier<FederationHealth> federation;
-  private final Predicate<Selection> peersHold;
+  private final Supplier<List<KnownHoldings>> holdings;
   private final String cluster;
 
   /** The destinations and clusters for which an earlier rule of this round reports an outage. */
@@ -70,10 +73,10 @@ final class Evaluator {
       NodeApi node,
       Supplier<Future<List<Health>>> health,
       Supplier<FederationHealth> federation,
-      Predicate<Selection> peersHold,
+      Supplier<List<KnownHoldings>> holdings,
       String cluster) {
     this.federation = federation;
-    this.peersHold = peersHold;
+    this.holdings = holdings;
     this.calls = new NodeCalls(context);
     this.node = node;
     this.health = health;
@@ -162,7 +165,24 @@ final class Evaluator {
       return rule.scope().equals("all");
     }
     return !BlindSpots.unmatched(asked, round.stations(), round.renames()::idsOf).isEmpty()
-        && peersHold.test(asked);
+        && peersHold(asked);
+  }
+
+  /** Whether a peer may hold a selected station, by what it last announced. */
+  private boolean peersHold(Selection selection) {
+    Set<String> named = selection.namedNetworks();
+    for (KnownHoldings held : holdings.get()) {
+      for (String network : Objects.requireNonNullElse(held.networks(), Set.<String>of())) {
+        Set<String> ids = held.stations().get(network);
+        if ((named.isEmpty() || named.contains(network))
+            && (ids == null
+                || selection.stations().isEmpty()
+                || ids.stream().anyMatch(id -> selection.covers(new StationKey(network, id))))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Of the last step that succeeded. */
@@ -215,13 +235,39 @@ final class Evaluator {
 
   /** With the stored names of networks. */
   private Selection selection(Rule rule) {
-    return node.canonical(
-        new Selection(
-            TimeRange.ALL,
-            rule.stations().stream().map(StationSelector::parse).toList(),
-            Set.copyOf(rule.networks()),
-            null,
-            List.of()));
+    return new Selection(
+        TimeRange.ALL,
+        rule.stations().stream()
+            .map(StationSelector::parse)
+            .flatMap(
+                one ->
+                    meanings(one.network())
+                        .map(network -> new StationSelector(network, one.station())))
+            .toList(),
+        rule.networks().stream().flatMap(this::meanings).collect(Collectors.toSet()),
+        null,
+        List.of());
+  }
+
+  /**
+   * A name that several partners have means all of them, so that a new share cannot disable a rule.
+   */
+  private Stream<String> meanings(String name) {
+    try {
+      return node
+          .canonical(new Selection(TimeRange.ALL, List.of(), Set.of(name), null, List.of()))
+          .networks()
+          .stream();
+    } catch (ApiException ambiguous) {
+      List<String> all =
+          holdings.get().stream()
+              .flatMap(held -> Stream.ofNullable(held.networks()))
+              .flatMap(Set::stream)
+              .filter(network -> QualifiedName.bare(network).equals(name))
+              .distinct()
+              .toList();
+      return all.isEmpty() ? Stream.of(name) : all.stream();
+    }
   }
 
   /** Null for a rule without a condition. */

@@ -13,6 +13,7 @@ import org.mesohub.Internal;
  * @param networks null if it has never been heard from
  * @param stations station ids by network, including former ones; lacks a network that has not been
  *     listed yet
+ * @param formerIds those of the ids that are no longer current
  * @param silentMillis how long it has been down, at most since this node started; -1 if it is up
  */
 @Internal(shared = true)
@@ -22,6 +23,7 @@ public record KnownHoldings(
     int hops,
     @Nullable Set<String> networks,
     Map<String, Set<String>> stations,
+    Map<String, Set<String>> formerIds,
     long silentMillis) {
   public boolean isDown() {
     return silentMillis >= 0;

@@ -212,7 +212,9 @@ final class PeerReads {
     for (KnownHoldings held : store.federation().holdings()) {
       for (var network : held.stations().entrySet()) {
         if (down.contains(held.cluster()) && (!anonymous || known.isOpen(network.getKey()))) {
-          for (String id : network.getValue()) {
+          var ids = new HashSet<>(network.getValue());
+          ids.removeAll(held.formerIds().getOrDefault(network.getKey(), Set.of()));
+          for (String id : ids) {
             var key = new StationKey(network.getKey(), id);
             String cluster = known.cluster(key, origins.getOrDefault(key, held.cluster()));
             var unknown =

@@ -5,7 +5,6 @@ import io.vertx.core.Vertx;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
-import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.Overviews;
@@ -226,23 +224,6 @@ public final class StationMonitor implements Overviews, AutoCloseable {
             .filter(one -> !one.cluster().isEmpty() || copies.isOwn(one.station().network()))
             .toList(),
         Set.copyOf(view.down(any -> true)));
-  }
-
-  /** Whether a peer may hold a selected station, by what it last announced. */
-  public boolean peersHold(Selection selection) {
-    Set<String> named = selection.namedNetworks();
-    for (KnownHoldings held : store.federation().holdings()) {
-      for (String network : Objects.requireNonNullElse(held.networks(), Set.<String>of())) {
-        Set<String> ids = held.stations().get(network);
-        if ((named.isEmpty() || named.contains(network))
-            && (ids == null
-                || selection.stations().isEmpty()
-                || ids.stream().anyMatch(id -> selection.covers(new StationKey(network, id))))) {
-          return true;
-        }
-      }
-    }
-    return false;
   }
 
   private StoredCopies copies() {

@@ -376,7 +376,7 @@ public final class Node {
             parts.api().calledBy(new Caller("(alerts)", Long.MAX_VALUE)),
             started(monitor)::health,
             started(monitor)::federationHealth,
-            started(monitor)::peersHold,
+            started(peers).api()::holdings,
             started(monitor)::untracked,
             parts.catalogue(),
             parts.isLeader(),

@@ -183,7 +183,7 @@ public final class HoldingsRefresh {
               peer.onListed(
                   total <= STATIONS_MAX
                       ? listed
-                      : new PeerHoldings(listed.clusters(), Map.of(), listed.days()),
+                      : new PeerHoldings(listed.clusters(), Map.of(), Map.of(), listed.days()),
                   total <= STATIONS_MAX / 10 ? stations.result().items() : List.of());
               List<String> down =
                   peer.holdings().stream()

@@ -3,6 +3,7 @@ package org.mesohub.forward.peer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,14 +22,16 @@ import org.mesohub.routing.PeerView;
  *
  * @param clusters by name; lacks the peer itself before its first digest
  * @param stations station ids by network; a network is absent until it has been listed
+ * @param formerIds those of the ids that are no longer current
  * @param days the epoch days of each network that this cluster owns; absent until they have been
  *     listed
  */
 public record PeerHoldings(
     Map<String, Cluster> clusters,
     Map<String, Set<String>> stations,
+    Map<String, Set<String>> formerIds,
     Map<String, Set<Integer>> days) {
-  static final PeerHoldings UNKNOWN = new PeerHoldings(Map.of(), Map.of(), Map.of());
+  static final PeerHoldings UNKNOWN = new PeerHoldings(Map.of(), Map.of(), Map.of(), Map.of());
 
   /**
    * @param networks null before its first digest
@@ -72,7 +75,7 @@ public record PeerHoldings(
                 .forEach(validStations::remove);
           }
         });
-    return new PeerHoldings(next, validStations, validDays);
+    return new PeerHoldings(next, validStations, formerIds, validDays);
   }
 
   private Set<String> networks(String cluster) {
@@ -93,10 +96,19 @@ public record PeerHoldings(
       Listed<Map.Entry<Day, DayEntry>> dayList,
       Set<String> owned) {
     var ids = new HashMap<String, Set<String>>();
+    var former = new HashMap<String, Set<String>>();
     for (NodeApi.StationInfo station : stationList.items()) {
       Set<String> ofNetwork = ids.computeIfAbsent(station.key().network(), absent -> newIds());
       ofNetwork.add(station.key().station());
-      ofNetwork.addAll(station.history().formerIds());
+    }
+    for (NodeApi.StationInfo station : stationList.items()) {
+      String network = station.key().network();
+      for (String id : station.history().formerIds()) {
+        // A released id may be current for another station.
+        if (Objects.requireNonNull(ids.get(network)).add(id)) {
+          former.computeIfAbsent(network, absent -> new TreeSet<>()).add(id);
+        }
+      }
     }
     var held = new HashMap<String, Set<Integer>>();
     for (Map.Entry<Day, DayEntry> day : dayList.items()) {
@@ -110,6 +122,7 @@ public record PeerHoldings(
     return new PeerHoldings(
         clusters,
         updated(networks(), stations, ids, stationList),
+        updated(networks(), formerIds, former, stationList),
         updated(owned, days, held, dayList));
   }
 

@@ -401,6 +401,7 @@ public final class PeerTracker {
                       cluster.hops(),
                       cluster.networks(),
                       ids,
+                      remembered.formerIds(),
                       silentMillis(name)));
             });
     return all;

@@ -28,7 +28,7 @@ class HoldingsFileTest {
       """
       {"format":1,"joint":["8"],
        "holdings":{"clusters":{"lab":{"hops":0,"networks":["8"],"filterMicros":7},"far":{"hops":1,"filterMicros":0}},
-                   "stations":{"8":["ROOF"]},"days":{"8":[19844]}},
+                   "stations":{"8":["ROOF"]},"formerIds":{"8":[]},"days":{"8":[19844]}},
        "announced":[{"network":"8","peer":"lab","grants":["COPY"],
                      "description":{"title":"t","institution":"i","contact":"c","licence":"l","citation":"x","doi":"d"}}]}
       """;
@@ -87,6 +87,7 @@ class HoldingsFileTest {
                     "far",
                     new PeerHoldings.Cluster(1, null, 0)),
                 Map.of("8", Set.of("ROOF")),
+                Map.of("8", Set.of()),
                 Map.of("8", Set.of(19_844))));
     assertThat(lab.remembered().stations().get("8").contains("roof")).isTrue();
     assertThat(lab.announced())

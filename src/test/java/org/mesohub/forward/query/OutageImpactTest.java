@@ -25,7 +25,7 @@ class OutageImpactTest {
   private static Route route(String peer, int hops, String cluster, State state) {
     var known =
         new KnownHoldings(
-            cluster, peer, hops, Set.of(cluster), Map.of(cluster, Set.of(cluster)), 0);
+            cluster, peer, hops, Set.of(cluster), Map.of(cluster, Set.of(cluster)), Map.of(), 0);
     return new Route(
         known,
         LinkNames.of(peer, null),
@@ -37,7 +37,7 @@ class OutageImpactTest {
 
   private static Route down(Set<String> networks, Set<String> joint, Set<String> required) {
     return new Route(
-        new KnownHoldings("lab", "lab", 0, networks, Map.of(), 0),
+        new KnownHoldings("lab", "lab", 0, networks, Map.of(), Map.of(), 0),
         LinkNames.of("lab", joint),
         false,
         true,
