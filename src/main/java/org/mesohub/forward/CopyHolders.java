@@ -18,6 +18,7 @@ import org.mesohub.forward.peer.ReplicatedDays;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.sync.DeletionExchange;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.PassedDeletions;
 import org.mesohub.proto.v1.TakenDeletions;
@@ -53,6 +54,9 @@ record CopyHolders(
         holders.add(effectOfPush(tracker).map(effect -> new CopyHolder(tracker.cluster(), effect)));
       }
       SortedSet<String> replicatedNetworks = policies.replicatedNetworks(tracker.cluster());
+      // The originals of a partner's network are not this cluster's to delete.
+      replicatedNetworks.removeIf(
+          network -> QualifiedName.owner(network).equals(tracker.cluster()));
       if (copies.now().within(wanted).days().values().stream()
           .anyMatch(networks -> !Collections.disjoint(networks, replicatedNetworks))) {
         holders.add(

@@ -359,7 +359,15 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<List<StationInfo>> stations(Selection selection) {
-    return resolved(selection).compose(local::stations);
+    return resolved(selection).compose(local::stations).map(this::withoutDeletedCopies);
+  }
+
+  private List<StationInfo> withoutDeletedCopies(List<StationInfo> stations) {
+    if (!federation.resultWarnings().exist()) {
+      return stations;
+    }
+    Predicate<StationKey> outdated = federation.resultWarnings().outdated(Scope.LOCAL);
+    return stations.stream().filter(one -> !outdated.test(one.key())).toList();
   }
 
   @Override
@@ -369,7 +377,9 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<ReadableStations> readableStations(Selection selection) {
-    return resolved(selection).compose(local::readableStations);
+    return resolved(selection)
+        .compose(local::readableStations)
+        .map(all -> new ReadableStations(withoutDeletedCopies(all.stations()), all.gaps()));
   }
 
   @Override
@@ -394,7 +404,9 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<Listed<StationInfo>> listStations(Selection selection) {
-    StationListing listing = federation.stationListing();
+    StationListing listing =
+        federation.stationListing(
+            federation.resultWarnings().outdated(redirects ? Scope.LOCAL : reach.scope()));
     return resolved(selection)
         .compose(meant -> list(listing, listing.withAllIds(meant)))
         .compose(list -> federation.corrections(this).stations(list))

@@ -720,15 +720,9 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     return new ListCorrections(node, commits.now(), trackers(), workers);
   }
 
-  StationListing stationListing() {
-    return stationListing(network -> false);
-  }
-
-  private StationListing stationListing(Predicate<String> passedOn) {
+  StationListing stationListing(Predicate<StationKey> remote) {
     return new StationListing(
-        () -> commits.now().edits().ledger().renames(),
-        new EditAuthority(settings)::owns,
-        passedOn);
+        () -> commits.now().edits().ledger().renames(), new EditAuthority(settings)::owns, remote);
   }
 
   /** The scatter-gather of station and day lists for the current peers. */
@@ -763,7 +757,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     // A hub's records of a partner's stations count for its own users only.
     return lister()
         .serve(
-            stationListing(owners()::isForeign),
+            stationListing(station -> owners().isForeign(station.network())),
             local.relayed(relayed.ticket().clusters()),
             relayed,
             caller,

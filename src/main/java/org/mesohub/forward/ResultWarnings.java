@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,11 +24,14 @@ import org.mesohub.forward.sync.CopyLedger;
 import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.PartnerCopies.Frozen;
 import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Grant;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
+import org.mesohub.station.Change;
+import org.mesohub.station.Ledger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +53,11 @@ final class ResultWarnings {
   private final CopyLedger ledger;
   private final AtomicInteger idleIntervals = new AtomicInteger();
   private volatile Duration maxCopyAge = Duration.ZERO;
+  private volatile List<Frozen> ended = List.of();
+
+  /** Those of {@link #ended} that have rows. */
   private volatile List<Frozen> frozen = List.of();
+
   private volatile List<PositionConflict> conflicts = List.of();
 
   /** The station lists that were last compared, by cluster. */
@@ -67,7 +75,7 @@ final class ResultWarnings {
 
   /** Call it on the verticle's context, whose timers end with it. */
   void start(Vertx vertx, NodeApi local) {
-    frozen = copies.frozen(federation.trackers());
+    findFrozen();
     repeat(vertx, COPIES_INTERVAL_MS, () -> vertx.executeBlocking(this::updateCopies, false));
     repeat(
         vertx,
@@ -93,12 +101,17 @@ final class ResultWarnings {
         });
   }
 
-  private @Nullable Void updateCopies() {
-    List<Frozen> found = copies.frozen(federation.trackers());
+  private void findFrozen() {
+    ended = copies.frozen(federation.trackers());
+    List<Frozen> found = ended.stream().filter(Frozen::hasRows).toList();
     if (!found.equals(frozen)) {
       lists = Map.of(); // they may lack the copy's last stations
       frozen = found;
     }
+  }
+
+  private @Nullable Void updateCopies() {
+    findFrozen();
     ledger.update(federation.trackers());
     return null;
   }
@@ -127,13 +140,46 @@ final class ResultWarnings {
   }
 
   Map<String, String> frozenCopies() {
-    return frozen.stream()
+    return ended.stream()
         .collect(
             Collectors.toMap(Frozen::network, Frozen::text, (one, other) -> one + "; " + other));
   }
 
+  /**
+   * The stations that lists must not take from a frozen copy, because it has no rows, or because
+   * the owner lists their current records. Those that this cluster has edited are exempt.
+   */
+  Predicate<StationKey> outdated(Scope scope) {
+    Set<String> networks =
+        ended.stream()
+            .filter(copy -> !copy.hasRows() || (scope != Scope.LOCAL && isListedByOwner(copy)))
+            .map(Frozen::network)
+            .collect(Collectors.toSet());
+    if (networks.isEmpty()) {
+      return station -> false;
+    }
+    Ledger edits = copies.commits().now().edits().ledger();
+    Set<StationKey> edited =
+        edits.inForce().stream()
+            .filter(
+                edit ->
+                    networks.contains(edit.station().network())
+                        && edit.stamp().cluster().isEmpty()
+                        && !(edit.change() instanceof Change.Rule))
+            .map(edit -> edits.renames().current(edit.station()))
+            .collect(Collectors.toSet());
+    return station ->
+        networks.contains(station.network()) && !edited.contains(edits.renames().current(station));
+  }
+
+  private boolean isListedByOwner(Frozen copy) {
+    return announces(copy.peer(), copy.network(), Set.of())
+        && federation.trackers().stream()
+            .anyMatch(peer -> peer.cluster().equals(copy.peer()) && !peer.isDown());
+  }
+
   boolean exist() {
-    return !frozen.isEmpty() || !conflicts.isEmpty();
+    return !ended.isEmpty() || !conflicts.isEmpty();
   }
 
   /** The warnings for the status and the log. */

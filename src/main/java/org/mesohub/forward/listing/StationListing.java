@@ -38,22 +38,22 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
 
   private final Supplier<Renames> localRenames;
   private final Predicate<String> owned;
-  private final Predicate<String> passedOn;
+  private final Predicate<StationKey> remote;
 
   /**
    * @param localRenames the renames of this cluster, which also apply to the stations of others
    * @param owned the networks for which the records of other clusters do not count
    */
   public StationListing(Supplier<Renames> localRenames, Predicate<String> owned) {
-    this(localRenames, owned, network -> false);
+    this(localRenames, owned, station -> false);
   }
 
   /**
-   * @param passedOn the networks that only other clusters list
+   * @param remote the stations that only other clusters list
    */
   public StationListing(
-      Supplier<Renames> localRenames, Predicate<String> owned, Predicate<String> passedOn) {
-    this.passedOn = passedOn;
+      Supplier<Renames> localRenames, Predicate<String> owned, Predicate<StationKey> remote) {
+    this.remote = remote;
     this.localRenames = localRenames;
     this.owned = owned;
   }
@@ -67,7 +67,7 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
   public Future<List<StationInfo>> listLocal(NodeApi local, Selection selection) {
     return local
         .stations(selection)
-        .map(all -> all.stream().filter(one -> !passedOn.test(one.key().network())).toList());
+        .map(all -> all.stream().filter(one -> !remote.test(one.key())).toList());
   }
 
   @Override
@@ -135,7 +135,7 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
                             || local.current(id).equals(local.current(ids.get(0))))
                 .toList());
     local.renamed().stream()
-        .filter(id -> !passedOn.test(id.network()))
+        .filter(id -> !remote.test(id))
         .forEach(id -> groups.add(local.idsOf(id)));
     groups.sort(Comparator.comparingInt(List::size));
     return new Renames(

@@ -32,8 +32,12 @@ public record PartnerCopies(FederationSettings settings, LocalCommits commits) {
   /** Prefix of the registers with the local commit at which a pull last started over. */
   private static final String BEGUN = "pull-begun/";
 
-  /** A stored network that its source no longer updates. */
-  public record Frozen(String peer, String network, String text) {}
+  /**
+   * A stored network that its source no longer updates.
+   *
+   * @param hasRows false if they were deleted, which leaves the copied records of stations
+   */
+  public record Frozen(String peer, String network, boolean hasRows, String text) {}
 
   /** Fails as FORBIDDEN if a partner pushes anything but joint networks; none stands for all. */
   public static void requireJoint(
@@ -100,7 +104,7 @@ public record PartnerCopies(FederationSettings settings, LocalCommits commits) {
     }
   }
 
-  /** The frozen copies that still have rows. Reads the entries of all days if there may be any. */
+  /** The frozen copies. Reads the entries of all days if there may be any. */
   public List<Frozen> frozen(List<PeerTracker> peers) {
     CatalogueState state = commits.now();
     var frozen = new ArrayList<Frozen>();
@@ -120,7 +124,14 @@ public record PartnerCopies(FederationSettings settings, LocalCommits commits) {
                 : partner != null && !partner.granted(Grant.JOINT).contains(network);
         if (ended
             && state.days().values().stream().anyMatch(day -> day.present().contains(network))) {
-          frozen.add(new Frozen(peer, network, describe(state, peer, network)));
+          frozen.add(new Frozen(peer, network, true, describe(state, peer, network)));
+        } else if (ended && QualifiedName.owner(network).equals(peer)) {
+          frozen.add(
+              new Frozen(
+                  peer,
+                  network,
+                  false,
+                  "the copy of network " + network + " has no rows and is no longer updated"));
         }
       }
     }

@@ -356,4 +356,33 @@ class CopiesIT {
         () -> assertThat(hub("get --scope local" + admin).err()).contains("no longer updated"));
     assertThat(hub("get --scope local").out()).doesNotContain("4.5");
   }
+
+  @Test
+  void the_records_of_a_stopped_copy_give_way_to_those_of_the_owner() throws Exception {
+    all.start("hub");
+    all.start("lab");
+    put("lab", "valley/V1", 1, "46.51,8.12", 4.5);
+    all.run("lab", "station rename valley/V1 CAPE");
+    all.run("lab", "station set valley/CAPE --name Former");
+    all.partners("hub", "", "lab", "--share valley --allow copy");
+    eventually("the grant arrives", () -> hub("peer copy lab valley"));
+    awaitRecord();
+    hub("peer copy lab valley --stop");
+    eventually(
+        "the copy is frozen",
+        () -> assertThat(hub("peer status").out()).contains("no longer updated"));
+
+    all.run("lab", "revert --commit 2 --yes");
+    all.run("lab", "station set valley/V1 --name Current");
+    assertThat(hub("stations").out()).contains("V1", "Current").doesNotContain("CAPE", "Former");
+    assertThat(get("/v2/stations/latest?network=valley@lab").body())
+        .contains("\"V1\"", "Current", "4.5")
+        .doesNotContain("CAPE");
+
+    hub("peer remove lab");
+    assertThat(hub("delete --network valley@lab --yes").toString())
+        .doesNotContain("delete there too");
+    eventually(
+        "no station is left", () -> assertThat(hub("stations").out()).doesNotContain("valley"));
+  }
 }
