@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class BuildersTest {
           Map.entry(PutOptions.Token.class, new PutOptions.Token("client", 7)),
           Map.entry(PutOptions.Series.class, new PutOptions.Series()),
           Map.entry(VersionRead.class, VersionRead.UNFILTERED),
+          Map.entry(Consumer.class, (Consumer<String>) network -> {}),
           Map.entry(RuleMode.class, RuleMode.RAW));
 
   static Stream<Record> defaults() {

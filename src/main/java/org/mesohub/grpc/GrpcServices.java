@@ -5,6 +5,7 @@ import io.vertx.grpc.server.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +127,7 @@ public record GrpcServices(
       SharedPeers list,
       String nodeId,
       @Internal(shared = true) List<SettingsCall<?>> settings,
-      @Internal(shared = true) @Nullable PartnerPort links) {
+      @Internal(shared = true) @Nullable Function<ServiceContext, Service> links) {
     @Internal(shared = true)
     public Federated {}
 
@@ -165,7 +166,7 @@ public record GrpcServices(
     if (federation != null) {
       services.add(SettingsCall.service(context, federation.settings()));
       if (federation.links() != null) {
-        services.add(federation.links().service(context));
+        services.add(federation.links().apply(context));
       }
       services.add(
           FederationService.of(

@@ -37,7 +37,7 @@ import org.mesohub.tls.PinnedKey;
  * needed. Thread-safe.
  */
 @Internal(shared = true)
-public final class PartnerPort {
+public final class PartnerPort implements Function<ServiceContext, Service> {
   public static final String HOST = "127.0.0.1";
 
   /** Interval of the empty messages that keep an idle link open at proxies and NAT routers. */
@@ -119,7 +119,8 @@ public final class PartnerPort {
         .anyMatch(one -> one.getLink().getFingerprint().equals(fingerprint));
   }
 
-  Service service(ServiceContext context) {
+  @Override
+  public Service apply(ServiceContext context) {
     NetClient sockets = vertx.createNetClient();
     return context.service(LinkServiceGrpcService.SERVICE_DESCRIPTOR).stream(
             "Connect", null, call -> connect(call, sockets))

@@ -26,7 +26,7 @@ import org.mesohub.station.NetworkDescription;
 class HoldingsFileTest {
   private static final String FORMAT_1 =
       """
-      {"format":1,"joint":["8"],
+      {"format":1,"joint":["8"],"former":[],
        "holdings":{"clusters":{"lab":{"hops":0,"networks":["8"],"filterMicros":7},"far":{"hops":1,"filterMicros":0}},
                    "stations":{"8":["ROOF"]},"formerIds":{"8":[]},"days":{"8":[19844]}},
        "announced":[{"network":"8","peer":"lab","grants":["COPY"],
