@@ -1,6 +1,5 @@
 package org.mesohub.access;
 
-
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HexFormat;

@@ -14,8 +14,8 @@ import org.mesohub.proto.internal.v1.Repeats;
 import org.pcollections.TreePMap;
 
 /**
- * Who made the latest commits, and what they changed. No transition reads it, so members may have
- * journals of different lengths after an upgrade. Immutable.
+ * Who made the latest commits, and what they changed. No other state depends on it, so members may
+ * have journals of different lengths after an upgrade. Immutable.
  *
  * @param records serialized, by commit
  * @param bytes their size on the heap

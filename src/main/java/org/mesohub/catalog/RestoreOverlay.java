@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -60,13 +59,6 @@ public final class RestoreOverlay {
           + "objects, which a restore cannot keep; nothing was changed: save and delete them, or"
           + " restore into a new cluster";
     }
-    String rename = pendingRename(here, backup);
-    if (rename != null) {
-      return prefix
-          + "a network under another name than the backup; nothing was changed: first run 'mesohub network rename "
-          + rename
-          + "'";
-    }
     String foreign = confirmed ? null : foreignContent(here, backup);
     return foreign == null
         ? null
@@ -74,16 +66,6 @@ public final class RestoreOverlay {
             + foreign
             + "; nothing was changed: restore into a new cluster, or keep the rows of both with"
             + " 'mesohub restore --merge'";
-  }
-
-  /** The arguments of a rename without which an alias would hide restored or kept rows. */
-  private static @Nullable String pendingRename(CatalogueState here, CatalogueState backup) {
-    var toBackup = new TreeMap<>(NameRegisters.former(backup.registers()));
-    toBackup.keySet().retainAll(networks(here));
-    NameRegisters.former(here.registers()).entrySet().stream()
-        .filter(name -> networks(backup).contains(name.getKey()))
-        .forEach(name -> toBackup.put(name.getValue(), name.getKey()));
-    return toBackup.isEmpty() ? null : toBackup.firstKey() + " " + toBackup.firstEntry().getValue();
   }
 
   /** What distinguishes a catalogue from a replacement that the backup's feeds have reached. */

@@ -53,7 +53,7 @@ final class Inbox {
     this.services = services;
     this.arrivalsName = arrivalsName;
     this.decoder = new MessageDecoder(broker.subscriptions(), services.profiles());
-    this.writer = new MessageWriter(services.api(), broker.url(), services.aliases());
+    this.writer = new MessageWriter(services.api(), broker.url());
     this.meters = meters;
     this.log = log;
   }

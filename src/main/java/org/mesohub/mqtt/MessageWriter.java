@@ -19,12 +19,8 @@ import org.mesohub.concurrent.Futures;
 import org.mesohub.config.MqttSettings.Subscription;
 import org.mesohub.observation.ObservationBatch;
 
-/**
- * Commits decoded messages, with one put for each subscription.
- *
- * @param aliases by other name, the stored name of a network
- */
-record MessageWriter(NodeApi api, String url, Map<String, String> aliases) {
+/** Commits decoded messages, with one put for each subscription. */
+record MessageWriter(NodeApi api, String url) {
   static final String PRINCIPAL = "mqtt";
 
   /** The failures that a repetition would not cure. */
@@ -79,7 +75,7 @@ record MessageWriter(NodeApi api, String url, Map<String, String> aliases) {
   }
 
   private Future<PutOutcome> put(Subscription subscription, List<Decoded> messages) {
-    String network = aliases.getOrDefault(subscription.network(), subscription.network());
+    String network = subscription.network();
     var caller =
         new Caller(PRINCIPAL, Long.MAX_VALUE).within(new NetworkScope(Set.of(network), false));
     PutOptions options = PutOptions.builder(PRINCIPAL).source(source(subscription)).build();

@@ -24,18 +24,13 @@ public final class MqttSubscriber extends VerticleBase {
   private static final long DRAIN_POLL_MS = 20;
   private static final int DRAIN_POLLS_MAX = 100;
 
-  /**
-   * What the sessions use of the node.
-   *
-   * @param aliases by other name, the stored name of a network
-   */
+  /** What the sessions use of the node. */
   public record Services(
       Vertx vertx,
       String clusterId,
       NodeApi api,
       SessionStore store,
       Profiles profiles,
-      Map<String, String> aliases,
       BooleanSupplier isLeader,
       MeterRegistry registry,
       LongSupplier clockMicros) {}

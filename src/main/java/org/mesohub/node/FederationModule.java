@@ -359,14 +359,6 @@ final class FederationModule {
     return callers;
   }
 
-  ClusterName clusterName() {
-    return clusterName;
-  }
-
-  Supplier<Names> names() {
-    return names;
-  }
-
   /** The configured descriptions, by the current names of their networks. */
   Map<String, NetworkDescription> descriptions() {
     var current = new HashMap<>(config.networks().descriptions());

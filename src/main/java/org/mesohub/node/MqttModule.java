@@ -41,7 +41,6 @@ final class MqttModule {
               parts.api(),
               new RegisterStore(),
               parts.profiles(),
-              parts.config().networks().aliases(),
               parts.isLeader(),
               parts.registry(),
               parts.clockMicros());

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
+import org.mesohub.api.KnownHoldings;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.NetworkRename;
 import org.mesohub.catalog.Registers;
@@ -62,6 +63,7 @@ public record NetworkRenames(
             state -> {
               checkNames(rename);
               checkStored(rename, state);
+              checkCopies(rename, state.registers());
               checkPeers(rename, state.registers());
               return shares(rename, state.registers());
             })
@@ -137,8 +139,7 @@ public record NetworkRenames(
     }
   }
 
-  private void checkPeers(NetworkRename rename, Registers registers) {
-    Set<String> partners = Partner.KIND.in(registers).keySet();
+  private void checkCopies(NetworkRename rename, Registers registers) {
     String network = rename.from();
     var holders = new ArrayList<String>();
     for (ExchangedRows rows : ExchangedRows.all(registers)) {
@@ -160,13 +161,43 @@ public record NetworkRenames(
         rename,
         "push, pull or overflow has left its rows at %s too, where they would keep their name; export your rows, put them under the new name, and delete them and their copies under the old one"
             .formatted(String.join(", ", holders)));
-    for (FederationApi.PeerState peer : federation.peers()) {
+  }
+
+  /** Networks of one name are joint with a peer that is not a partner, and with those behind it. */
+  private void checkPeers(NetworkRename rename, Registers registers) {
+    Set<String> partners = Partner.KIND.in(registers).keySet();
+    for (KnownHoldings held : federation.holdings()) {
+      if (partners.contains(held.peer())) {
+        continue;
+      }
+      String separate = ", or run 'mesohub peer separate %s' first".formatted(held.peer());
       refuseIf(
-          !partners.contains(peer.cluster()) && holds(peer, rename.to()),
+          held.networks() == null && announcesNetworks(held.cluster()),
           rename,
-          "it would merge with the network of that name at %1$s; choose another name, or run 'mesohub peer separate %1$s' first"
-              .formatted(peer.cluster()));
+          "the networks of "
+              + held.cluster()
+              + " are not known yet; try again when it is connected"
+              + separate);
+      refuseIf(
+          mayHold(held, rename.to()),
+          rename,
+          "it would merge with the network of that name at "
+              + held.cluster()
+              + "; choose another name"
+              + separate);
+      refuseIf(
+          config.federation().transit() && mayHold(held, rename.from()),
+          rename,
+          "clusters that read it through this hub would lose the rows of "
+              + held.cluster()
+              + "; rename the network there"
+              + separate);
     }
+  }
+
+  private boolean announcesNetworks(String cluster) {
+    return federation.peers().stream()
+        .anyMatch(peer -> peer.cluster().equals(cluster) && !peer.dial().equals("contract"));
   }
 
   /** The networks of a push that is no longer configured are unknown. */
@@ -182,11 +213,12 @@ public record NetworkRenames(
                         .anyMatch(network::equals));
   }
 
-  private static boolean holds(FederationApi.PeerState peer, String network) {
-    return Stream.concat(
-            Stream.of(peer.digest()),
-            peer.seen().behind().stream().map(FederationApi.Reachable::digest))
-        .anyMatch(digest -> digest != null && digest.networks().contains(network));
+  /** A former name of this cluster is qualified at a peer. A 2018 cluster may hold any number. */
+  private static boolean mayHold(KnownHoldings held, String network) {
+    Set<String> networks = held.networks();
+    return networks == null
+        ? network.matches("[0-9]+")
+        : networks.contains(network) || networks.contains(QualifiedName.of(network, held.peer()));
   }
 
   private List<SetRegister> shares(NetworkRename rename, Registers registers) {

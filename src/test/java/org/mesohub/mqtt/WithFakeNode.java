@@ -90,7 +90,7 @@ abstract class WithFakeNode {
           }
         };
     return new MqttSubscriber.Services(
-        vertx, "c", api, store, Profiles.SHIPPED, Map.of(), () -> true, registry, clock::get);
+        vertx, "c", api, store, Profiles.SHIPPED, () -> true, registry, clock::get);
   }
 
   static <T> T next(BlockingQueue<T> queue) throws InterruptedException {

@@ -284,7 +284,16 @@ class RenamesIT {
       assertThat(all.refused(hub, "cluster name other")).contains("peers store its rows");
 
       all.run(hub, "network rename secret hidden");
-      assertThat(all.run(hub, "network rename default uni")).contains("default@farm");
+      assertThat(
+              NodeFixture.eventually(
+                  "farm's networks", () -> all.run(hub, "network rename default uni")))
+          .contains("default@farm");
+      NodeFixture.eventually(
+          "farm's networks",
+          () -> assertThat(all.refused(hub, "network rename uni default")).contains("would merge"));
+      assertThat(all.node(hub).page("/erddap/tabledap/network_default.csv?network,air_temperature"))
+          .contains("uni,-14")
+          .doesNotContain("17");
 
       assertThat(all.run(hub, "get -s ROOF -f csv"))
           .containsPattern("uni,ROOF.*-14")
@@ -303,6 +312,27 @@ class RenamesIT {
       assertThat(all.run("farm", "get --scope all -f csv")).contains("campus,ROOF");
       all.run(hub, "peer share farm campus --joint");
       assertThat(all.refused(hub, "network rename campus uni")).contains("jointly");
+    }
+  }
+
+  @Test
+  void a_hub_keeps_a_name_under_which_it_may_pass_on_rows() throws Exception {
+    try (var all = new Organisations(folder)) {
+      all.start("hub", "federation: {transit: true}");
+      all.start("farm");
+      all.put("hub", HEADER, "default,ROOF,2024-01-01T00:00:00Z,-14");
+      all.put("farm", HEADER, "default,BARN,2024-01-01T00:00:00Z,17");
+      all.add("hub", "farm");
+      all.awaitCurrent("hub", "farm");
+      assertThat(all.refused("hub", "network rename default uni"))
+          .contains("lose the rows of farm");
+
+      all.run("hub", "peer separate farm");
+      all.run("hub", "network rename default uni");
+
+      all.run("hub", "peer add lab --dial in");
+      NodeFixture.eventually("lab", () -> assertThat(all.peers("hub").getPeersList()).hasSize(2));
+      assertThat(all.refused("hub", "network rename uni campus")).contains("lab are not known");
     }
   }
 
