@@ -78,7 +78,7 @@ public final class Federation implements AutoCloseable {
         .getPeersList();
   }
 
-  /** Waits until all digests are current and no push or pull is behind. */
+  /** Waits until the digests of all running clusters are current and no push or pull is behind. */
   public void settle() throws InterruptedException {
     NodeFixture.eventually(
         "clusters settle",
@@ -92,6 +92,7 @@ public final class Federation implements AutoCloseable {
                         ObservationServiceGrpcClient.Days,
                         List.of(DaysRequest.getDefaultInstance())));
             assertThat(peers(name))
+                .filteredOn(peer -> nodes.containsKey(peer.getCluster()))
                 .allMatch(
                     peer ->
                         peer.getCurrent()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.grpc.common.ServiceMethod;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.PeerOutcome;
+import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Scope;
 
 /**
@@ -19,9 +22,42 @@ import org.mesohub.proto.v1.Scope;
  *
  * @param local whether the requests forbid forwarding
  * @param exportFolder stays between questions, so that exports are incremental
+ * @param warnings collects those of HTTP responses
  */
-record Client(String cluster, NodeFixture node, HttpProbe http, boolean local, Path exportFolder) {
+record Client(
+    String cluster,
+    NodeFixture node,
+    HttpProbe http,
+    boolean local,
+    Path exportFolder,
+    List<String> warnings) {
   private static final Pattern UNQUOTED_COMMA = Pattern.compile(",(?=([^\"]*\"[^\"]*\")*[^\"]*$)");
+
+  /** A response that declares itself incomplete. */
+  static final class Incomplete extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Incomplete(String reason) {
+      super(reason);
+    }
+  }
+
+  /** The messages of a complete gRPC result. */
+  <Q> List<QueryResponse> call(ServiceMethod<QueryResponse, Q> method, Q request) {
+    List<QueryResponse> responses = NodeFixture.await(node.call(method, List.of(request)));
+    List<PeerOutcome> failed =
+        responses.stream()
+            .flatMap(response -> response.getEnd().getPeersList().stream())
+            .filter(
+                peer ->
+                    peer.getState() != PeerOutcome.State.OK
+                        && peer.getState() != PeerOutcome.State.DUPLICATE)
+            .toList();
+    if (!failed.isEmpty()) {
+      throw new Incomplete(failed.toString());
+    }
+    return responses;
+  }
 
   Scope scope() {
     return local ? Scope.SCOPE_LOCAL : Scope.SCOPE_AUTO;
@@ -31,6 +67,11 @@ record Client(String cluster, NodeFixture node, HttpProbe http, boolean local, P
   String get(String url) {
     String scope = url.startsWith("/erddap") ? "&.scope=local" : "&scope=local";
     HttpProbe.Reply reply = http.get(url + (local ? scope : ""));
+    warnings.addAll(reply.headers().allValues("mesohub-warning"));
+    String missing = reply.header("mesohub-incomplete");
+    if (!missing.isEmpty()) {
+      throw new Incomplete(missing);
+    }
     assertThat(reply.status()).as("%s: %s", url, reply.text()).isIn(200, 204, 404);
     return reply.status() == 200 ? reply.text() : "";
   }

@@ -1,6 +1,10 @@
 package org.mesohub.node.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.node.model.oracle.World.COPY;
+import static org.mesohub.node.model.oracle.World.OWNER;
+import static org.mesohub.node.model.oracle.World.PARTNER;
+import static org.mesohub.node.model.oracle.World.PEER;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,14 +23,12 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.alerts.Hook;
 import org.mesohub.node.model.oracle.Span;
+import org.mesohub.proto.v1.PeerStatus;
 
 /**
- * The product: the owner of all rows, a peer that forwards to it, and a copy that pulls from it.
+ * The product: the owner, a peer that forwards to it, a copy that pulls from it, and its partner.
  */
 final class Clusters implements AutoCloseable {
-  static final String OWNER = "owner";
-  static final String PEER = "peer";
-  static final String COPY = "copy";
 
   private static final Pattern EDIT_ID = Pattern.compile("\\bid (\\w+), commit");
 
@@ -52,7 +54,7 @@ final class Clusters implements AutoCloseable {
     this.federation =
         new Federation(
             folder,
-            List.of(OWNER, PEER, COPY),
+            List.of(OWNER, PEER, COPY, PARTNER),
             () -> clockOffsetMicros.get() + System.nanoTime() / 1_000);
   }
 
@@ -71,11 +73,12 @@ final class Clusters implements AutoCloseable {
         federation.at(cluster),
         probes.get(cluster),
         local,
-        folder.resolve(cluster + "-export"));
+        folder.resolve(cluster + "-export"),
+        new ArrayList<>());
   }
 
   void start() throws ConfigException {
-    for (String cluster : List.of(OWNER, COPY, PEER)) {
+    for (String cluster : List.of(OWNER, COPY, PEER, PARTNER)) {
       restart(cluster);
     }
   }
@@ -89,6 +92,19 @@ final class Clusters implements AutoCloseable {
     clockOffsetMicros.addAndGet(duration.toNanos() / 1_000);
   }
 
+  List<PeerStatus> peers(String cluster) {
+    return federation.peers(cluster);
+  }
+
+  boolean isRunning(String cluster) {
+    return federation.at(cluster) != null;
+  }
+
+  void stop(String cluster) {
+    federation.stop(cluster);
+  }
+
+  /** Starts or restarts a cluster. Only the partner lets a copy stand in for its source. */
   void restart(String cluster) throws ConfigException {
     var peers = new ArrayList<String>();
     if (cluster.equals(COPY)) {
@@ -102,10 +118,11 @@ final class Clusters implements AutoCloseable {
     String yaml =
         """
         compaction: {enabled: false}
-        federation: {acceptDeletionsFrom: [%s]}
+        federation: {acceptDeletionsFrom: [%s], maxCopyAge: %s}
         alerts: [{name: frost, when: "%s", webhook: "%s"}]
         """
-            .formatted(OWNER, FrostAlert.CONDITION, hook.url());
+            .formatted(
+                OWNER, cluster.equals(PARTNER) ? "1h" : "0s", FrostAlert.CONDITION, hook.url());
     NodeFixture node = federation.start(cluster, yaml, peers.toArray(String[]::new));
     probes.put(cluster, new HttpProbe(node.port()));
   }
@@ -122,11 +139,11 @@ final class Clusters implements AutoCloseable {
 
   /** Replaces the owner by a new node that is restored from its backup. */
   void restore() throws ConfigException {
-    run("backup " + folder.resolve("backup")).succeeded();
+    run(OWNER, "backup " + folder.resolve("backup")).succeeded();
     federation.stop(OWNER);
     RecoveryRig.remove(folder.resolve(OWNER));
     restart(OWNER);
-    run("restore " + folder.resolve("backup")).succeeded();
+    run(OWNER, "restore " + folder.resolve("backup")).succeeded();
   }
 
   void put(Step step, String csv) throws IOException {
@@ -155,35 +172,32 @@ final class Clusters implements AutoCloseable {
     return "station withdraw " + editIds.get(earlier);
   }
 
-  /** Runs a command at the owner, notes how to undo it, and returns its output. */
+  /** Runs the command of a step, notes how to undo it, and returns its output. */
   String commit(Step step, String command) {
-    long before = lastCommit();
-    String output = run(command).succeeded().text();
-    if (lastCommit() > before) {
+    long before = lastCommit(step);
+    String output = run(step.organisation(), command).succeeded().text();
+    if (lastCommit(step) > before) {
       // A join may be followed by a commit that corrects the rank of restored values.
-      commits.put(step.number(), command.startsWith("station rename") ? before + 1 : lastCommit());
+      commits.put(
+          step.number(), command.startsWith("station rename") ? before + 1 : lastCommit(step));
     }
     editIds(output).forEach(id -> editIds.put(step.number(), id));
     return output;
   }
 
-  /** Runs a command that the owner must refuse, and returns the message. */
-  String refused(String command) {
-    RecoveryRig.Ran ran = run(command);
+  /** Runs a command that must be refused, and returns the message. */
+  String refused(Step step, String command) {
+    RecoveryRig.Ran ran = run(step.organisation(), command);
     assertThat(ran.code()).as("exit code of '%s': %s", command, ran.text()).isEqualTo(4);
     return ran.err();
   }
 
-  private long lastCommit() {
-    return federation.at(OWNER).status().getCommit();
+  private long lastCommit(Step step) {
+    return federation.at(step.organisation()).status().getCommit();
   }
 
   private static List<String> editIds(String output) {
     return EDIT_ID.matcher(output).results().map(id -> id.group(1)).toList();
-  }
-
-  private RecoveryRig.Ran run(String command) {
-    return run(OWNER, command);
   }
 
   RecoveryRig.Ran run(String cluster, String command) {

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.mesohub.node.model.oracle.Oracle;
 import org.mesohub.node.model.oracle.Span;
+import org.mesohub.node.model.oracle.World;
 
 /** Draws a sequence from a seed. It consults the oracle alone, so it needs no node. */
 final class Draw {
@@ -15,44 +16,105 @@ final class Draw {
   private static final List<String> IDS =
       Stream.of("A", "B", "C", "D", "E").map(id -> NETWORK + "/" + id).toList();
 
-  private static final int STEPS_PER_ASK = 7;
+  private static final int STEPS_PER_ROUND = 6;
 
   private final SplittableRandom random;
-  private final Oracle oracle = new Oracle();
-  private final List<Step> steps = new ArrayList<>();
+  private final String organisation;
+  private final World world;
+  private final Oracle oracle;
+  private final List<Step> steps;
+  private int number;
 
-  private Draw(long seed) {
+  /**
+   * Each organisation has its own random numbers and step numbers, so the owner's steps do not
+   * depend on the partner's.
+   */
+  private Draw(long seed, String organisation, int firstNumber, World world, List<Step> steps) {
     this.random = new SplittableRandom(seed);
+    this.organisation = organisation;
+    this.number = firstNumber;
+    this.world = world;
+    this.oracle = world.of(organisation);
+    this.steps = steps;
   }
 
   /** Draws rounds of operations, each of which ends with questions, and then awaits the alerts. */
   static List<Step> sequence(long seed, int rounds, List<Operation> operations) {
-    var draw = new Draw(seed);
-    // Each seed favours other operations, which makes rare combinations likelier.
-    List<Operation> urn =
-        operations.stream()
-            .flatMap(
-                one ->
-                    Collections.nCopies(one.weight() * draw.pick(List.of(1, 1, 3)), one).stream())
-            .toList();
-    draw.add(Operations.named("put"));
-    draw.add(Operations.named("put"));
-    while (draw.steps.size() < rounds * STEPS_PER_ASK) {
-      boolean asks = (draw.steps.size() + 1) % STEPS_PER_ASK == 0;
-      draw.add(asks ? Operations.named("ask") : draw.pick(urn));
+    var world = new World();
+    var steps = new ArrayList<Step>();
+    var owner = new Draw(seed, World.OWNER, 1, world, steps);
+    var partner = new Draw(seed + 1_000, World.PARTNER, 101, world, steps);
+    List<Operation> ownerUrn =
+        owner.urn(operations.stream().filter(Operations.INTERNAL::contains).toList());
+    List<Operation> partnerUrn = partner.urn(operations);
+    List.of(owner, owner, partner, partner).forEach(draw -> draw.add("put"));
+    for (int round = 1; round <= rounds; round++) {
+      while (owner.number < round * (STEPS_PER_ROUND + 1)) {
+        if (owner.add(owner.pick(ownerUrn))) {
+          partner.interject(partnerUrn);
+        }
+      }
+      owner.add("ask");
+      partner.add("start");
     }
-    draw.add(Operations.named("await-alerts"));
-    return draw.steps;
+    owner.add("await-alerts");
+    return steps;
   }
 
-  private void add(Operation operation) {
+  /** Each seed favours other operations, which makes rare combinations likelier. */
+  private List<Operation> urn(List<Operation> operations) {
+    return operations.stream()
+        .flatMap(one -> Collections.nCopies(one.weight() * pick(List.of(1, 1, 3)), one).stream())
+        .toList();
+  }
+
+  /**
+   * Tries an operation between two of the owner's. An outage of the partner lasts for the round;
+   * one of the owner gets its own questions.
+   */
+  private void interject(List<Operation> urn) {
+    Operation operation = pick(urn);
+    if (add(operation) && operation.name().equals("stop") && random.nextBoolean()) {
+      add("restart-survivor");
+    }
+    if (!world.isUp(World.OWNER)) {
+      add(pick(urn));
+      add("ask");
+      add("start");
+    }
+  }
+
+  private void add(String name) {
+    add(Operations.named(name));
+  }
+
+  /** Returns whether the drawn step applies. */
+  private boolean add(Operation operation) {
     Step step =
         Step.parse(
-            "%d %s %s"
-                .formatted(steps.size() + 1, operation.name(), operation.arguments().apply(this)));
-    if (operation.meaning().apply(step, oracle) != null) {
-      steps.add(step);
+            "%d %s %s".formatted(number, operation.name(), operation.arguments().apply(this)));
+    if (organisation.equals(World.PARTNER) && Operations.INTERNAL.contains(operation)) {
+      step = step.with("in", organisation);
     }
+    if (operation.meaning().apply(step, world) == null) {
+      return false;
+    }
+    steps.add(step);
+    number++;
+    return true;
+  }
+
+  /** A cluster of the organisation that stores rows. */
+  String store() {
+    return organisation.equals(World.OWNER)
+        ? oneOf("at", World.OWNER, World.COPY)
+        : " at=" + organisation;
+  }
+
+  /** A network and its owner. */
+  String share() {
+    return oneOf("network", NETWORK, NETWORK, NETWORK, "12")
+        + oneOf("of", World.OWNER, World.OWNER, World.PARTNER);
   }
 
   String oneOf(String name, String... values) {

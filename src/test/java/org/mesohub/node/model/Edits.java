@@ -33,7 +33,7 @@ final class Edits {
     }
     if (!oracle.withdraw(number)) {
       return clusters ->
-          assertThat(clusters.refused(clusters.withdrawal(number))).contains("depends on it");
+          assertThat(clusters.refused(step, clusters.withdrawal(number))).contains("depends on it");
     }
     return step.text("by").equals("commit") || edit.operation().startsWith("list")
         ? clusters -> clusters.revert(step, number)

@@ -6,10 +6,10 @@ import static org.mesohub.node.model.oracle.Variable.TEMPERATURE;
 import java.time.Duration;
 import java.util.List;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.node.model.oracle.Oracle;
 import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.Station;
+import org.mesohub.node.model.oracle.World;
 import org.mesohub.proto.v1.AlertRule;
 import org.mesohub.proto.v1.AlertServiceGrpcClient;
 import org.mesohub.proto.v1.ListAlertsRequest;
@@ -25,15 +25,15 @@ final class FrostAlert {
 
   private FrostAlert() {}
 
-  static void await(Oracle oracle, Clusters clusters) throws Exception {
-    clusters.settle();
-    for (String cluster : Questions.STORES) {
+  static void await(World world, Clusters clusters) throws Exception {
+    ShareOperations.settle(world, clusters);
+    for (String cluster : Questions.STORES.stream().filter(world::isUp).toList()) {
       NodeFixture.eventually(
           "the frost alert",
           PATIENCE_S,
           () -> {
             clusters.advanceClock(Duration.ofSeconds(1)); // ends the wait for further stations
-            new Inquiry(oracle, Filter.ALL, clusters.client(cluster, true))
+            new Inquiry(world.view(cluster, true), Filter.ALL, clusters.client(cluster, true))
                 .verify("alerts", FrostAlert::ask, clusters.tally());
             return cluster;
           });

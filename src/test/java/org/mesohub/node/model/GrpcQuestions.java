@@ -13,13 +13,16 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.mesohub.format.Collected;
+import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Variable;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.LatestRequest;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.QueryResponse;
 
 /** Rows through gRPC and in exports. */
 final class GrpcQuestions {
@@ -29,12 +32,17 @@ final class GrpcQuestions {
 
   static void raw(Inquiry inquiry) {
     inquiry.rows().forEach(row -> inquiry.expected().putAll(row.name(), row.raw()));
-    read(inquiry, inquiry.client().node().rows(query(inquiry).setRaw(true).build()));
+    read(
+        inquiry,
+        inquiry
+            .client()
+            .call(ObservationServiceGrpcClient.Query, query(inquiry).setRaw(true).build()));
   }
 
   static void rows(Inquiry inquiry) {
     inquiry.rows().forEach(row -> inquiry.expected().putAll(row.name(), row.values()));
-    read(inquiry, inquiry.client().node().rows(query(inquiry).build()));
+    read(
+        inquiry, inquiry.client().call(ObservationServiceGrpcClient.Query, query(inquiry).build()));
   }
 
   /** A condition tests the values after adjustments and quality control. */
@@ -49,13 +57,17 @@ final class GrpcQuestions {
         .setVariable(TEMPERATURE.id)
         .setOp(Condition.Op.LT)
         .addValues("-0.05");
-    read(inquiry, inquiry.client().node().rows(query.build()));
+    read(inquiry, inquiry.client().call(ObservationServiceGrpcClient.Query, query.build()));
   }
 
   static void count(Inquiry inquiry) {
     String name = Objects.requireNonNullElse(inquiry.filter().id(), "all") + " rows";
     inquiry.expected().put(name, inquiry.rows().size());
-    inquiry.actual().put(name, inquiry.client().node().count(query(inquiry)));
+    List<QueryResponse> result =
+        inquiry
+            .client()
+            .call(ObservationServiceGrpcClient.Query, query(inquiry).setCountOnly(true).build());
+    inquiry.actual().put(name, result.get(0).getHeader().getCount());
   }
 
   static void latest(Inquiry inquiry) {
@@ -66,7 +78,7 @@ final class GrpcQuestions {
         LatestRequest.newBuilder()
             .setSelection(inquiry.filter().selection())
             .setScope(inquiry.client().scope());
-    read(inquiry, inquiry.client().node().latest(request.build()));
+    read(inquiry, inquiry.client().call(ObservationServiceGrpcClient.Latest, request.build()));
   }
 
   static void export(Inquiry inquiry) throws IOException {
@@ -95,9 +107,9 @@ final class GrpcQuestions {
         .setScope(inquiry.client().scope());
   }
 
-  private static void read(Inquiry inquiry, List<String> rows) {
-    for (String row : rows) {
-      String[] parts = row.split("[@{]", 3);
+  private static void read(Inquiry inquiry, List<QueryResponse> result) {
+    for (String row : NodeFixture.rowsOf(result)) {
+      String[] parts = row.split("@(?=\\d)|\\{", 3);
       readCells(
           inquiry, parts[0] + " " + Instant.ofEpochMilli(Long.parseLong(parts[1]) / 1_000), row);
     }

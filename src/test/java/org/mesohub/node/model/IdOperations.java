@@ -40,7 +40,7 @@ final class IdOperations {
       return clusters -> clusters.commit(step, command(step));
     }
     return clusters -> {
-      assertThat(clusters.refused(command(step))).contains("--join");
+      assertThat(clusters.refused(step, command(step))).contains("--join");
       clusters.commit(step, command(step) + " --join");
     };
   }

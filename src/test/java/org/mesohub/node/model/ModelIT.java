@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Applies drawn sequences of {@link Operations} to three clusters and to an oracle, and compares
+ * Applies drawn sequences of {@link Operations} to four clusters and to an oracle, and compares
  * their answers to all {@link Questions}. System properties control {@link #many}:
  *
  * <ul>
@@ -26,6 +26,32 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ModelIT {
   private static final int ROUNDS = 5;
 
+  /** Reaches each state of a share with fewer questions than drawn sequences would need. */
+  private static final String SHARES_AND_OUTAGES =
+      """
+      1 put id=11/A from=1 to=32 coordinates=yes;
+      2 put id=11/A from=1 to=32 coordinates=yes in=partner;
+      3 adjust id=11/A of=temperature in=partner;
+      4 flag id=11/A of=speed as=bad from=20 in=partner;
+      5 rename id=11/A as=11/B in=partner;
+      6 delete id=11/B from=17 to=20 in=partner;
+      7 stop at=owner;
+      8 restart-survivor;
+      9 ask id=11/A from=3 to=22 copy=auto at=partner|peer;
+      10 start;
+      11 unshare network=11 of=owner;
+      12 ask id=11/A from=3 to=22 copy=auto at=partner;
+      13 share network=11 of=owner;
+      14 copy network=11 of=owner;
+      15 adjust id=11/A of=temperature;
+      16 stop at=partner;
+      17 ask id=11/A from=3 to=22 copy=auto at=owner;
+      18 start;
+      19 stop-copy network=11 of=owner;
+      20 delete id=11/A from=5 to=9;
+      21 ask id=11/A from=3 to=22 copy=auto at=partner;
+      22 await-alerts""";
+
   @TempDir Path folder;
 
   @Tag("long")
@@ -34,11 +60,28 @@ class ModelIT {
   void a_sample_that_exercises_every_operation_and_question() {
     var trial = new Trial(folder);
     for (long seed : new long[] {1, 2, 35}) {
-      trial.verify("seed " + seed, Draw.sequence(seed, ROUNDS, Operations.ALL));
+      trial.verify("seed " + seed, Draw.sequence(seed, ROUNDS, Operations.INTERNAL));
     }
+    trial.verify("shares and outages", Step.parseAll(SHARES_AND_OUTAGES));
     assertThat(trial.tally().unexercised())
         .as("unexercised; choose other seeds: %s", trial.tally())
         .isEmpty();
+  }
+
+  @Tag("long")
+  @Test
+  void a_stopped_copy_does_not_silently_list_a_station_that_its_owner_has_removed() {
+    new Trial(folder)
+        .verify(
+            "stopped copy",
+            Step.parseAll(
+                """
+                1 put id=11/A from=1 to=5 coordinates=yes;
+                2 put id=11/B from=1 to=5 coordinates=yes;
+                3 copy network=11 of=owner;
+                4 stop-copy network=11 of=owner;
+                5 revert step=2;
+                6 ask id=11/B from=1 to=5 copy=auto at=partner only=grpc-rows|v2-metadata|overview-all"""));
   }
 
   static LongStream seeds() {

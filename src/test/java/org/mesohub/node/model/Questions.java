@@ -2,8 +2,10 @@ package org.mesohub.node.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
-import org.mesohub.node.model.oracle.Oracle;
+import org.mesohub.node.model.oracle.View;
+import org.mesohub.node.model.oracle.World;
 
 /** The table of questions. */
 final class Questions {
@@ -20,10 +22,10 @@ final class Questions {
       String name, List<String> clusters, UnaryOperator<Filter> supported, Asker asker) {}
 
   /** For interfaces that never forward. */
-  static final List<String> STORES = List.of(Clusters.OWNER, Clusters.COPY);
+  static final List<String> STORES = List.of(World.OWNER, World.COPY, World.PARTNER);
 
   private static final List<String> EVERYWHERE =
-      List.of(Clusters.OWNER, Clusters.PEER, Clusters.COPY);
+      List.of(World.OWNER, World.PEER, World.COPY, World.PARTNER);
   private static final UnaryOperator<Filter> ANY = UnaryOperator.identity();
 
   private static final List<Question> ALL =
@@ -35,7 +37,10 @@ final class Questions {
           new Question("grpc-latest", EVERYWHERE, ANY, GrpcQuestions::latest),
           new Question("export", STORES, filter -> Filter.ALL, GrpcQuestions::export),
           new Question(
-              "contract-and-pages", EVERYWHERE, filter -> Filter.ALL, TableQuestions::humidities),
+              "contract-and-pages",
+              EVERYWHERE,
+              filter -> Filter.ALL.in(Objects.requireNonNullElse(filter.network(), Draw.NETWORK)),
+              TableQuestions::humidities),
           new Question("erddap", EVERYWHERE, ANY, TableQuestions::erddap),
           new Question("edr", EVERYWHERE, ANY, TableQuestions::edr),
           new Question("v2-series", EVERYWHERE, ANY, SynopticQuestions::series),
@@ -45,9 +50,14 @@ final class Questions {
           new Question("stats-direction", EVERYWHERE, ANY, StatisticsQuestions::direction),
           new Question("stats-derived", EVERYWHERE, ANY, StatisticsQuestions::derived),
           new Question("stats-rain", EVERYWHERE, Filter::stationOnly, StatisticsQuestions::rain),
-          new Question("indices", EVERYWHERE, filter -> Filter.ALL, SummaryQuestions::indices),
-          new Question("report", EVERYWHERE, filter -> Filter.ALL, SummaryQuestions::reports),
-          new Question("overview", STORES, Filter::stationOnly, SummaryQuestions::overview));
+          new Question("indices", EVERYWHERE, Filter::networkOnly, SummaryQuestions::indices),
+          new Question("report", EVERYWHERE, Filter::networkOnly, SummaryQuestions::reports),
+          new Question("overview", STORES, Filter::stationOnly, SummaryQuestions::overview),
+          new Question(
+              "overview-all",
+              List.of(World.PARTNER),
+              Filter::stationOnly,
+              SummaryQuestions::federatedOverview));
 
   private Questions() {}
 
@@ -60,21 +70,16 @@ final class Questions {
   }
 
   /**
-   * Asks about everything, about the step's station and span, and about a box in that span. The
-   * optional argument {@code only} is a pattern of the questions' names.
+   * Asks every cluster that is up. The optional arguments {@code only} and {@code at} are patterns
+   * of the names of questions and clusters.
    */
-  static void ask(Step step, Oracle oracle, Clusters clusters) throws Exception {
-    clusters.settle();
-    List<Filter> filters =
-        List.of(
-            Filter.ALL,
-            new Filter(step.id(), step.span(), false),
-            new Filter(null, step.span(), true));
+  static void ask(Step step, World world, Clusters clusters) throws Exception {
+    ShareOperations.settle(world, clusters);
     String only = step.arguments().getOrDefault("only", ".*");
     var wrong = new ArrayList<AssertionError>();
     for (Question question : ALL.stream().filter(one -> one.name.matches(only)).toList()) {
       try {
-        ask(question, filters, step.text("copy").equals("local"), oracle, clusters);
+        ask(question, step, world, clusters);
       } catch (Inquiry.WrongAnswer e) {
         wrong.add(e);
       }
@@ -86,17 +91,50 @@ final class Questions {
     }
   }
 
-  private static void ask(
-      Question question,
-      List<Filter> filters,
-      boolean localCopy,
-      Oracle oracle,
-      Clusters clusters) {
+  private static void ask(Question question, Step step, World world, Clusters clusters) {
     for (String cluster : question.clusters) {
-      Client client = clusters.client(cluster, localCopy && cluster.equals(Clusters.COPY));
-      for (Filter filter : filters.stream().map(question.supported).distinct().toList()) {
-        new Inquiry(oracle, filter, client).verify(question.name, question.asker, clusters.tally());
+      if (!world.isUp(cluster) || !cluster.matches(step.arguments().getOrDefault("at", ".*"))) {
+        continue;
       }
+
+      boolean local =
+          step.text("copy").equals("local")
+              && (cluster.equals(World.COPY)
+                  || (cluster.equals(World.PARTNER)
+                      && world.share(World.OWNER, Draw.NETWORK).isCopying()));
+      Client client = clusters.client(cluster, local);
+      View view = world.view(cluster, local || question.clusters.equals(STORES));
+
+      filters(step, cluster, world).stream()
+          .map(question.supported)
+          .distinct()
+          .forEach(
+              filter ->
+                  new Inquiry(view, filter, client)
+                      .verify(question.name, question.asker, clusters.tally()));
     }
+  }
+
+  /**
+   * Everything, the step's station and span, and a box in that span. The partner names the owner's
+   * network, whether that is shared or not. In an outage, the survivor names both its own and the
+   * other's.
+   */
+  private static List<Filter> filters(Step step, String cluster, World world) {
+    Filter station = Filter.station(step.id(), step.span());
+    Filter box = Filter.box(step.span());
+    String foreign = Draw.NETWORK + "@" + World.other(cluster);
+    if (world.down() != null && World.ORGANISATIONS.contains(cluster)) {
+      return List.of(
+          Filter.ALL,
+          Filter.ALL.in(Draw.NETWORK),
+          station,
+          box.in(Draw.NETWORK),
+          Filter.ALL.in(foreign),
+          station.in(foreign));
+    }
+    return cluster.equals(World.PARTNER)
+        ? List.of(Filter.ALL, station.in(foreign), box.in(foreign))
+        : List.of(Filter.ALL, station, box);
   }
 }

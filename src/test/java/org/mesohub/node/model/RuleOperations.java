@@ -17,6 +17,8 @@ import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Rule;
 import org.mesohub.node.model.oracle.Station;
 import org.mesohub.node.model.oracle.Variable;
+import org.mesohub.node.model.oracle.View;
+import org.mesohub.node.model.oracle.World;
 
 /** Flags and adjustments. */
 final class RuleOperations {
@@ -53,7 +55,8 @@ final class RuleOperations {
    * Repeats a new adjustment at another cluster, where it must count once, and withdraws it there.
    */
   static Operation.@Nullable Action adjustTwice(Step step, Oracle oracle) {
-    Operation.Action atOwner = adjust(step, oracle);
+    Operation.Action atOwner =
+        step.organisation().equals(World.OWNER) ? adjust(step, oracle) : null;
     if (atOwner == null) {
       return null;
     }
@@ -62,7 +65,7 @@ final class RuleOperations {
       clusters.settle();
       String cluster = step.text("at");
       List<String> twins = clusters.repeatLastCommand(cluster);
-      new Inquiry(oracle, Filter.ALL, clusters.client(cluster, false))
+      new Inquiry(View.complete(oracle.stations()), Filter.ALL, clusters.client(cluster, false))
           .verify("grpc-rows", GrpcQuestions::rows, clusters.tally());
       twins.forEach(id -> clusters.run(cluster, "adjust --withdraw " + id).succeeded());
     };
@@ -70,8 +73,8 @@ final class RuleOperations {
 
   /** Puts a download of adjusted temperatures, which must be refused. */
   static Operation.@Nullable Action putBack(Step step, Oracle oracle) {
-    var filter = new Filter(step.id(), step.span(), false);
-    List<Row> rows = filter.rows(oracle);
+    var filter = Filter.station(step.id(), step.span());
+    List<Row> rows = filter.rows(oracle.station(step.id()));
     if (rows.isEmpty()
         || rows.stream()
             .anyMatch(
@@ -82,8 +85,8 @@ final class RuleOperations {
       String url =
           "/erddap/tabledap/observations.csv?network,station,time,air_temperature"
               + filter.constraints();
-      Path file = clusters.file(step, clusters.client(Clusters.OWNER, false).get(url));
-      assertThat(clusters.refused("put " + file)).contains("adjusted");
+      Path file = clusters.file(step, clusters.client(step.organisation(), false).get(url));
+      assertThat(clusters.refused(step, "put " + file)).contains("adjusted");
     };
   }
 

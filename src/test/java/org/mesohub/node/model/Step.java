@@ -7,12 +7,13 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.node.model.oracle.Span;
+import org.mesohub.node.model.oracle.World;
 
 /**
  * One line of a sequence, such as {@code 7 delete id=11/A from=3 to=12}.
  *
- * @param number ascends, and stays when other steps are dropped. It seeds the step's values, and
- *     later steps refer to it.
+ * @param number ascends within an organisation, and stays when other steps are dropped. It seeds
+ *     the step's values, and later steps refer to it.
  */
 record Step(int number, String operation, Map<String, String> arguments) {
   static Step parse(String line) {
@@ -40,6 +41,11 @@ record Step(int number, String operation, Map<String, String> arguments) {
 
   int integer(String name) {
     return Integer.parseInt(text(name));
+  }
+
+  /** The organisation that takes the step. */
+  String organisation() {
+    return arguments.getOrDefault("in", World.OWNER);
   }
 
   String id() {

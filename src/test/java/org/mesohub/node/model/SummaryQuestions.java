@@ -45,7 +45,9 @@ final class SummaryQuestions {
             new Span(day, day + Span.SLOTS_PER_DAY));
       }
     }
-    String url = "/indices.csv?index=TX,TN,RR&every=day&zone=UTC&min-coverage=0";
+    String url =
+        "/indices.csv?index=TX,TN,RR&every=day&zone=UTC&min-coverage=0"
+            + inquiry.filter().parameters();
     for (Map<String, String> line : inquiry.client().table(url)) {
       inquiry
           .actual()
@@ -73,11 +75,19 @@ final class SummaryQuestions {
   }
 
   static void overview(Inquiry inquiry) {
+    overview(inquiry, "wait=0");
+  }
+
+  static void federatedOverview(Inquiry inquiry) {
+    overview(inquiry, inquiry.client().local() ? "wait=0" : "wait=60&scope=all");
+  }
+
+  private static void overview(Inquiry inquiry, String options) {
     inquiry.stations().stream()
         .filter(station -> !station.listed().retired())
         .forEach(station -> expectOverview(inquiry.expected(), station));
     for (Map<String, String> line :
-        inquiry.client().table("/overview.csv?wait=0" + inquiry.filter().parameters())) {
+        inquiry.client().table("/overview.csv?" + options + inquiry.filter().parameters())) {
       String id = Ids.of(line);
       inquiry
           .actual()

@@ -102,15 +102,20 @@ final class SynopticQuestions {
 
   private static List<JsonObject> stations(Inquiry inquiry, String request) {
     Filter filter = inquiry.filter();
+    String networks =
+        Objects.requireNonNullElse(filter.network(), String.join(",", inquiry.view().networks()));
     String url =
         "/v2/stations/"
             + request
-            + (filter.id() == null ? "&network=11,12" : "&stid=" + filter.id())
+            + (filter.id() == null ? "&network=" + networks : "&stid=" + filter.id())
             + (filter.north() ? "&bbox=" + Filter.BOX : "");
     return inquiry.client().objects(url, "STATION");
   }
 
   private static String id(JsonObject station) {
-    return station.getString("MNET_ID") + "/" + Ids.bare(station.getString("STID"));
+    String name = Objects.toString(station.getString("MNET_SHORTNAME"));
+    return (name.contains("@") ? name : station.getString("MNET_ID"))
+        + "/"
+        + Ids.bare(station.getString("STID"));
   }
 }

@@ -20,7 +20,6 @@ import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.Station;
 import org.mesohub.node.model.oracle.Variable;
-import org.mesohub.proto.v1.Selection;
 
 /** Rows through ERDDAP, EDR, the 2018 contract and the pages. */
 final class TableQuestions {
@@ -59,7 +58,10 @@ final class TableQuestions {
         inquiry.expected().putAll(row.name(), cells);
       }
     }
-    String collection = "/edr/collections/insitu-observations/";
+    String collection =
+        "/edr/collections/insitu-observations"
+            + (filter.id() == null && filter.network() != null ? "-" + filter.network() : "")
+            + "/";
     String options = "?f=GeoJSON&datetime=" + filter.from() + "/" + filter.last();
     if (filter.north()) {
       readFeatures(
@@ -91,17 +93,21 @@ final class TableQuestions {
 
   /** The reads of the federation simulation. */
   static void humidities(Inquiry inquiry) throws Exception {
-    Selection selection =
-        inquiry.filter().selection().toBuilder().addNetworks(Draw.NETWORK).build();
+
     var reads =
         new TextReads(
             inquiry.client().node(),
-            selection,
+            inquiry.filter().selection(),
             humidities(inquiry, Row::values),
             humidities(inquiry, Row::good));
     for (InterfaceReads.Read read : reads.all()) {
-      assertThat(read.incomplete()).isEmpty();
-      String name = Draw.NETWORK + "/* " + read.name();
+      if (!read.incomplete().isEmpty()) {
+        assertThat(inquiry.view().mayBeIncomplete(inquiry.filter().network()))
+            .as(read.incomplete())
+            .isTrue();
+        continue;
+      }
+      String name = inquiry.filter().network() + "/* " + read.name();
       inquiry.expected().put(name, String.join(", ", read.expected()));
       inquiry.actual().put(name, String.join(", ", read.actual()));
     }
@@ -110,13 +116,14 @@ final class TableQuestions {
   private static List<OracleWorld.Row> humidities(
       Inquiry inquiry, Function<Row, Map<Variable, Double>> cells) {
     return inquiry.rows().stream()
-        .filter(row -> Ids.network(row.station()).equals(Draw.NETWORK))
         .filter(row -> cells.apply(row).containsKey(HUMIDITY))
         .map(
             row ->
                 new OracleWorld.Row(
                     new OracleWorld.Key(
-                        Draw.NETWORK, Ids.bare(row.station()), Span.micros(row.slot())),
+                        Ids.network(row.station()),
+                        Ids.bare(row.station()),
+                        Span.micros(row.slot())),
                     Map.of(HUMIDITY.label, cells.apply(row).get(HUMIDITY).toString())))
         .toList();
   }

@@ -8,15 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.mesohub.node.RecoveryRig;
-import org.mesohub.node.model.oracle.Oracle;
+import org.mesohub.node.model.oracle.World;
 
 /** Runs sequences against new clusters, and shortens those that fail. */
 final class Trial {
   /**
-   * Starts every run: a station of another network that shares an id, and that no later step may
-   * affect. It also keeps every column in the store.
+   * Each organisation starts with a station of another network that shares an id, and that no later
+   * step may affect. It also keeps every column in the store.
    */
-  private static final Step BYSTANDER = Step.parse("0 put id=12/A from=1 to=32 coordinates=yes");
+  private static final List<Step> BYSTANDERS =
+      Step.parseAll(
+          "0 put id=12/A from=1 to=32 coordinates=yes; 100 put id=12/A from=24 to=32 coordinates=yes in=partner");
 
   private static final Duration SHORTENING_MAX =
       Duration.ofSeconds(Long.getLong("model.shorten", 240));
@@ -76,7 +78,7 @@ final class Trial {
   }
 
   private Optional<Failure> run(List<Step> steps) {
-    var oracle = new Oracle();
+    var world = new World();
     var applied = new ArrayList<Step>();
     List<String> commands = List.of();
     String stage = "start";
@@ -84,9 +86,12 @@ final class Trial {
     try (var clusters = new Clusters(Files.createDirectories(data), tally)) {
       commands = clusters.commands();
       clusters.start();
-      RowOperations.put(BYSTANDER, oracle).run(clusters);
+      for (Step step : BYSTANDERS) {
+        RowOperations.put(step, world.of(step.organisation())).run(clusters);
+      }
+      ShareOperations.connect(world, clusters);
       for (Step step : steps) {
-        Operation.Action action = Operations.named(step.operation()).meaning().apply(step, oracle);
+        Operation.Action action = Operations.named(step.operation()).meaning().apply(step, world);
         if (action != null) {
           stage = step.operation();
           applied.add(step);

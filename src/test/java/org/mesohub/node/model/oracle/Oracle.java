@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The state of the model: writes and edits, each under the number of its step. */
+/** What one organisation owns: writes and edits, each under the number of its step. */
 public final class Oracle {
   private final Writes writes = new Writes();
   private final TreeMap<Integer, Edit> edits = new TreeMap<>();
@@ -36,11 +36,16 @@ public final class Oracle {
 
   /** The station that an id selects, which need not {@linkplain Station#exists exist}. */
   public Station station(String id) {
-    return new Station(register(), id, writes.stored());
+    return new Station(register(), id, "", writes.stored());
   }
 
   /** The stations that have rows or records. */
   public List<Station> stations() {
+    return stations("");
+  }
+
+  /** The stations as a partner names them, with a qualifier such as {@code @owner}. */
+  List<Station> stations(String qualifier) {
     Register register = register();
     Map<Writes.Cell, Writes.Version> stored = writes.stored();
     return Stream.concat(
@@ -48,7 +53,7 @@ public final class Oracle {
         .map(id -> register.entry(id).id)
         .distinct()
         .sorted()
-        .map(id -> new Station(register, id, stored))
+        .map(id -> new Station(register, id, qualifier, stored))
         .filter(Station::exists)
         .toList();
   }

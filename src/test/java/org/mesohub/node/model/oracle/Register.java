@@ -78,6 +78,8 @@ public final class Register {
   /** Applies a command. If a join was withdrawn since, it applies to both stations. */
   public void describe(Station station, Span span, UnaryOperator<Description> change) {
     for (Key origin : station.origins()) {
+      entry(origin.id()); // the station stays listed without rows
+
       records(origin)
           .whole()
           .add(slots -> slots.subList(span.from(), span.to()).replaceAll(change));

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A station with its records and rows, at one point of a sequence. */
 public final class Station {
   private final Register register;
+  private final String qualifier;
   private final Register.Entry entry;
   private final List<Description> records;
   private final List<Row> rows = new ArrayList<>();
@@ -24,7 +25,8 @@ public final class Station {
   /** The coordinates that were put, by slot. */
   private final TreeMap<Integer, Place> reported = new TreeMap<>();
 
-  Station(Register register, String id, Map<Writes.Cell, Writes.Version> stored) {
+  Station(Register register, String id, String qualifier, Map<Writes.Cell, Writes.Version> stored) {
+    this.qualifier = qualifier;
     this.register = register;
     this.entry = register.entry(id);
     this.records = register.records(id).whole().bySlot();
@@ -48,12 +50,20 @@ public final class Station {
 
   /** The current id. */
   public String id() {
-    return entry.id;
+    return qualified(entry.id);
   }
 
   /** The current id and the former ones that are not released. */
   public List<String> ids() {
-    return register.ids(entry);
+    return register.ids(entry).stream().map(this::qualified).toList();
+  }
+
+  public String network() {
+    return id().substring(0, id().indexOf('/'));
+  }
+
+  private String qualified(String id) {
+    return id.replace("/", qualifier + "/");
   }
 
   /** The keys of the rows that belong to this station, or would if they were put. */

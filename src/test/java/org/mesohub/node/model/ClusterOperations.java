@@ -1,0 +1,62 @@
+package org.mesohub.node.model;
+
+import org.jspecify.annotations.Nullable;
+import org.mesohub.node.model.oracle.World;
+
+/** Maintenance and outages. At most one organisation is down at a time. */
+final class ClusterOperations {
+  private ClusterOperations() {}
+
+  static Operation.@Nullable Action compact(Step step, World world) {
+    return world.isUp(step.text("at")) ? clusters -> clusters.compact(step.text("at")) : null;
+  }
+
+  static Operation.@Nullable Action restart(Step step, World world) {
+    return world.isUp(step.text("at")) ? clusters -> clusters.restart(step.text("at")) : null;
+  }
+
+  static Operation.@Nullable Action relink(Step step, World world) {
+    return step.organisation().equals(World.OWNER) ? Clusters::relink : null;
+  }
+
+  /** A backup has no link, so the organisations connect again, which ends an outage. */
+  static Operation.@Nullable Action restore(Step step, World world) {
+    if (!step.organisation().equals(World.OWNER)) {
+      return null;
+    }
+    Operation.Action start = start(step, world);
+    world.shares().forEach(share -> share.setCopyWanted(share.isCopying()));
+    return clusters -> {
+      if (start != null) {
+        start.run(clusters);
+      }
+      clusters.restore();
+      clusters.run(World.PARTNER, "peer remove " + World.OWNER).succeeded();
+      clusters.run(World.OWNER, "peer remove " + World.PARTNER).succeeded();
+      ShareOperations.connect(world, clusters);
+    };
+  }
+
+  static Operation.@Nullable Action stop(Step step, World world) {
+    if (world.down() != null) {
+      return null;
+    }
+    world.setDown(step.text("at"));
+    return clusters -> {
+      ShareOperations.settle(world, clusters);
+      clusters.stop(step.text("at"));
+    };
+  }
+
+  /** Restarts the organisation that is up, which must remember what the other holds. */
+  static Operation.@Nullable Action restartSurvivor(Step step, World world) {
+    String down = world.down();
+    return down == null ? null : clusters -> clusters.restart(World.other(down));
+  }
+
+  static Operation.@Nullable Action start(Step step, World world) {
+    String down = world.down();
+    world.setDown(null);
+    return down == null ? null : clusters -> clusters.restart(down);
+  }
+}

@@ -1,0 +1,168 @@
+package org.mesohub.node.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.node.model.oracle.Share;
+import org.mesohub.node.model.oracle.View;
+import org.mesohub.node.model.oracle.World;
+import org.mesohub.proto.v1.NetworkShare;
+
+/** The invitation, shares and copies. Every share allows a copy. */
+final class ShareOperations {
+  private static final int PATIENCE_S = 60;
+
+  private ShareOperations() {}
+
+  /** Connects the organisations by an invitation, with the shares and copies of the model. */
+  static void connect(World world, Clusters clusters) throws InterruptedException {
+    String invitation =
+        clusters
+            .run(World.OWNER, "peer invite " + World.PARTNER + options(world, World.OWNER))
+            .succeeded()
+            .out()
+            .strip();
+    clusters
+        .run(
+            World.PARTNER,
+            "peer join " + invitation + " --proxy none" + options(world, World.PARTNER))
+        .succeeded();
+    for (Share share : world.shares()) {
+      if (share.isCopying()) {
+        startCopy(share, world, clusters);
+      }
+    }
+  }
+
+  static Operation.@Nullable Action share(Step step, World world) {
+    Share share = named(step, world);
+    if (share.isGranted() || !world.isUp(share.owner())) {
+      return null;
+    }
+    share.setGranted(true);
+    return clusters ->
+        clusters
+            .run(
+                share.owner(),
+                "peer share %s %s --allow copy".formatted(share.reader(), share.network()))
+            .succeeded();
+  }
+
+  /** A copy is first brought up to date, so that the model knows what remains. */
+  static Operation.@Nullable Action unshare(Step step, World world) {
+    Share share = named(step, world);
+    boolean copying = share.isCopying();
+    if (!share.isGranted() || !world.isUp(share.owner()) || (copying && world.down() != null)) {
+      return null;
+    }
+    share.setGranted(false);
+    return clusters -> {
+      if (copying) {
+        awaitCopy(share, clusters);
+      }
+      clusters
+          .run(share.owner(), "peer unshare " + share.reader() + " " + share.network())
+          .succeeded();
+    };
+  }
+
+  static Operation.@Nullable Action copy(Step step, World world) {
+    Share share = named(step, world);
+    if (!share.isGranted() || share.isCopying() || world.down() != null) {
+      return null;
+    }
+    share.setCopyWanted(true);
+    return clusters -> startCopy(share, world, clusters);
+  }
+
+  /** The copy stays stored, but its rows must not show through the owner's later changes. */
+  static Operation.@Nullable Action stopCopy(Step step, World world) {
+    Share share = named(step, world);
+    if (!share.isCopying() || world.down() != null) {
+      return null;
+    }
+    share.setCopyWanted(false);
+    return clusters -> {
+      awaitCopy(share, clusters);
+      clusters.run(share.reader(), copyCommand(share) + " --stop").succeeded();
+      if (share.stored().stream().anyMatch(station -> !station.rows().isEmpty())) {
+        NodeFixture.eventually(
+            "the notice of the stopped copy",
+            PATIENCE_S,
+            () ->
+                assertThat(clusters.run(share.reader(), "peer status").text())
+                    .contains("the copy of network " + share.qualifiedName()));
+      }
+    };
+  }
+
+  /** Waits until the running clusters know each other's shares and changes. */
+  static void settle(World world, Clusters clusters) throws InterruptedException {
+    if (World.ORGANISATIONS.stream().allMatch(clusters::isRunning)) {
+      for (String owner : World.ORGANISATIONS) {
+        awaitShares(owner, world, clusters);
+      }
+      for (Share share : world.shares()) {
+        if (share.isCopying()) {
+          awaitCopy(share, clusters);
+        }
+      }
+    }
+    clusters.settle();
+  }
+
+  private static void startCopy(Share share, World world, Clusters clusters)
+      throws InterruptedException {
+    awaitShares(share.owner(), world, clusters);
+    clusters.run(share.reader(), copyCommand(share)).succeeded();
+  }
+
+  private static void awaitShares(String owner, World world, Clusters clusters)
+      throws InterruptedException {
+    List<String> granted = world.grantedBy(owner).stream().map(Share::qualifiedName).toList();
+    NodeFixture.eventually(
+        "the shares of the " + owner,
+        PATIENCE_S,
+        () ->
+            assertThat(clusters.peers(World.other(owner)))
+                .singleElement()
+                .satisfies(
+                    peer -> {
+                      assertThat(peer.getCurrent()).as("%s", peer).isTrue();
+                      assertThat(peer.getReceivedList())
+                          .map(NetworkShare::getNetwork)
+                          .hasSameElementsAs(granted);
+                    }));
+  }
+
+  /** A pull that has yet to start reports no lag, so its rows are awaited first. */
+  private static void awaitCopy(Share share, Clusters clusters) throws InterruptedException {
+    NodeFixture.eventually(
+        "the copy of " + share.qualifiedName(),
+        PATIENCE_S,
+        () -> {
+          new Inquiry(
+                  View.complete(share.stored()),
+                  Filter.ALL.in(share.qualifiedName()),
+                  clusters.client(share.reader(), true))
+              .verify("copy", GrpcQuestions::rows, new Tally());
+          return share;
+        });
+    clusters.settle();
+  }
+
+  private static String options(World world, String owner) {
+    List<String> networks = world.grantedBy(owner).stream().map(Share::network).toList();
+    return networks.isEmpty() ? "" : " --allow copy --share " + String.join(",", networks);
+  }
+
+  private static String copyCommand(Share share) {
+    return "peer copy " + share.owner() + " " + share.network();
+  }
+
+  private static Share named(Step step, World world) {
+    return world.share(step.text("of"), step.text("network"));
+  }
+}
