@@ -198,10 +198,8 @@ final class ResultWarnings {
             : NetworkAccess.ALL;
     var stale = new TreeMap<String, String>();
     for (Frozen copy : frozen) {
-      // While the owner shares the network, the merge with its rows is current.
-      if (access.allows(copy.network())
-          && selects(selection, copy.network())
-          && !(federated && announces(copy.peer(), copy.network(), Set.of()))) {
+      // Even while the owner shares the network, lists have the stations and records of the copy.
+      if (access.allows(copy.network()) && selects(selection, copy.network())) {
         stale.merge(copy.peer(), copy.text(), (one, other) -> one + "; " + other);
       }
     }
