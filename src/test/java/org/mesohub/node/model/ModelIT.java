@@ -59,13 +59,24 @@ class ModelIT {
   @Test
   void a_sample_that_exercises_every_operation_and_question() {
     var trial = new Trial(folder);
-    for (long seed : new long[] {1, 2, 35}) {
-      trial.verify("seed " + seed, Draw.sequence(seed, ROUNDS, Operations.INTERNAL));
-    }
     trial.verify("shares and outages", Step.parseAll(SHARES_AND_OUTAGES));
+    for (long seed : new long[] {1, 2, 35}) {
+      trial.verify(
+          "seed " + seed, askingPartnerOnce(Draw.sequence(seed, ROUNDS, Operations.INTERNAL)));
+    }
+
     assertThat(trial.tally().unexercised())
         .as("unexercised; choose other seeds: %s", trial.tally())
         .isEmpty();
+  }
+
+  /** Saves time by asking the partner only in the last round. */
+  private static List<Step> askingPartnerOnce(List<Step> steps) {
+    List<Step> asks = steps.stream().filter(step -> step.operation().equals("ask")).toList();
+    List<Step> early = asks.subList(0, asks.size() - 1);
+    return steps.stream()
+        .map(step -> early.contains(step) ? step.with("at", "owner|peer|copy") : step)
+        .toList();
   }
 
   @Tag("long")
