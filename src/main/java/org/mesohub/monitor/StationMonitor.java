@@ -297,7 +297,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                 .withNotices(
                     selected.stream()
                         .map(Status::key)
-                        .filter(view::isOnlyStored)
+                        .filter(key -> view.isOnlyStored(key) || copies.isFrozen(key.network()))
                         .map(StationKey::network)
                         .distinct()
                         .flatMap(network -> copies.warning(network).stream())

@@ -41,4 +41,8 @@ final class StoredCopies {
                 .formatted(network, owner))
         : Optional.ofNullable(frozen.get(network));
   }
+
+  boolean isFrozen(String network) {
+    return frozen.containsKey(network);
+  }
 }
