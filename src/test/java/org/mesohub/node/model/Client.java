@@ -68,7 +68,6 @@ record Client(
     String scope = url.startsWith("/erddap") ? "&.scope=local" : "&scope=local";
     HttpProbe.Reply reply = http.get(url + (local ? scope : ""));
     warnings.addAll(reply.headers().allValues("mesohub-warning"));
-    warnings.addAll(reply.headers().allValues("mesohub-notice"));
     String missing = reply.header("mesohub-incomplete");
     if (!missing.isEmpty()) {
       throw new Incomplete(missing);

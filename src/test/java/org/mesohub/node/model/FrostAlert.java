@@ -6,9 +6,11 @@ import static org.mesohub.node.model.oracle.Variable.TEMPERATURE;
 import java.time.Duration;
 import java.util.List;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.model.oracle.Oracle;
 import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.Station;
+import org.mesohub.node.model.oracle.View;
 import org.mesohub.node.model.oracle.World;
 import org.mesohub.proto.v1.AlertRule;
 import org.mesohub.proto.v1.AlertServiceGrpcClient;
@@ -28,12 +30,15 @@ final class FrostAlert {
   static void await(World world, Clusters clusters) throws Exception {
     ShareOperations.settle(world, clusters);
     for (String cluster : Questions.STORES.stream().filter(world::isUp).toList()) {
+      // A rule without a scope does not cover the copy of a partner's network.
+      Oracle source = world.of(cluster.equals(World.COPY) ? World.OWNER : cluster);
       NodeFixture.eventually(
           "the frost alert",
           PATIENCE_S,
           () -> {
             clusters.advanceClock(Duration.ofSeconds(1)); // ends the wait for further stations
-            new Inquiry(world.view(cluster, true), Filter.ALL, clusters.client(cluster, true))
+            new Inquiry(
+                    View.complete(source.stations()), Filter.ALL, clusters.client(cluster, true))
                 .verify("alerts", FrostAlert::ask, clusters.tally());
             return cluster;
           });

@@ -5,6 +5,7 @@ import static org.mesohub.node.model.oracle.Variable.HUMIDITY;
 import static org.mesohub.node.model.oracle.Variable.SPEED;
 import static org.mesohub.node.model.oracle.Variable.TEMPERATURE;
 
+import io.vertx.core.json.JsonObject;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,12 @@ final class SummaryQuestions {
 
   static void federatedOverview(Inquiry inquiry) {
     overview(inquiry, inquiry.client().local() ? "wait=0" : "wait=60&scope=all");
+    if (!inquiry.client().local() && !inquiry.view().outdated().isEmpty()) {
+      // CSV has its notices in a trailer, which this HTTP client cannot read.
+      String json =
+          inquiry.client().get("/overview.json?wait=0&scope=all" + inquiry.filter().parameters());
+      inquiry.client().warnings().add(new JsonObject(json).getJsonArray("notices").encode());
+    }
   }
 
   private static void overview(Inquiry inquiry, String options) {
