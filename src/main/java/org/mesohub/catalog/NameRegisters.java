@@ -67,7 +67,9 @@ public final class NameRegisters {
     former(state.registers()).entrySet().stream()
         .filter(earlier -> earlier.getValue().equals(rename.from()))
         .forEach(earlier -> values.put(FORMER + earlier.getKey(), current));
-    values.put(FORMER + rename.from(), current);
+    if (!rename.isOfCopy()) {
+      values.put(FORMER + rename.from(), current);
+    }
     values.put(FORMER + rename.to(), ByteString.EMPTY);
     values.put(RENAMED, ByteString.copyFromUtf8(Long.toString(state.commit())));
     return values.entrySet().stream()

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.mesohub.Internal;
 import org.mesohub.catalog.Catalogue.Transition;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RenameNetwork;
@@ -32,6 +33,14 @@ import org.pcollections.TreePVector;
  */
 @Internal(shared = true)
 public record NetworkRename(String from, String to) {
+  /**
+   * Whether it archives the copy of a partner's network, whose name stays in use, with this
+   * cluster's own rules.
+   */
+  boolean isOfCopy() {
+    return !QualifiedName.owner(from).isEmpty();
+  }
+
   /** The runs of the days that have the network, in the order of the log entry. */
   public List<RunRef> runs(CatalogueState state) {
     return state.days().values().stream()
@@ -115,6 +124,9 @@ public record NetworkRename(String from, String to) {
   }
 
   private Edit edit(Edit old) {
+    if (isOfCopy() && old.stamp().cluster().isEmpty()) {
+      return old;
+    }
     return old.of(new StationKey(name(old.station().network()), old.station().station()));
   }
 

@@ -1,14 +1,18 @@
 package org.mesohub.forward;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.SharedRows;
+import org.mesohub.forward.sync.CopyLedger;
 import org.mesohub.forward.sync.DeletionExchange;
+import org.mesohub.proto.internal.v1.SetRegister;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.Sharing;
 
@@ -70,5 +74,23 @@ public record ExchangedRows(Registers registers, String peer) {
         .formatted(
             peer,
             networks.isEmpty() ? "" : " (most recently of " + String.join(", ", networks) + ")");
+  }
+
+  /** The changes that record a received network under another name, and its copy as incomplete. */
+  public List<SetRegister> renaming(String network, String name) {
+    SortedSet<String> given = received();
+    given.remove(network);
+    given.add(name);
+    Registers.Value stored = registers.get(NotedDays.COPIES);
+    NotedDays copied = NotedDays.read(stored == null ? null : stored.bytes().toByteArray());
+    var days = new TreeMap<>(copied.days());
+    days.values().removeIf(networks -> !networks.contains(network));
+    days.replaceAll((day, networks) -> new TreeSet<>(Set.of(name)));
+    return List.of(
+        registers.change(Sharing.GIVEN + peer, ByteString.copyFromUtf8(String.join("\n", given))),
+        registers.change(
+            NotedDays.COPIES,
+            copied.isEmpty() ? ByteString.EMPTY : ByteString.copyFrom(copied.with(days).toBytes())),
+        registers.change(CopyLedger.PREFIX + peer, ByteString.EMPTY));
   }
 }

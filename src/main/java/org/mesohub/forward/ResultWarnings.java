@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -20,6 +21,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.Reach;
 import org.mesohub.forward.listing.PositionConflict;
+import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.sync.CopyLedger;
 import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.PartnerCopies.Frozen;
@@ -31,14 +33,15 @@ import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
 import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Adds to the outcomes of clients' reads the age of a copy that stands in for a peer, and warnings
- * of unshared networks, frozen copies and position conflicts. The last two are found in the
- * background. Thread-safe.
+ * of unshared networks, frozen copies, lost rules and position conflicts. The last three are found
+ * in the background. Thread-safe.
  */
 final class ResultWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(ResultWarnings.class);
@@ -59,6 +62,11 @@ final class ResultWarnings {
   private volatile List<Frozen> frozen = List.of();
 
   private volatile List<PositionConflict> conflicts = List.of();
+
+  /**
+   * Partners' stations whose id has own rules in a network that the same partner no longer shares.
+   */
+  private volatile List<StationKey> withoutRules = List.of();
 
   /** The station lists that were last compared, by cluster. */
   private volatile Map<String, List<StationInfo>> lists = Map.of();
@@ -132,11 +140,44 @@ final class ResultWarnings {
     var current = new LinkedHashMap<>(Map.of(federation.cluster(), own));
     federation.trackers().forEach(peer -> current.put(peer.cluster(), peer.stations()));
     idleIntervals.set(current.values().stream().mapToInt(List::size).sum() / STATIONS_PER_INTERVAL);
+    withoutRules = findLostRules();
     if (!current.equals(lists)) {
       conflicts = PositionConflict.among(current);
       lists = current;
     }
     return null;
+  }
+
+  private List<StationKey> findLostRules() {
+    List<StationKey> orphans =
+        copies.commits().now().edits().ledger().inForce().stream()
+            .filter(
+                edit -> edit.change() instanceof Change.Rule && edit.stamp().cluster().isEmpty())
+            .map(Edit::station)
+            .distinct()
+            .filter(station -> federation.owners().isUnshared(station.network()))
+            .toList();
+    var found = new TreeSet<StationKey>();
+    for (StationKey orphan : orphans) {
+      for (PeerTracker peer : federation.trackers()) {
+        peer.remembered()
+            .stations()
+            .forEach(
+                (network, ids) -> {
+                  if (ids.contains(orphan.station())
+                      && QualifiedName.owner(network)
+                          .equals(QualifiedName.owner(orphan.network()))) {
+                    found.add(new StationKey(network, orphan.station()));
+                  }
+                });
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  private static String lostRules(StationKey station) {
+    return "this cluster's flags or adjustments of station %s do not apply to %s: they are for a network that was renamed or unshared; repeat and withdraw them (flag --list, adjust --list)"
+        .formatted(station.station(), station);
   }
 
   Map<String, String> frozenCopies() {
@@ -179,13 +220,15 @@ final class ResultWarnings {
   }
 
   boolean exist() {
-    return !ended.isEmpty() || !conflicts.isEmpty();
+    return !ended.isEmpty() || !withoutRules.isEmpty() || !conflicts.isEmpty();
   }
 
   /** The warnings for the status and the log. */
   Stream<String> notices() {
     return Stream.concat(
-        frozen.stream().map(Frozen::text),
+        Stream.concat(
+            frozen.stream().map(Frozen::text),
+            withoutRules.stream().map(ResultWarnings::lostRules)),
         PositionConflict.warnings(conflicts.stream()).values().stream());
   }
 
@@ -215,6 +258,16 @@ final class ResultWarnings {
             (one, other) -> one + "; " + other);
       }
     }
+    withoutRules.stream()
+        .filter(
+            station -> federated && access.allows(station.network()) && selection.covers(station))
+        .findFirst()
+        .ifPresent(
+            station ->
+                stale.merge(
+                    QualifiedName.owner(station.network()),
+                    lostRules(station),
+                    (one, other) -> one + "; " + other));
     Stream<PositionConflict> merged =
         conflicts.stream()
             .filter(one -> federated && selection.covers(one.station()))

@@ -43,6 +43,7 @@ import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.Grant;
 import org.mesohub.service.ClusterName;
+import org.mesohub.service.FormerCopies;
 import org.mesohub.service.Inviter;
 import org.mesohub.service.Joiner;
 import org.mesohub.service.LocalCommitsAdapter;
@@ -107,7 +108,8 @@ final class FederationModule {
       @Nullable ClusterModule cluster,
       NodeEnvironment environment,
       NodeApi local,
-      LocalCommitsAdapter commits) {
+      LocalCommitsAdapter commits,
+      FormerCopies formerCopies) {
     CatalogueLog catalogue = commits.catalogue();
     LongSupplier clockMicros = environment.clockMicros();
     NodeConfig.Federation federation = config.federation();
@@ -171,10 +173,11 @@ final class FederationModule {
             registry,
             shares,
             clusterName,
+            formerCopies,
             verticle,
             () -> LinkModule.addresses(cluster),
             clockMicros),
-        new Joiner(vertx, settings, registry, shares, clusterName, verticle));
+        new Joiner(vertx, settings, registry, shares, clusterName, formerCopies, verticle));
     verticle.setMaxCopyAge(federation.maxCopyAge());
     var copies =
         new PeerCopies(

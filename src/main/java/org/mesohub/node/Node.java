@@ -71,6 +71,7 @@ import org.mesohub.retrieval.StationRegister;
 import org.mesohub.retrieval.SummaryFolder;
 import org.mesohub.retrieval.TileCache;
 import org.mesohub.segment.VersionRank;
+import org.mesohub.service.FormerCopies;
 import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.LocalNode;
 import org.mesohub.service.NetworkRenames;
@@ -662,7 +663,8 @@ public final class Node {
             cluster,
             environment,
             local,
-            commits);
+            commits,
+            new FormerCopies(engine.catalogue, started(upkeep)));
     started(ingest).overflowTo(federation.overflow());
     started(upkeep).keep(federation::owes);
     var renames =

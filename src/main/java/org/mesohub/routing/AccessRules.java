@@ -32,7 +32,10 @@ public record AccessRules(
     Set<String> owners,
     Set<String> unreached,
     boolean transit) {
-  /** Prefix of the registers that mark former partners; the name follows. */
+  /**
+   * Prefix of the registers that mark former partners, with their key's fingerprint if they had
+   * one; the name follows.
+   */
   public static final String REMOVED = "former-partner/";
 
   /** For a cluster without partners. */

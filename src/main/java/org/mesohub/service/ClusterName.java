@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +16,7 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.NameSetting;
+import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.recovery.FolderOwner;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.Sharing;
@@ -126,7 +126,13 @@ public record ClusterName(
       return "its configuration has the current name in cluster.id or owner; write %s there, restart, and try again"
           .formatted(id);
     }
-    Set<String> partners = settings.all(Partner.KIND).keySet();
+    // A restore keeps the names of partners and pullers, which have never seen the new id.
+    boolean unknown = peers.identity().isEmpty() && peerNames().isEmpty() && isGenerated();
+    List<String> partners =
+        settings.all(Partner.KIND).values().stream()
+            .filter(one -> !unknown || one.hasLink() || one.hasInvitation())
+            .map(PartnerSetting::getCluster)
+            .toList();
     if (!partners.isEmpty()) {
       return "its partners and invitations (%s) depend on the current name; run 'mesohub peer remove' for each first"
           .formatted(String.join(", ", partners));
@@ -134,8 +140,9 @@ public record ClusterName(
     if (peerNames().contains(name) || state.registers().get(Sharing.GIVEN + name) != null) {
       return "that is the name of a peer; choose another";
     }
-    if (SharedRows.areExported(state)
-        || !state.registers().startingWith(NotedDays.OVERFLOW).isEmpty()) {
+    if (!unknown
+        && (SharedRows.areExported(state)
+            || !state.registers().startingWith(NotedDays.OVERFLOW).isEmpty())) {
       return "peers store its rows under the current name, and its deletions would no longer reach them; keep the name, or have them delete their copies and restore a backup into a new cluster";
     }
     return null;

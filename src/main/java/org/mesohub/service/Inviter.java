@@ -51,6 +51,7 @@ public record Inviter(
     PeerRegistry registry,
     PeerShares shares,
     ClusterName name,
+    FormerCopies copies,
     FederationApi federation,
     Supplier<List<String>> members,
     LongSupplier clockMicros) {
@@ -179,6 +180,9 @@ public record Inviter(
                           old == null ? PartnerSetting.getDefaultInstance() : old,
                           fingerprint,
                           request);
+                  if (!request.getDryRun() && !next.equals(old)) {
+                    copies.archive(peer, fingerprint);
+                  }
                   return request.getDryRun() ? old : next;
                 }));
     return RedeemResponse.newBuilder()

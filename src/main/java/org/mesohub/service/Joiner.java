@@ -39,6 +39,7 @@ public record Joiner(
     PeerRegistry registry,
     PeerShares shares,
     ClusterName name,
+    FormerCopies copies,
     FederationApi federation) {
   private static final Duration CONNECT_WAIT = Duration.ofSeconds(20);
   private static final long POLL_MS = 100;
@@ -77,6 +78,9 @@ public record Joiner(
               .formatted(peer));
     }
 
+    if (!known.hasLink()) {
+      copies.archive(peer, link.getFingerprint());
+    }
     PinnedKey key = keys.getOrCreate();
     RedeemResponse response = inviter.redeem(key, false);
     var lines = new ArrayList<>(List.of("joined " + peer + " as " + invitation.getInvited()));

@@ -29,6 +29,7 @@ import org.mesohub.proto.v1.SettingChange;
 import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.retrieval.NetworkSpellings;
 import org.mesohub.retrieval.StationRegister;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.Grant;
 import org.mesohub.settings.Names;
@@ -150,7 +151,8 @@ public record NetworkRenames(
           rename,
           rows.peer()
               + " would read its copy too; have it stop and delete the copy, and share the network without --allow copy first");
-      if ((copied && partner == null)
+      boolean apart = partner != null || registers.get(AccessRules.REMOVED + rows.peer()) != null;
+      if ((copied && !apart)
           || rows.received().contains(network)
           || rows.overflowed().contains(network)) {
         holders.add(rows.peer());

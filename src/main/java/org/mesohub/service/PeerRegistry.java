@@ -252,7 +252,9 @@ public final class PeerRegistry implements SharedPeers {
     }
     if (!partner.hasInvitation()) {
       announceRemoval(partner);
-      set(AccessRules.REMOVED + name, ByteString.copyFromUtf8("1"));
+      set(
+          AccessRules.REMOVED + name,
+          ByteString.copyFromUtf8(partner.hasLink() ? partner.getLink().getFingerprint() : "1"));
     }
     String result =
         catalogue.state().registers().get(PREFIX + name) == null
@@ -276,7 +278,7 @@ public final class PeerRegistry implements SharedPeers {
             ? ""
             : "\nits rows of "
                 + String.join(", ", rows.received())
-                + " remain here, and would merge with those of a later partner of this name: see mesohub delete --help");
+                + " remain here: see mesohub delete --help");
   }
 
   /** The configured or added peer of a name. */

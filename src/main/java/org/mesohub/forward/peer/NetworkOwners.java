@@ -164,7 +164,7 @@ public final class NetworkOwners {
     return !owner.isEmpty()
         && !isInDigest(network)
         && !isOwn(network)
-        && (seen.contains(network) || isForeign(network))
+        && (seen.contains(network) || !settings.partners().get().isEmpty())
         && peers.get().stream()
             .noneMatch(
                 peer ->

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CopyLedger {
   private static final Logger LOG = LoggerFactory.getLogger(CopyLedger.class);
-  private static final String PREFIX = "copy/";
+  public static final String PREFIX = "copy/";
   private static final long SAVE_INTERVAL_MICROS = 600_000_000;
   private static final int SAMPLES_MAX = 1_000;
 

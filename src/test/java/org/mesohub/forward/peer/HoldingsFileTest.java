@@ -30,7 +30,7 @@ class HoldingsFileTest {
        "holdings":{"clusters":{"lab":{"hops":0,"networks":["8"],"filterMicros":7},"far":{"hops":1,"filterMicros":0}},
                    "stations":{"8":["ROOF"]},"formerIds":{"8":[]},"days":{"8":[19844]}},
        "announced":[{"network":"8","peer":"lab","grants":["COPY"],
-                     "description":{"title":"t","institution":"i","contact":"c","licence":"l","citation":"x","doi":"d"}}]}
+                     "description":{"title":"t","institution":"i","contact":"c","licence":"l","citation":"x","doi":"d","peer":""}}]}
       """;
   @TempDir Path folder;
 

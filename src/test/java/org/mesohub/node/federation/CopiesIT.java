@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.FreePorts;
+import org.mesohub.config.ConfigFile;
 import org.mesohub.node.CapturedLog;
+import org.mesohub.node.NodeFixture;
 import org.mesohub.node.federation.Organisations.Output;
 
 /** Copies that stand in for a peer, copies of partners' networks, and position conflicts. */
@@ -384,5 +387,58 @@ class CopiesIT {
         .doesNotContain("delete there too");
     eventually(
         "no station is left", () -> assertThat(hub("stations").out()).doesNotContain("valley"));
+  }
+
+  @Test
+  void a_restored_partner_joins_again_and_is_not_falsified_by_its_former_copy(@TempDir Path other)
+      throws Exception {
+    all.start("hub");
+    all.start("lab");
+    put("lab", "valley/V1", 1, "46.51,8.12", 4.5);
+    put("lab", "valley/V2", 1, "46.61,8.12", 6.5);
+    String share = " --share valley --allow copy";
+    all.run("lab", "peer join " + hub("peer invite lab").out().strip() + share);
+    eventually("the grant arrives", () -> hub("peer copy lab valley"));
+    awaitRecord();
+    all.run("lab", "backup " + other.resolve("backup"));
+    String adjust = "adjust -v air_temperature --from 2000 --reason test --offset ";
+    all.run("lab", adjust + "30Cel -s V1");
+    all.run("lab", "delete -s V2 --yes");
+    eventually(
+        "both arrive",
+        () -> assertThat(hub("get --scope local").out()).contains("34.5").doesNotContain("V2"));
+    hub(adjust + "1Cel -s valley@lab/V1");
+    all.node("lab").stop();
+    hub("peer remove lab");
+
+    String yaml =
+        "data: %s\nlisten: 127.0.0.1:%d\n".formatted(other.resolve("data"), FreePorts.one());
+    try (var restored =
+        new NodeFixture(
+            ConfigFile.parse("restored", yaml, other), () -> System.currentTimeMillis() * 1_000)) {
+      String there = " --node 127.0.0.1:" + restored.port();
+      hub("restore " + other.resolve("backup") + there);
+      hub("peer join " + hub("peer invite lab").out().strip() + share + there);
+      assertThat(hub("get --network valley -v air_temperature").out()).contains(",5.5", ",6.5");
+      eventually(
+          "the archive",
+          () ->
+              assertThat(hub("get --scope local").toString())
+                  .contains("valley.old", "34.5", "no longer updated"));
+      hub("peer copy lab valley");
+      eventually(
+          "the new copy",
+          () ->
+              assertThat(hub("get --network valley@lab -v air_temperature --scope local").out())
+                  .contains(",5.5", ",6.5"));
+
+      hub("peer share hub valley" + there);
+      hub("network rename valley dale" + there);
+      eventually(
+          "the warning",
+          () ->
+              assertThat(hub("get --network dale@lab").err())
+                  .contains("do not apply to dale@lab/V1"));
+    }
   }
 }
