@@ -91,9 +91,15 @@ public final class Params {
   /** Returns a copy with other names for the networks that its parameters name. */
   @Internal(shared = true)
   public Params resolving(UnaryOperator<String> networks) {
+    return resolving(networks, "network");
+  }
+
+  /** The same where another parameter lists the networks. */
+  @Internal(shared = true)
+  public Params resolving(UnaryOperator<String> networks, String list) {
     var resolved = new LinkedHashMap<>(values);
-    for (String name : given(List.of("network", "station", "stid", "radius", "q"))) {
-      Matcher found = (name.equals("network") ? NETWORK : NETWORK_OF_STATION).matcher(get(name));
+    for (String name : given(List.of(list, "station", "stid", "radius", "q"))) {
+      Matcher found = (name.equals(list) ? NETWORK : NETWORK_OF_STATION).matcher(get(name));
       resolved.put(
           name,
           found.replaceAll(one -> "$1" + Matcher.quoteReplacement(networks.apply(one.group(2)))));

@@ -138,7 +138,8 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
   }
 
   private void networks(Exchange exchange) {
-    NetworkChoice choice = NetworkChoice.parse(exchange.params());
+    NetworkChoice choice =
+        NetworkChoice.parse(exchange.params().resolving(exchange::network, "id"));
     long now = FieldRequest.wholeMinute(exchange.nowMicros());
     exchange.then(
         caches

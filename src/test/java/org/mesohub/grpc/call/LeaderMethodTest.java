@@ -12,10 +12,12 @@ import org.mesohub.proto.v1.AlertServiceGrpcService;
 import org.mesohub.proto.v1.BackupServiceGrpcService;
 import org.mesohub.proto.v1.ClusterServiceGrpcService;
 import org.mesohub.proto.v1.FederationServiceGrpcService;
+import org.mesohub.proto.v1.LinkServiceGrpcService;
 import org.mesohub.proto.v1.ObjectServiceGrpcService;
 import org.mesohub.proto.v1.ObservationServiceGrpcService;
 import org.mesohub.proto.v1.OverviewServiceGrpcService;
 import org.mesohub.proto.v1.ReportServiceGrpcService;
+import org.mesohub.proto.v1.SettingsServiceGrpcService;
 import org.mesohub.proto.v1.StationServiceGrpcService;
 
 class LeaderMethodTest {
@@ -34,6 +36,8 @@ class LeaderMethodTest {
             BackupServiceGrpcService.SERVICE_DESCRIPTOR,
             ObjectServiceGrpcService.SERVICE_DESCRIPTOR,
             FederationServiceGrpcService.SERVICE_DESCRIPTOR,
+            SettingsServiceGrpcService.SERVICE_DESCRIPTOR,
+            LinkServiceGrpcService.SERVICE_DESCRIPTOR,
             ContractProto.getDescriptor().findServiceByName("CommunicationService"))) {
       service
           .getMethods()
@@ -52,6 +56,7 @@ class LeaderMethodTest {
         "/mesohub.v1.ClusterService/Status",
         "/mesohub.v1.FederationService/Peers",
         "/mesohub.v1.FederationService/Link",
+        "/mesohub.v1.LinkService/Connect",
         "/grpcComm.CommunicationService/ping",
         "/grpcComm.CommunicationService/updateBloomFilter",
         "/grpcComm.CommunicationService/getLeaderNode",

@@ -375,6 +375,7 @@ class CopiesIT {
         "the copy is frozen",
         () -> assertThat(hub("peer status").out()).contains("no longer updated"));
 
+    assertThat(get("/v2/networks?id=valley").body()).contains("valley@lab");
     all.run("lab", "revert --commit 2 --yes");
     all.run("lab", "station set valley/V1 --name Current");
     assertThat(hub("stations").out()).contains("V1", "Current").doesNotContain("CAPE", "Former");
