@@ -77,6 +77,11 @@ public record PeerCopies(
     var grants = EnumSet.of(Grant.COPY);
     for (AnnouncedNetwork one : federation.announced()) {
       if (one.peer().equals(peer) && names(peer, network).contains(one.network())) {
+        if (QualifiedName.owner(one.network()).isEmpty()) {
+          throw ApiException.invalid(
+              "network %s is joint: a copy would mix the rows of %s with this cluster's for good, and restrict both by its grants; query it without a copy, or first end that with mesohub peer unshare %2$s %1$s"
+                  .formatted(one.network(), peer));
+        }
         if (one.grants().contains(Grant.COPY)) {
           return one.network();
         }

@@ -276,7 +276,7 @@ public final class PeerRegistry implements SharedPeers {
         + rows.remainingThere()
         + (rows.received().isEmpty()
             ? ""
-            : "\nits rows of "
+            : "\nany copied rows of "
                 + String.join(", ", rows.received())
                 + " remain here: see mesohub delete --help");
   }

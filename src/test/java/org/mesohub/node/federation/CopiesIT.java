@@ -383,6 +383,13 @@ class CopiesIT {
         .contains("\"V1\"", "Current", "4.5")
         .doesNotContain("CAPE");
 
+    put("lab", "both/B1", 1, "46.51,8.12", 1);
+    all.run("lab", "peer share hub both --joint --allow copy");
+    hub("peer share lab both --joint");
+    eventually(
+        "the refusal",
+        () -> assertThat(all.refused("hub", "peer copy lab both")).contains("is joint"));
+
     hub("peer remove lab");
     assertThat(hub("delete --network valley@lab --yes").toString())
         .doesNotContain("delete there too");
