@@ -61,11 +61,11 @@ within() {
 check() { within 0 "$@"; }
 eventually() { within 120 "$@"; }
 
-# put CLUSTER NETWORK STATION LATITUDE CELSIUS: three hourly rows up to now.
+# put CLUSTER NETWORK STATION LATITUDE CELSIUS: hourly rows of the last three hours, and of those two days earlier.
 put() {
   local hours
   echo 'network,station,time,latitude,longitude,air_temperature[degC]' >"$run/rows.csv"
-  for hours in 2 1 0; do echo "$2,$3,$(date -u -d "$hours hours ago" +%FT%H:00:00Z),$4,10,$5"; done >>"$run/rows.csv"
+  for hours in 50 49 48 2 1 0; do echo "$2,$3,$(date -u -d "$hours hours ago" +%FT%H:00:00Z),$4,10,$5"; done >>"$run/rows.csv"
   check "$1 stores $2/$3" "$ok" fetch "$1" /observations --data-binary "@$run/rows.csv" -H 'Content-Type: text/csv'
 }
 
@@ -82,7 +82,7 @@ own_requests() {
 
 all='/erddap/tabledap/observations.csv?network,station,air_temperature'
 rows() { echo "$all&network=%22$1%22"; }
-month=$(date -u +%Y-%m)
+month=$(date -u -d "49 hours ago" +%Y-%m)
 ok='^HTTP/1.1 200'
 refused='^HTTP/1.1 40[134]'
 
@@ -117,7 +117,7 @@ check "hub reads lab through NAT" 'valley@lab,ROBL,6' fetch hub "$(rows valley)"
 check "lab reads hub" 'uni@hub,FUEN,5' fetch lab "$(rows uni)"
 
 echo "== Two stations default/ROOF"
-on farm adjust --station default/ROOF --var air_temperature --offset '5 Cel' --from now-1d --reason calibration
+on farm adjust --station default/ROOF --var air_temperature --offset '5 Cel' --from now-3d --reason calibration
 check "hub reads its own values" "$ok(?!.*ROOF,(?!-14)).*default,ROOF,-14" fetch hub "$(rows default)"
 check "and farm's under a qualified name" "$ok(?!.*ROOF,(?!22)).*default@farm,ROOF,22" fetch hub "$(rows default@farm)"
 
