@@ -433,7 +433,7 @@ public interface FederationApi {
     return List.of();
   }
 
-  /** By network, the warning for each stored copy that is no longer updated. */
+  /** By network, the warning for each copy that is no longer updated; empty for a deleted one. */
   @Internal(shared = true)
   default Map<String, String> frozenCopies() {
     return Map.of();

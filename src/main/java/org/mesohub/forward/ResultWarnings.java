@@ -35,6 +35,7 @@ import org.mesohub.routing.Ticket;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
+import org.mesohub.station.Renames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -199,18 +200,23 @@ final class ResultWarnings {
     if (networks.isEmpty()) {
       return station -> false;
     }
-    Ledger edits = copies.commits().now().edits().ledger();
-    Set<StationKey> edited =
-        edits.inForce().stream()
-            .filter(
-                edit ->
-                    networks.contains(edit.station().network())
-                        && edit.stamp().cluster().isEmpty()
-                        && !(edit.change() instanceof Change.Rule))
-            .map(edit -> edits.renames().current(edit.station()))
-            .collect(Collectors.toSet());
+    Renames renames = copies.commits().now().edits().ledger().renames();
+    Set<StationKey> edited = editedHere(networks);
     return station ->
-        networks.contains(station.network()) && !edited.contains(edits.renames().current(station));
+        networks.contains(station.network()) && !edited.contains(renames.current(station));
+  }
+
+  /** The stations of some networks whose records this cluster has edited, by their current ids. */
+  private Set<StationKey> editedHere(Set<String> networks) {
+    Ledger edits = copies.commits().now().edits().ledger();
+    return edits.inForce().stream()
+        .filter(
+            edit ->
+                networks.contains(edit.station().network())
+                    && edit.stamp().cluster().isEmpty()
+                    && !(edit.change() instanceof Change.Rule))
+        .map(edit -> edits.renames().current(edit.station()))
+        .collect(Collectors.toSet());
   }
 
   private boolean isListedByOwner(Frozen copy) {
@@ -241,7 +247,7 @@ final class ResultWarnings {
             : NetworkAccess.ALL;
     var stale = new TreeMap<String, String>();
     for (Frozen copy : frozen) {
-      // Even while the owner shares the network, lists have the stations and records of the copy.
+      // Even while the owner shares the network, stations edited here have the records of the copy.
       if (access.allows(copy.network()) && selects(selection, copy.network())) {
         stale.merge(copy.peer(), copy.text(), (one, other) -> one + "; " + other);
       }
@@ -255,6 +261,18 @@ final class ResultWarnings {
             QualifiedName.owner(network),
             "network '%s' is not shared with this cluster, or was renamed; mesohub peer status lists the shared networks"
                 .formatted(network),
+            (one, other) -> one + "; " + other);
+      }
+    }
+    for (Frozen copy : ended) {
+      if (!copy.hasRows()
+          && access.allows(copy.network())
+          && selects(selection, copy.network())
+          && !editedHere(Set.of(copy.network())).isEmpty()) {
+        stale.merge(
+            copy.peer(),
+            "the stations of %s that were edited here also have the records of a deleted copy, which may be outdated; withdraw those edits, or copy the network again"
+                .formatted(copy.network()),
             (one, other) -> one + "; " + other);
       }
     }

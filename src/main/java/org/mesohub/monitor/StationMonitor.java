@@ -238,8 +238,16 @@ public final class StationMonitor implements Overviews, AutoCloseable {
             .compose(board -> view(request, board))
             .compose(
                 view ->
-                    onWorker(() -> view.visible(networks).filter(request.filter()).toList())
+                    onWorker(() -> select(request, view, networks))
                         .compose(selected -> list(request, view, selected, networks))));
+  }
+
+  private List<Status> select(OverviewRequest request, View view, Predicate<String> networks) {
+    StoredCopies copies = copies();
+    return view.visible(networks)
+        .filter(one -> !(copies.isDeleted(one.key().network()) && view.isOnlyStored(one.key())))
+        .filter(request.filter())
+        .toList();
   }
 
   /** A request that names only networks that no peer holds does not wait for the peers. */

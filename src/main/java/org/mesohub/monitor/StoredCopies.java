@@ -39,10 +39,15 @@ final class StoredCopies {
         ? Optional.of(
             "the copy of network %s is not updated while cluster %s does not respond; see 'mesohub peer status'"
                 .formatted(network, owner))
-        : Optional.ofNullable(frozen.get(network));
+        : Optional.ofNullable(frozen.get(network)).filter(text -> !text.isEmpty());
   }
 
   boolean isFrozen(String network) {
-    return frozen.containsKey(network);
+    return frozen.containsKey(network) && !isDeleted(network);
+  }
+
+  /** Whether only the records of stations remain of a copy. */
+  boolean isDeleted(String network) {
+    return "".equals(frozen.get(network));
   }
 }

@@ -151,7 +151,12 @@ public record NetworkRenames(
           rename,
           rows.peer()
               + " would read its copy too; have it stop and delete the copy, and share the network without --allow copy first");
-      boolean apart = partner != null || registers.get(AccessRules.REMOVED + rows.peer()) != null;
+      // A former partner that has returned as an ordinary peer copies under the bare name.
+      boolean apart =
+          partner != null
+              || (registers.get(AccessRules.REMOVED + rows.peer()) != null
+                  && federation.peers().stream()
+                      .noneMatch(peer -> peer.cluster().equals(rows.peer())));
       if ((copied && !apart)
           || rows.received().contains(network)
           || rows.overflowed().contains(network)) {

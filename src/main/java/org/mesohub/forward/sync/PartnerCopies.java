@@ -36,6 +36,7 @@ public record PartnerCopies(FederationSettings settings, LocalCommits commits) {
    * A stored network that its source no longer updates.
    *
    * @param hasRows false if they were deleted, which leaves the copied records of stations
+   * @param text the warning; empty without rows
    */
   public record Frozen(String peer, String network, boolean hasRows, String text) {}
 
@@ -126,12 +127,7 @@ public record PartnerCopies(FederationSettings settings, LocalCommits commits) {
             && state.days().values().stream().anyMatch(day -> day.present().contains(network))) {
           frozen.add(new Frozen(peer, network, true, describe(state, peer, network)));
         } else if (ended && QualifiedName.owner(network).equals(peer)) {
-          frozen.add(
-              new Frozen(
-                  peer,
-                  network,
-                  false,
-                  "the copy of network " + network + " has no rows and is no longer updated"));
+          frozen.add(new Frozen(peer, network, false, ""));
         }
       }
     }

@@ -395,6 +395,9 @@ class CopiesIT {
         .doesNotContain("delete there too");
     eventually(
         "no station is left", () -> assertThat(hub("stations").out()).doesNotContain("valley"));
+    assertThat(hub("overview --format csv").toString()).doesNotContain("valley");
+    hub("station set valley@lab/CAPE --state UT");
+    assertThat(hub("stations").err()).contains("records of a deleted copy");
   }
 
   @Test

@@ -280,7 +280,10 @@ class RenamesIT {
           "the copy", () -> assertThat(all.node("farm").status().getRows()).isEqualTo(3));
       assertThat(all.refused(hub, "network rename copied c")).contains("rows at farm");
       assertThat(all.refused("farm", "network rename copied c")).contains("rows at hub");
-      assertThat(all.refused(hub, "network rename default agro")).contains("would merge");
+      NodeFixture.eventually(
+          "farm's networks",
+          () ->
+              assertThat(all.refused(hub, "network rename default agro")).contains("would merge"));
       assertThat(all.refused(hub, "cluster name other")).contains("peers store its rows");
 
       all.run(hub, "network rename secret hidden");

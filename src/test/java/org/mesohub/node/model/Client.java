@@ -22,7 +22,7 @@ import org.mesohub.proto.v1.Scope;
  *
  * @param local whether the requests forbid forwarding
  * @param exportFolder stays between questions, so that exports are incremental
- * @param warnings collects those of HTTP responses
+ * @param warnings collects the notices of the federated overview
  */
 record Client(
     String cluster,
@@ -67,7 +67,7 @@ record Client(
   String get(String url) {
     String scope = url.startsWith("/erddap") ? "&.scope=local" : "&scope=local";
     HttpProbe.Reply reply = http.get(url + (local ? scope : ""));
-    warnings.addAll(reply.headers().allValues("mesohub-warning"));
+
     String missing = reply.header("mesohub-incomplete");
     if (!missing.isEmpty()) {
       throw new Incomplete(missing);

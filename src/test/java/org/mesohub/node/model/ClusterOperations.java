@@ -19,13 +19,17 @@ final class ClusterOperations {
     return step.organisation().equals(World.OWNER) ? Clusters::relink : null;
   }
 
-  /** A backup has no link, so the organisations connect again, which ends an outage. */
+  /**
+   * A backup has no link, so the organisations connect again, which ends an outage. That archives
+   * their copies, which the oracle does not model.
+   */
   static Operation.@Nullable Action restore(Step step, World world) {
-    if (!step.organisation().equals(World.OWNER)) {
+    if (!step.organisation().equals(World.OWNER)
+        || world.shares().stream().anyMatch(share -> share.wasEverCopied())) {
       return null;
     }
     Operation.Action start = start(step, world);
-    world.shares().forEach(share -> share.setCopyWanted(share.isCopying()));
+
     return clusters -> {
       if (start != null) {
         start.run(clusters);

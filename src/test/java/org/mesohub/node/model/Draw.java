@@ -26,8 +26,8 @@ final class Draw {
   private int number;
 
   /**
-   * Each organisation has its own random numbers and step numbers, so the owner's steps do not
-   * depend on the partner's.
+   * Each organisation has its own random numbers and step numbers, so the owner's steps depend on
+   * the partner's only in that a copy rules out a restore.
    */
   private Draw(long seed, String organisation, int firstNumber, World world, List<Step> steps) {
     this.random = new SplittableRandom(seed);

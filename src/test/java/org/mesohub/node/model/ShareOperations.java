@@ -16,8 +16,8 @@ final class ShareOperations {
 
   private ShareOperations() {}
 
-  /** Connects the organisations by an invitation, with the shares and copies of the model. */
-  static void connect(World world, Clusters clusters) throws InterruptedException {
+  /** Connects the organisations by an invitation, with the shares of the model. */
+  static void connect(World world, Clusters clusters) {
     String invitation =
         clusters
             .run(World.OWNER, "peer invite " + World.PARTNER + options(world, World.OWNER))
@@ -29,11 +29,6 @@ final class ShareOperations {
             World.PARTNER,
             "peer join " + invitation + " --proxy none" + options(world, World.PARTNER))
         .succeeded();
-    for (Share share : world.shares()) {
-      if (share.isCopying()) {
-        startCopy(share, world, clusters);
-      }
-    }
   }
 
   static Operation.@Nullable Action share(Step step, World world) {

@@ -9,6 +9,7 @@ public final class Share {
   private final Oracle source;
   private boolean granted;
   private boolean copyWanted;
+  private boolean everCopied;
 
   /** The copy as it was when it was last updated. */
   private List<Station> frozen = List.of();
@@ -49,13 +50,18 @@ public final class Share {
   }
 
   public void setGranted(boolean granted) {
-    frozen = stored();
+    freeze();
     this.granted = granted;
   }
 
   public void setCopyWanted(boolean copyWanted) {
-    frozen = stored();
+    freeze();
     this.copyWanted = copyWanted;
+    everCopied |= copyWanted;
+  }
+
+  public boolean wasEverCopied() {
+    return everCopied;
   }
 
   /** What the reader has without asking the owner. */
@@ -71,5 +77,10 @@ public final class Share {
     return source.stations("@" + owner).stream()
         .filter(station -> station.network().equals(qualifiedName()))
         .toList();
+  }
+
+  /** A frozen copy without rows lists no stations. */
+  private void freeze() {
+    frozen = stored().stream().allMatch(station -> station.rows().isEmpty()) ? List.of() : stored();
   }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param own the networks that no outage may affect
  * @param down the cluster whose outage may make a request for anything else incomplete
- * @param outdated the networks whose stations may be listed as in a stopped copy, with a warning
+ * @param outdated the networks whose stopped copy may add stations to the overview, with a notice
  */
 public record View(
     List<Station> stations, List<String> own, @Nullable String down, List<String> outdated) {
