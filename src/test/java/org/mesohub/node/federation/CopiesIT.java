@@ -396,7 +396,7 @@ class CopiesIT {
     eventually(
         "no station is left", () -> assertThat(hub("stations").out()).doesNotContain("valley"));
     assertThat(hub("overview --format csv").toString()).doesNotContain("valley");
-    hub("station set valley@lab/CAPE --state UT");
+    hub("station set valley@lab/CAPE --name Mine");
     assertThat(hub("stations").err()).contains("records of a deleted copy");
   }
 

@@ -282,7 +282,12 @@ class FederationSimulationIT {
                                 Collectors.toMap(
                                     label -> label,
                                     label -> "%d.%02d".formatted(1 + random.nextInt(80), serial)))))
+            // A dated record can replace a row's coordinates, which only ModelIT models.
+            .filter(row -> !(labels.contains("SLAT") && row.key().station().endsWith("2")))
             .toList();
+    if (rows.isEmpty()) {
+      return;
+    }
     federation.at(at).putFrom("%02d".formatted(serial), OracleWorld.file(labels, rows));
     oracle.put(at, rows);
   }
