@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
+import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.ServiceContext;
@@ -76,7 +77,8 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
     this.partners = settings.view(Partner.KIND, Map::values);
     this.redeem = redeem;
     this.clockMicros = clockMicros;
-    this.redeeming = vertx.createSharedWorkerExecutor("mesohub-redeem", 1);
+    this.redeeming =
+        WorkerPools.closedWith(vertx, vertx.createSharedWorkerExecutor("mesohub-redeem", 1));
   }
 
   /** Allows the listener to open. On a single node, {@code relay} is null. */

@@ -248,7 +248,9 @@ class LostLogIT {
       assertThat(ran.err()).contains("in use");
     }
     var before = RecoveryRig.hashes(data);
-    for (String wrong : List.of("node: {id: other, number: 2}\n", "cluster: {id: other}\n")) {
+    // A name in cluster.id would only name this cluster, whose id was generated.
+    String otherCluster = "cluster: {id: 979f8389-0000-4000-8000-000000000000}\n";
+    for (String wrong : List.of("node: {id: other, number: 2}\n", otherCluster)) {
       var ran = recover(RecoveryRig.configure(data, wrong), "--yes");
       assertThat(ran.code()).isEqualTo(3);
       assertThat(ran.err()).contains("belongs to node node1");
