@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.grpc.server.Service;
 import java.time.Instant;
@@ -52,6 +53,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
   private final Vertx vertx;
   private final Context owner;
   private final ClusterKeys keys;
+  private final NetClient sockets;
   private final LongSupplier clockMicros;
 
   /** One thread, so that strangers cannot occupy the node's workers. */
@@ -76,6 +78,9 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
     this.keys = new ClusterKeys(settings);
     this.partners = settings.view(Partner.KIND, Map::values);
     this.redeem = redeem;
+    this.sockets = vertx.createNetClient();
+    // Like a worker executor, a client that is not closed keeps the whole node reachable.
+    ((VertxInternal) vertx).closeFuture().future().onComplete(closed -> sockets.close());
     this.clockMicros = clockMicros;
     this.redeeming =
         WorkerPools.closedWith(vertx, vertx.createSharedWorkerExecutor("mesohub-redeem", 1));
@@ -123,14 +128,14 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
 
   @Override
   public Service apply(ServiceContext context) {
-    NetClient sockets = vertx.createNetClient();
+
     return context.service(LinkServiceGrpcService.SERVICE_DESCRIPTOR).stream(
-            "Connect", null, call -> connect(call, sockets))
+            "Connect", null, this::connect)
         .serverStream("Redeem", null, RedeemRequest.parser(), this::redeem)
         .build();
   }
 
-  private void connect(Call call, NetClient sockets) {
+  private void connect(Call call) {
     long expected = 0;
     long expiresMicros = 0;
     for (PartnerSetting one : partners.get()) {
