@@ -224,7 +224,7 @@ class InvitationsIT {
 
       // More than nginx's default limit of a request body.
       var rows = new StringBuilder("network,station,time,TMPF\n");
-      for (int i = 0; i < 150_000; i++) {
+      for (int i = 0; i < 200_000; i++) {
         rows.append("valley,BIG,")
             .append(Instant.ofEpochSecond(1_500_000_000L + i))
             .append(',')
@@ -237,7 +237,7 @@ class InvitationsIT {
           "all rows",
           () ->
               assertThat(run(hub, "get --network valley@lab -s BIG").lines().count())
-                  .isEqualTo(150_001));
+                  .isEqualTo(200_001));
       assertThat(proxiedBytes).hasValueGreaterThan(1_200_000);
 
       httpsProxy = "me:p%40ss@" + proxy;
