@@ -1,9 +1,7 @@
 package org.mesohub.cli.admin;
 
 import org.mesohub.cli.Console;
-import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ClientCommand;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.NameClusterRequest;
 import org.mesohub.proto.v1.SettingsServiceGrpcClient;
 import picocli.CommandLine.Command;
@@ -33,14 +31,7 @@ public final class ClusterCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    try (NodeClient client = connection.connect(console)) {
-      var request = NameClusterRequest.newBuilder().setName(name).build();
-      client
-          .change(SettingsServiceGrpcClient.NameCluster, request)
-          .getText()
-          .lines()
-          .forEach(console::line);
-      return ExitCode.OK;
-    }
+    var request = NameClusterRequest.newBuilder().setName(name).build();
+    return SettingChanges.run(console, connection, SettingsServiceGrpcClient.NameCluster, request);
   }
 }

@@ -7,10 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.cli.Console;
-import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.feed.fetch.Proxies;
 import org.mesohub.feed.fetch.WebAddress;
 import org.mesohub.forward.LinkRoute;
@@ -58,10 +56,8 @@ final class JoinOptions {
             .addAllShares(shares.shares())
             .addAllAddresses(addresses)
             .setProxy(proxy(text, console));
-    try (NodeClient client = connection.connect(console)) {
-      console.line(client.change(SettingsServiceGrpcClient.JoinPeer, request.build()).getText());
-      return ExitCode.OK;
-    }
+    return SettingChanges.run(
+        console, connection, SettingsServiceGrpcClient.JoinPeer, request.build());
   }
 
   private String proxy(String text, Console console) {

@@ -1,6 +1,5 @@
 package org.mesohub.cli.admin;
 
-import io.vertx.grpc.common.ServiceMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,7 +21,6 @@ import org.mesohub.proto.v1.PeerSettings;
 import org.mesohub.proto.v1.PeersRequest;
 import org.mesohub.proto.v1.PeersResponse;
 import org.mesohub.proto.v1.RemovePeerRequest;
-import org.mesohub.proto.v1.SettingChange;
 import org.mesohub.proto.v1.SettingsServiceGrpcClient;
 import org.mesohub.proto.v1.ShareRequest;
 import picocli.CommandLine.Command;
@@ -168,7 +166,8 @@ public final class PeerCommand implements Runnable {
       @Parameters(paramLabel = "NAME", description = "Name of the peer.") String name,
       @Mixin ShareOptions options) {
     var request = ShareRequest.newBuilder().setCluster(name).addAllShares(options.shares());
-    return change(connection, SettingsServiceGrpcClient.SeparatePeer, request.build());
+    return SettingChanges.run(
+        console, connection, SettingsServiceGrpcClient.SeparatePeer, request.build());
   }
 
   @Command(
@@ -199,7 +198,8 @@ public final class PeerCommand implements Runnable {
     for (String network : networks) {
       request.addShares(ShareOptions.share(network, allowed == null ? List.of() : allowed, joint));
     }
-    return change(connection, SettingsServiceGrpcClient.Share, request.build());
+    return SettingChanges.run(
+        console, connection, SettingsServiceGrpcClient.Share, request.build());
   }
 
   @Command(
@@ -216,7 +216,8 @@ public final class PeerCommand implements Runnable {
               description = "A shared network.")
           List<String> networks) {
     var request = PeerNetworks.newBuilder().setCluster(name).addAllNetworks(networks);
-    return change(connection, SettingsServiceGrpcClient.Unshare, request.build());
+    return SettingChanges.run(
+        console, connection, SettingsServiceGrpcClient.Unshare, request.build());
   }
 
   @Command(
@@ -235,15 +236,7 @@ public final class PeerCommand implements Runnable {
       @Option(names = "--stop", description = "Stop updating the copy, which stays stored.")
           boolean stop) {
     var request = CopyRequest.newBuilder().setCluster(name).addAllNetworks(networks).setStop(stop);
-    return change(connection, SettingsServiceGrpcClient.Copy, request.build());
-  }
-
-  private <Q> int change(
-      ConnectionOptions connection, ServiceMethod<SettingChange, Q> method, Q request) {
-    try (NodeClient client = connection.connect(console)) {
-      console.line(client.change(method, request).getText());
-      return ExitCode.OK;
-    }
+    return SettingChanges.run(console, connection, SettingsServiceGrpcClient.Copy, request.build());
   }
 
   private static String read(String option, Path file) {

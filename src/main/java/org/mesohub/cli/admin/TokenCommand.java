@@ -111,10 +111,7 @@ public record TokenCommand(Console console) implements Runnable {
       throw CliException.usage(
           "that is a secret: give its id or principal; see mesohub token list");
     }
-    try (NodeClient client = connection.connect(console)) {
-      var request = RevokeTokenRequest.newBuilder().setName(name).build();
-      console.line(client.change(SettingsServiceGrpcClient.RevokeToken, request).getText());
-      return ExitCode.OK;
-    }
+    var request = RevokeTokenRequest.newBuilder().setName(name).build();
+    return SettingChanges.run(console, connection, SettingsServiceGrpcClient.RevokeToken, request);
   }
 }

@@ -81,6 +81,8 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
         "Parquet has no formula guard",
         "--scope",
         "a data set holds the rows of one cluster" + USE_GET,
+        "--max-copy-age",
+        "an export reads no peer",
         "--max-stale",
         "all months are read at one commit",
         "--no-cache",

@@ -3,6 +3,7 @@ package org.mesohub.cli.object;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
@@ -10,6 +11,7 @@ import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RangeOptions;
+import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StaleOption;
 import org.mesohub.cli.terminal.ListFormat;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Parameters;
     name = "objects",
     description =
         "List objects (files stored unparsed). Ordered by day when a time range is given.")
-public final class ObjectsCommand extends ClientCommand {
+public final class ObjectsCommand extends ClientCommand implements RefusesOptions {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
   @Mixin ListFormat format = new ListFormat();
   @Mixin StaleOption stale = new StaleOption();
@@ -55,6 +57,11 @@ public final class ObjectsCommand extends ClientCommand {
 
   public ObjectsCommand(Console console) {
     super(console);
+  }
+
+  @Override
+  public Map<String, String> refusedOptions() {
+    return Map.of("--max-copy-age", "objects are not copied between clusters");
   }
 
   @Override

@@ -102,7 +102,11 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
 
   @Override
   public Map<String, String> refusedOptions() {
-    return Map.of("--headings", "an overview always names variables as the dictionary does");
+    return Map.of(
+        "--headings",
+        "an overview always names variables as the dictionary does",
+        "--max-copy-age",
+        "a copy does not show the present state of a station");
   }
 
   @Override

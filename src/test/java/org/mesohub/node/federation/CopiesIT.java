@@ -396,6 +396,9 @@ class CopiesIT {
     eventually(
         "no station is left", () -> assertThat(hub("stations").out()).doesNotContain("valley"));
     assertThat(hub("overview --format csv").toString()).doesNotContain("valley");
+    for (String command : List.of("overview", "objects", "export unused")) {
+      assertThat(all.refused("hub", command + " --max-copy-age 1h")).contains("--max-copy-age");
+    }
     hub("station set valley@lab/CAPE --name Mine");
     assertThat(hub("stations").err()).contains("records of a deleted copy");
   }
