@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
@@ -32,6 +33,7 @@ import org.mesohub.retrieval.StationRegister;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.Grant;
+import org.mesohub.routing.PeerView;
 import org.mesohub.settings.Names;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
@@ -68,7 +70,14 @@ public record NetworkRenames(
               checkPeers(rename, state.registers());
               return shares(rename, state.registers());
             })
-        .thenApply(commit -> SettingChange.newBuilder().setText(describe(rename, commit)).build());
+        // Peers plan by digests with the former name until those are replaced or stale.
+        .thenApplyAsync(
+            commit -> SettingChange.newBuilder().setText(describe(rename, commit)).build(),
+            CompletableFuture.delayedExecutor(
+                federation.about().identity().isEmpty() && federation.peers().isEmpty()
+                    ? 0
+                    : PeerView.CONFIRMED_NANOS,
+                TimeUnit.NANOSECONDS));
   }
 
   private static void refuseIf(boolean condition, NetworkRename rename, String why) {
