@@ -95,7 +95,7 @@ class ArchitectureTest {
       host: placement tls store cluster config ingest recovery;
       service: heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
           api config retrieval ingest objects upkeep deletion grpc forward host;
-      coordination: concurrent proto segment placement catalog query store replication cluster api
+      coordination: concurrent tls proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;
       node: heap disk settings station concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion

@@ -156,6 +156,7 @@ final class ClusterModule implements AutoCloseable {
             repairs::lacking,
             clockMicros);
     leadership.askOthers(monitor::leaderOfOthers);
+    monitor.replicasFrom(available -> repairs.replicasMin(available, limits));
   }
 
   /**
@@ -183,7 +184,8 @@ final class ClusterModule implements AutoCloseable {
   private Optional<String> removalBlocker() {
     int required = Math.min(limits.factor(), membership.now().staying().size());
     int available = stats.taking().size();
-    if (available < required) {
+    boolean voterLeaves = membership.now().leaving().stream().anyMatch(log.admin()::hasVoter);
+    if (voterLeaves && available < required) {
       return Optional.of(
           "only %d remaining members have capacity for its chunks, %d are required"
               .formatted(available, required));

@@ -91,7 +91,8 @@ final class LinkModule {
             .join()
             .members()
             .stream()
-            .filter(member -> member.contact() && !member.publicAddress().isEmpty())
+            .filter(
+                member -> member.voter() && member.contact() && !member.publicAddress().isEmpty())
             .map(ClusterApi.MemberStatus::publicAddress)
             .toList();
   }

@@ -157,6 +157,10 @@ final class Ports {
                 .mapTiles(new MapTiles(config.http().mapTiles(), config.http().mapAttribution()))
                 .networks(networks)
                 .build());
+    Supplier<List<String>> problems = List::of;
+    if (cluster != null) {
+      cluster.monitor().problemsFrom(problems);
+    }
     var services =
         new GrpcServices(
             scoped,
@@ -175,6 +179,7 @@ final class Ports {
             webGuard,
             alerts,
             mqtt,
+            problems,
             networks);
     federation.partnerPort().enable(services, this::guard, relay(cluster));
     warmupPort = new WarmupPort(vertx, services, http, this::guard, federation, clockMicros);

@@ -131,7 +131,8 @@ record TokenModule(
       Blocking.pause(POLL_MS);
       behind =
           status(cluster).members().stream().filter(one -> one.appliedIndex() < applied).toList();
-    } while (behind.stream().anyMatch(MemberStatus::reachable) && System.nanoTime() - deadline < 0);
+    } while (behind.stream().anyMatch(one -> one.reachable() && one.voter())
+        && System.nanoTime() - deadline < 0);
     return behind.isEmpty()
         ? ""
         : "\nnot yet confirmed by the members " + behind.stream().map(MemberStatus::id).toList();

@@ -43,7 +43,14 @@ public enum TlsDiagnosis {
       "pass the CA that signed it with --ca or MESOHUB_CA",
       "pass its CA with --ca FILE or MESOHUB_CA, or use --ca system",
       "use --ca none, or set tls.public on the node",
-      "the command line sends none, so use an address that accepts tokens");
+      "the command line sends none, so use an address that accepts tokens"),
+  /** For the connection to another member of this cluster. */
+  @Internal(shared = true)
+  MEMBER(
+      "issue all members' certificates from one authority",
+      "configure tls on all members",
+      "configure tls on all members",
+      "reissue this member's certificate");
 
   private static final int PROBE_MS = 2_500;
   private static final int CAUSES_MAX = 16;
@@ -123,6 +130,12 @@ public enum TlsDiagnosis {
             "the TLS handshake failed (%s); check that it is up and serves TLS 1.2 or 1.3 and whether it requires a client certificate"
                 .formatted(detail))
         : Optional.empty();
+  }
+
+  /** The explanation of a TLS failure, or the message of any other. */
+  @Internal(shared = true)
+  public String cause(Throwable failure) {
+    return explain(failure).orElse(Objects.toString(failure.getMessage(), failure.toString()));
   }
 
   private String certificateProblem(Throwable failure, String detail) {
