@@ -2,6 +2,8 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
+import org.mesohub.Internal;
 import org.mesohub.placement.Member;
 
 /**
@@ -11,6 +13,22 @@ import org.mesohub.placement.Member;
 public interface ClusterApi {
   /** Returns this node's current view, without contacting other nodes. */
   Future<ClusterStatus> clusterStatus();
+
+  /** Returns the failure tolerance and the members' problems; does not block. */
+  @Internal(shared = true)
+  default Health health() {
+    return new Health(0, "unknown", Map.of());
+  }
+
+  /**
+   * The health of a cluster.
+   *
+   * @param failuresTolerated a lower bound of the further members that can fail without an outage
+   * @param reason what limits that number
+   * @param problems by member id; not for callers who are limited to some networks
+   */
+  @Internal(shared = true)
+  record Health(int failuresTolerated, String reason, Map<String, List<String>> problems) {}
 
   /**
    * Transfers leadership; call it on the leader. Fails as UNAVAILABLE on a timeout or on another

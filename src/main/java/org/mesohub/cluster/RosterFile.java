@@ -2,7 +2,6 @@ package org.mesohub.cluster;
 
 import com.google.protobuf.TextFormat;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,12 +66,16 @@ public final class RosterFile {
 
   /** Stores a roster durably; an I/O failure is only logged. */
   void write(Roster roster) {
-    String text = TextFormat.printer().printToString(Rosters.entry(roster).getChangeMembers());
     try {
-      Files.createDirectories(file.getParent());
-      DurableFile.write(file, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+      store(file, Rosters.entry(roster).getChangeMembers());
     } catch (IOException e) {
       LOG.warn("{} cannot be written", file, e);
     }
+  }
+
+  private static void store(Path file, ChangeMembers members) throws IOException {
+    Files.createDirectories(file.getParent());
+    DurableFile.write(
+        file, StandardCharsets.UTF_8.encode(TextFormat.printer().printToString(members)));
   }
 }

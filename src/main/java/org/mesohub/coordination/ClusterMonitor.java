@@ -7,12 +7,17 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.catalog.NameRegisters;
@@ -21,20 +26,25 @@ import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.RatisLog;
 import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.grpc.NodePeers;
+import org.mesohub.grpc.NodeService;
 import org.mesohub.grpc.PeerNode;
 import org.mesohub.host.DiskSpaceMonitor;
 import org.mesohub.host.NodeIdentity;
 import org.mesohub.host.SystemClock;
+import org.mesohub.overview.Health;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
 import org.mesohub.placement.Room;
+import org.mesohub.proto.internal.v1.NodeInfoResponse;
+import org.mesohub.proto.internal.v1.ProbeResponse;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.RejectStore;
 import org.mesohub.store.RejectStore.Rejected;
+import org.mesohub.tls.TlsDiagnosis;
 
 /**
  * Reports the status of this node and of the other members, which it polls once a second.
@@ -42,6 +52,7 @@ import org.mesohub.store.RejectStore.Rejected;
  */
 public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable {
   private static final long PERIOD_MS = 1_000;
+  private static final String LEADER = "LEADER";
 
   /** Longest wait for another node's answer, milliseconds. */
   public static final long ANSWER_MS = 1_000;
@@ -64,7 +75,7 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   /** One that has run for so much longer than another did not start together with it, seconds. */
   public static final long EARLIER_S = 15;
 
-  private record Answer(Info info, long nanos) {
+  private record Answer(Info info, NodeInfoResponse report, long nanos) {
     long ageMs() {
       return (System.nanoTime() - nanos) / 1_000_000;
     }
@@ -92,6 +103,13 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
   private final long startedNanos = System.nanoTime();
   private final long timer;
+  private volatile boolean storeFailed;
+  private volatile @Nullable Answer ownAnswer;
+  private volatile Supplier<List<String>> problems = List::of;
+  private volatile Function<Set<String>, OptionalInt> replicasMin = ids -> OptionalInt.empty();
+
+  /** The cause for each member whose latest poll failed. */
+  private final Map<String, String> failures = new ConcurrentHashMap<>();
 
   /**
    * @param own the database of this node
@@ -135,15 +153,20 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
 
   private void look() {
     peers.all().forEach(this::ask);
-    own.count().onSuccess(count -> chunks = count);
+    report()
+        .onSuccess(own -> ownAnswer = new Answer(NodeService.info(own), own, System.nanoTime()));
+    own.count().onSuccess(count -> chunks = count).onComplete(done -> storeFailed = done.failed());
   }
 
   private void ask(String id, PeerNode peer) {
     long asked = clockMicros.getAsLong();
-    peer.info()
+    peer.report()
+        .onFailure(failure -> failures.put(id, TlsDiagnosis.MEMBER.cause(failure)))
         .onSuccess(
-            info -> {
-              answers.put(id, new Answer(info, System.nanoTime()));
+            report -> {
+              Info info = NodeService.info(report);
+              failures.remove(id);
+              answers.put(id, new Answer(info, report, System.nanoTime()));
               successors.answered(id, System.nanoTime());
               membership.levels().told(id, info.featureLevel());
               clocks.answered(id, asked, clockMicros.getAsLong(), info.timeMicros());
@@ -153,6 +176,75 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   @Override
   public Future<Info> info() {
     return vertx.executeBlocking(this::own, false);
+  }
+
+  /** Sets the source of this node's outages, which must not block. */
+  @Internal(shared = true)
+  public void problemsFrom(Supplier<List<String>> source) {
+    problems = source;
+  }
+
+  /** Sets the source of {@link RepairScheduler#replicasMin}. */
+  @Internal(shared = true)
+  public void replicasFrom(Function<Set<String>, OptionalInt> source) {
+    replicasMin = source;
+  }
+
+  @Internal(shared = true)
+  @Override
+  public Future<NodeInfoResponse> report() {
+    var health =
+        NodeInfoResponse.newBuilder().addAllProblems(problems.get()).setStoreFailed(storeFailed);
+    replicasMin.apply(availableVoters()).ifPresent(health::setReplicasMin);
+    return PeerNode.super.report().map(info -> health.mergeFrom(info).build());
+  }
+
+  @Internal(shared = true)
+  @Override
+  public Future<ProbeResponse> probe(String memberId) {
+    return peers.probe(memberId);
+  }
+
+  /** The latest report of a member, unless it has stopped responding. */
+  private Optional<NodeInfoResponse> current(String id) {
+    return Optional.ofNullable(id.equals(identity.nodeId()) ? ownAnswer : answers.get(id))
+        .filter(answer -> answer.ageMs() < SILENCE_MS_MAX && !failures.containsKey(id))
+        .map(Answer::report);
+  }
+
+  /** The voters that respond, know a leader and can store chunks. */
+  private Set<String> availableVoters() {
+    Predicate<NodeInfoResponse> works =
+        node -> !node.getLeader().isEmpty() && !node.getStoreFailed() && node.getFreeBytes() != 0;
+    return log.status().voters().stream()
+        .filter(id -> current(id).filter(works).isPresent())
+        .collect(Collectors.toSet());
+  }
+
+  @Internal(shared = true)
+  @Override
+  public Health health() {
+    OptionalInt replicas =
+        current(leadership.leaderId()).stream()
+            .filter(NodeInfoResponse::hasReplicasMin)
+            .mapToInt(NodeInfoResponse::getReplicasMin)
+            .findAny();
+    var tolerance =
+        FailureTolerance.of(log.status().voters().size(), availableVoters().size(), replicas);
+    return new Health(
+        tolerance.failures(),
+        tolerance.reason(),
+        membership.now().all().stream().collect(Collectors.toMap(Member::id, this::problems)));
+  }
+
+  private List<String> problems(Member member) {
+    String cause = failures.get(member.id());
+    return cause == null
+        ? current(member.id())
+            .<List<String>>map(NodeInfoResponse::getProblemsList)
+            .orElse(List.of())
+        : List.of(
+            "unreachable at %s:%d: %s".formatted(member.host(), member.internalPort(), cause));
   }
 
   private Info own() {
@@ -292,7 +384,7 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
         leader,
         status.commitIndex(),
         status.appliedIndex(),
-        members.all().stream().map(m -> member(m, own, members, status.voters())).toList(),
+        members.all().stream().map(m -> member(m, own, leader, status.voters())).toList(),
         leaders.subList(0, Math.min(leaders.size(), ClusterApi.LEADERS_MAX)),
         underReplicated(leader));
   }
@@ -305,23 +397,37 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
         : leader.info.underReplicated();
   }
 
-  private MemberStatus member(Member member, Info own, Members members, List<String> voters) {
+  private MemberStatus member(Member member, Info own, String leader, List<String> voters) {
     boolean voter = voters.contains(member.id());
-    boolean leaving = members.leaving().contains(member.id());
-    if (member.id().equals(members.selfId())) {
-      return reported(member, own, true, 0, own.commitIndex(), voter, leaving);
-    }
+    boolean leaving = membership.now().leaving().contains(member.id());
+    boolean self = member.id().equals(own.nodeId());
     Answer answer = answers.get(member.id());
-    return answer == null
-        ? unknown(member, voter, leaving)
-        : reported(
-            member,
-            answer.info,
-            answer.ageMs() < SILENCE_MS_MAX,
-            answer.ageMs(),
-            own.commitIndex(),
-            voter,
-            leaving);
+    if (answer == null && !self) {
+      return unknown(member, voter, leaving);
+    }
+    Info info = answer == null ? own : answer.info;
+    long contactMs = answer == null ? 0 : answer.ageMs();
+    // A member's last report may predate an election.
+    String role =
+        member.id().equals(leader) ? LEADER : info.role().equals(LEADER) ? "" : info.role();
+    return new MemberStatus(
+        member.id(),
+        member.number(),
+        member.publicAddress(),
+        role,
+        contactMs < SILENCE_MS_MAX,
+        info.appliedIndex(),
+        Math.max(0, own.commitIndex() - info.appliedIndex()),
+        contactMs,
+        info.chunks(),
+        info.chunkBytes(),
+        info.freeBytes(),
+        info.capacityBytes(),
+        info.version(),
+        member.contact(),
+        info.uptimeSeconds(),
+        voter,
+        leaving);
   }
 
   @Override
@@ -371,39 +477,6 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   public void close() {
     vertx.cancelTimer(timer);
     peers.close();
-  }
-
-  /**
-   * What a member reported of itself.
-   *
-   * @param contactMs how long ago that was
-   */
-  private static MemberStatus reported(
-      Member member,
-      Info info,
-      boolean reachable,
-      long contactMs,
-      long commitIndex,
-      boolean voter,
-      boolean leaving) {
-    return new MemberStatus(
-        member.id(),
-        member.number(),
-        member.publicAddress(),
-        info.role(),
-        reachable,
-        info.appliedIndex(),
-        Math.max(0, commitIndex - info.appliedIndex()),
-        contactMs,
-        info.chunks(),
-        info.chunkBytes(),
-        info.freeBytes(),
-        info.capacityBytes(),
-        info.version(),
-        member.contact(),
-        info.uptimeSeconds(),
-        voter,
-        leaving);
   }
 
   /** A member that has reported nothing since this node started. */

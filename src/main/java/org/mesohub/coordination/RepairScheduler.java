@@ -3,11 +3,13 @@ package org.mesohub.coordination;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.RatisLog;
@@ -19,6 +21,7 @@ import org.mesohub.query.ChunkSource;
 import org.mesohub.replication.MemberStats;
 import org.mesohub.replication.Repair;
 import org.mesohub.replication.ReplicationCounters;
+import org.mesohub.replication.ReplicationLimits;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.upkeep.Inventory;
 import org.slf4j.Logger;
@@ -51,8 +54,10 @@ public final class RepairScheduler implements AutoCloseable {
   /** What the last round depended on, when it left no copy to be made. */
   private volatile @Nullable Basis whole;
 
-  /** Term of the reign in which a round has come to its end. */
-  private volatile long lookedIn;
+  private volatile @Nullable Round last;
+
+  /** A finished round: see {@link Repair#replicaSets}. */
+  private record Round(Basis basis, Set<Set<String>> replicaSets) {}
 
   private long restUntilNanos;
 
@@ -92,7 +97,7 @@ public final class RepairScheduler implements AutoCloseable {
       long ended = System.nanoTime();
       restUntilNanos = ended + Math.min(REST_NANOS_MAX, REST * (ended - begun));
       whole = round.isWhole() ? now : null;
-      lookedIn = now.reign;
+      last = new Round(now, repair.replicaSets());
     } catch (Throwable e) { // a task that throws is never run again
       if (!Thread.currentThread().isInterrupted()) {
         LOG.warn("repair failed and will be retried: {}", e.toString());
@@ -118,8 +123,33 @@ public final class RepairScheduler implements AutoCloseable {
 
   /** Chunks with fewer copies than are wanted; {@link ClusterApi#UNKNOWN} where this is not led. */
   public long lacking() {
-    long reign = log.reign();
-    return reign == 0 || reign != lookedIn ? ClusterApi.UNKNOWN : repair.lacking();
+    Round round = last;
+    return round == null || round.basis.reign != log.reign()
+        ? ClusterApi.UNKNOWN
+        : repair.lacking();
+  }
+
+  /**
+   * A lower bound of the replicas that every chunk has on some members. Empty unless this node
+   * leads and has finished a round since a member last came or went, which may have lost its
+   * chunks.
+   */
+  @Internal(shared = true)
+  public OptionalInt replicasMin(Set<String> available, ReplicationLimits limits) {
+    Round round = last;
+    Basis now = basis();
+    if (round == null || round.basis.reign != now.reign || round.basis.silences != now.silences) {
+      return OptionalInt.empty();
+    }
+    // Chunks that were put since the round may be on any of the holders.
+    List<Member> holders = round.basis.taking;
+    int written = round.basis.putShort == now.putShort ? limits.factor() : limits.quorum(holders);
+    long down = holders.stream().filter(member -> !available.contains(member.id())).count();
+    long least = Math.min(written, holders.size()) - down;
+    for (Set<String> ids : round.replicaSets) {
+      least = Math.min(least, ids.stream().filter(available::contains).count());
+    }
+    return OptionalInt.of((int) Math.max(0, least));
   }
 
   /** Whether, at a leader, the last round left nothing to do and nothing has changed since. */
@@ -129,8 +159,8 @@ public final class RepairScheduler implements AutoCloseable {
 
   /** Why members that leave must stay for their chunks; empty when others have them all. */
   public Optional<String> lackingToLeave() {
-    Basis last = whole;
-    if (last != null && last.epoch == membership.epoch()) {
+    Basis basis = whole;
+    if (basis != null && basis.epoch == membership.epoch()) {
       return Optional.empty();
     }
     Repair.Progress round = repair.progress();

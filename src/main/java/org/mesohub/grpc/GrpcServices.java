@@ -51,6 +51,7 @@ import org.mesohub.http.WebGuard;
  * @param federation other clusters; null: FederationService is not served
  * @param guard the memory and disk budget that statistics share with HTTP responses
  * @param mqtt the state of the brokers, as lines for an operator
+ * @param problems the outages of services that this node uses; must not block
  */
 public record GrpcServices(
     NodeApi node,
@@ -64,6 +65,7 @@ public record GrpcServices(
     WebGuard guard,
     @Internal(shared = true) Alerts alerts,
     @Internal(shared = true) Supplier<List<String>> mqtt,
+    @Internal(shared = true) Supplier<List<String>> problems,
     @Internal(shared = true) NetworkDescriptions networks) {
   @Internal(shared = true)
   public GrpcServices {}
@@ -90,6 +92,7 @@ public record GrpcServices(
         federation,
         guard,
         Alerts.NONE,
+        List::of,
         List::of,
         NetworkDescriptions.NONE);
   }
@@ -152,7 +155,7 @@ public record GrpcServices(
     var limiter = new ObjectReadLimiter(objects);
     FederationApi policies = federation == null ? null : federation.api();
     var alertApi = new AlertApi(alerts, policies);
-    services.add(ObservationApi.of(context, node, results, guard, alertApi, mqtt));
+    services.add(ObservationApi.of(context, node, results, guard, alertApi, mqtt, problems));
     services.add(StationApi.of(context, node, networks, policies));
     services.add(OverviewApi.of(context, node));
     services.add(new ReportApi(results, guard, networks, policies).service(context, node));

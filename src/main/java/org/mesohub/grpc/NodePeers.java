@@ -8,20 +8,26 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.grpc.client.GrpcClientRequest;
+import io.vertx.grpc.client.InvalidStatusException;
+import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.grpc.call.KeepAlive;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
 import org.mesohub.proto.internal.v1.NodeInfoRequest;
+import org.mesohub.proto.internal.v1.NodeInfoResponse;
 import org.mesohub.proto.internal.v1.NodeServiceGrpcClient;
 import org.mesohub.proto.internal.v1.PinsRequest;
 import org.mesohub.proto.internal.v1.PinsResponse;
 import org.mesohub.proto.internal.v1.PrepareRequest;
+import org.mesohub.proto.internal.v1.ProbeRequest;
+import org.mesohub.proto.internal.v1.ProbeResponse;
 import org.mesohub.proto.v1.Reject;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.store.RejectStore.Rejected;
@@ -42,6 +48,7 @@ public final class NodePeers implements AutoCloseable {
 
   private final GrpcClient client;
   private final KeepAlive keepAlive;
+  private final PortProbe ports;
   private final long timeoutMillis;
   private final Membership membership;
 
@@ -53,6 +60,7 @@ public final class NodePeers implements AutoCloseable {
     this.membership = membership;
     this.timeoutMillis = timeoutMillis;
     this.keepAlive = new KeepAlive(vertx);
+    this.ports = new PortProbe(vertx, tls);
     var http =
         new HttpClientOptions()
             .setProtocolVersion(HttpVersion.HTTP_2)
@@ -75,6 +83,12 @@ public final class NodePeers implements AutoCloseable {
       peers.put(member.id(), new Peer(member));
     }
     return peers;
+  }
+
+  /** Connects from this node to every port of another member. */
+  @Internal(shared = true)
+  public Future<ProbeResponse> probe(String id) {
+    return ports.probe(membership.now(), id);
   }
 
   private static Rejected rejected(Reject reject) {
@@ -101,8 +115,24 @@ public final class NodePeers implements AutoCloseable {
 
     @Override
     public Future<Info> info() {
-      return call(NodeServiceGrpcClient.Info, NodeInfoRequest.getDefaultInstance())
-          .map(NodeService::info);
+      return report().map(NodeService::info);
+    }
+
+    @Override
+    public Future<NodeInfoResponse> report() {
+      return call(NodeServiceGrpcClient.Info, NodeInfoRequest.getDefaultInstance());
+    }
+
+    @Override
+    public Future<ProbeResponse> probe(String id) {
+      var request = ProbeRequest.newBuilder().setNode(id).build();
+      return call(PortProbe.TOTAL_MS, NodeServiceGrpcClient.Probe, request)
+          .recover(
+              e ->
+                  e instanceof InvalidStatusException status
+                          && status.actualStatus() == GrpcStatus.UNIMPLEMENTED
+                      ? PeerNode.super.probe(id)
+                      : Future.failedFuture(e));
     }
 
     @Override

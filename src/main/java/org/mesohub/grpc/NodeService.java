@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.grpc.call.ProxiedCallers;
 import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.wire.ResponseCodec;
@@ -14,6 +15,7 @@ import org.mesohub.proto.internal.v1.PinsRequest;
 import org.mesohub.proto.internal.v1.PinsResponse;
 import org.mesohub.proto.internal.v1.PrepareRequest;
 import org.mesohub.proto.internal.v1.PrepareResponse;
+import org.mesohub.proto.internal.v1.ProbeRequest;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
 
@@ -29,11 +31,8 @@ public final class NodeService {
             new ProxiedCallers(Principals.of(List.of())),
             metrics,
             NodeServiceGrpcService.SERVICE_DESCRIPTOR)
-        .unary(
-            "Info",
-            null,
-            NodeInfoRequest.parser(),
-            (principal, request) -> node.info().map(NodeService::of))
+        .unary("Info", null, NodeInfoRequest.parser(), (principal, request) -> node.report())
+        .unary("Probe", null, ProbeRequest.parser(), (principal, to) -> node.probe(to.getNode()))
         .unary("Pins", null, PinsRequest.parser(), (principal, request) -> pins(node, request))
         .unary(
             "Rejects",
@@ -60,7 +59,7 @@ public final class NodeService {
         .map(clear -> PinsResponse.newBuilder().setClear(clear).build());
   }
 
-  private static NodeInfoResponse of(PeerNode.Info info) {
+  static NodeInfoResponse toProto(PeerNode.Info info) {
     return NodeInfoResponse.newBuilder()
         .setNode(info.nodeId())
         .setCluster(info.clusterId())
@@ -81,7 +80,8 @@ public final class NodeService {
         .build();
   }
 
-  static PeerNode.Info info(NodeInfoResponse response) {
+  @Internal(shared = true)
+  public static PeerNode.Info info(NodeInfoResponse response) {
     return new PeerNode.Info(
         response.getNode(),
         response.getCluster(),

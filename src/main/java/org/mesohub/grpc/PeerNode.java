@@ -3,12 +3,27 @@ package org.mesohub.grpc;
 import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.proto.internal.v1.NodeInfoResponse;
+import org.mesohub.proto.internal.v1.ProbeResponse;
 import org.mesohub.store.RejectStore.Rejected;
 
 /** The RPCs that a node serves to the other members of its cluster. Every future completes. */
 public interface PeerNode {
 
   Future<Info> info();
+
+  /** Returns {@link #info} together with the node's health. */
+  @Internal(shared = true)
+  default Future<NodeInfoResponse> report() {
+    return info().map(NodeService::toProto);
+  }
+
+  /** Has the node connect to every port of another member. Finds nothing on an older release. */
+  @Internal(shared = true)
+  default Future<ProbeResponse> probe(String memberId) {
+    return Future.succeededFuture(ProbeResponse.getDefaultInstance());
+  }
 
   /**
    * Whether no current or future reader on the node uses a catalogue state older than a runs epoch.

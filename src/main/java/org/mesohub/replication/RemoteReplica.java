@@ -34,6 +34,7 @@ import org.mesohub.routing.Breaker;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException;
+import org.mesohub.tls.TlsDiagnosis;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +52,7 @@ final class RemoteReplica implements Replica {
   private static final long PAUSE_MIN_NANOS = 250_000_000L;
 
   private static final long PAUSE_MAX_NANOS = 4_000_000_000L;
+  private static final int LOGGED_MAX = 16;
 
   private final Vertx vertx;
   private final Context loop;
@@ -63,6 +65,9 @@ final class RemoteReplica implements Replica {
   private long lastResponseNanos = System.nanoTime();
   private String lastFailure = "";
   private volatile boolean closed;
+
+  /** The causes that were logged during the current outage. */
+  private final Set<String> logged = new HashSet<>();
 
   RemoteReplica(Vertx vertx, Member member, HttpClientOptions options, ReplicationLimits limits) {
     this.vertx = vertx;
@@ -175,8 +180,8 @@ final class RemoteReplica implements Replica {
               onNoResponse(startNanos, reason);
             });
     result.future().onComplete(done -> vertx.cancelTimer(timer));
-    connected()
-        .request(address, method)
+    GrpcClient used = connected();
+    used.request(address, method)
         .compose(
             request -> {
               if (result.future().isComplete()) {
@@ -201,8 +206,10 @@ final class RemoteReplica implements Replica {
                 onResponse();
                 result.fail(remoteError);
               } else {
-                String reason = String.valueOf(done.cause().getMessage());
-                result.fail(unreachable(breaker.isOpen() ? lastFailure : reason));
+                // A call that this node's own disconnect ended says nothing about the cause.
+                boolean aborted = breaker.isOpen() && !used.equals(client);
+                String reason = aborted ? lastFailure : TlsDiagnosis.MEMBER.cause(done.cause());
+                result.fail(unreachable(reason));
                 onNoResponse(startNanos, reason);
               }
             });
@@ -243,6 +250,7 @@ final class RemoteReplica implements Replica {
       LOG.info("member {} responds again", member.id());
     }
     breaker.succeeded();
+    logged.clear();
   }
 
   /** Opens the circuit and disconnects, unless another call got a response since this one began. */
@@ -250,8 +258,8 @@ final class RemoteReplica implements Replica {
     if (lastResponseNanos - begunNanos > 0) {
       return;
     }
-    if (!breaker.isOpen()) {
-      lastFailure = reason; // the root cause, which later failures report
+    lastFailure = reason;
+    if (logged.size() < LOGGED_MAX && logged.add(reason)) {
       LOG.warn("member {} does not respond at {}: {}", member.id(), address, reason);
     }
     breaker.failed(System.nanoTime());

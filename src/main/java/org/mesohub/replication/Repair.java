@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -14,6 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.mesohub.Internal;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Placement;
@@ -50,8 +53,8 @@ public final class Repair {
   private final Map<String, Long> unreachableSinceNanos = new HashMap<>();
   private final LongAdder copies = new LongAdder();
 
-  /** The number of missing replicas of each under-replicated chunk in the current page. */
-  private final Map<ChunkId, Integer> replicaDeficits = new HashMap<>();
+  /** The ids of the holders that store each chunk of the current page. */
+  private final Map<ChunkId, Set<String>> storedOn = new HashMap<>();
 
   /** Members found to lack replicas or to be unreachable, until a round has repaired them. */
   private final Set<String> incomplete = ConcurrentHashMap.newKeySet();
@@ -61,6 +64,9 @@ public final class Repair {
 
   private volatile Progress progress = Progress.NONE;
   private volatile long previousUnderReplicated;
+
+  /** For each chunk of the current round, the ids of its holders; few of these sets differ. */
+  private final Set<Set<String>> replicaSets = new HashSet<>();
 
   /**
    * The settings of repair.
@@ -102,7 +108,7 @@ public final class Repair {
       return new Progress(checked, missing, copied, lost + 1, unheard, lacking);
     }
 
-    private Progress plusUnderReplicated(int chunks) {
+    private Progress plusUnderReplicated(long chunks) {
       return new Progress(checked, missing, copied, lost, unheard, lacking + chunks);
     }
   }
@@ -141,6 +147,12 @@ public final class Repair {
     return Set.copyOf(incomplete);
   }
 
+  /** The distinct sets of members on which the round that just ended left a chunk. */
+  @Internal(shared = true)
+  public Set<Set<String>> replicaSets() {
+    return Set.copyOf(replicaSets);
+  }
+
   /**
    * Runs one round. If {@link Progress#isWhole} holds at its end, members that were leaving when it
    * began hold nothing that the others lack: neither referenced chunks nor those of uncommitted
@@ -158,6 +170,7 @@ public final class Repair {
     remaining.addAll(referencedIds);
     progress = Progress.NONE;
     unrepaired.clear();
+    replicaSets.clear();
     while (!remaining.isEmpty()) {
       List<ChunkId> page = remaining.stream().limit(PAGE).toList();
       repair(page, referencedIds);
@@ -171,7 +184,7 @@ public final class Repair {
 
   private void repair(List<ChunkId> page, Set<ChunkId> referencedIds) {
     Map<String, Set<ChunkId>> present = present(page);
-    replicaDeficits.clear();
+    storedOn.clear();
     List<Member> holders = List.copyOf(store.holders());
     List<Member> live = holders.stream().filter(m -> !isPresumedDead(m, present)).toList();
     Set<Member> writable = new HashSet<>(store.writableMembers());
@@ -189,10 +202,7 @@ public final class Repair {
         progress = progress.plusChecked(0, unreachableMembers);
         continue;
       }
-      int copiesPresent = copies(id, holders, present);
-      if (copiesPresent < copiesWanted) {
-        replicaDeficits.put(id, copiesWanted - copiesPresent);
-      }
+      storedOn.put(id, copies(id, holders, present));
       // A full member remains eligible for the replicas that it already stores.
       List<Member> eligible =
           live.stream()
@@ -220,15 +230,17 @@ public final class Repair {
     }
     batches.forEach(this::send);
     batches.forEach(this::awaitSent);
-    progress = progress.plusUnderReplicated(replicaDeficits.size());
+    replicaSets.addAll(storedOn.values());
+    long lacking = storedOn.values().stream().filter(ids -> ids.size() < copiesWanted).count();
+    progress = progress.plusUnderReplicated(lacking);
   }
 
-  private static int copies(ChunkId id, List<Member> holders, Map<String, Set<ChunkId>> present) {
-    int copies = 0;
-    for (Member member : holders) {
-      copies += present.getOrDefault(member.id(), Set.of()).contains(id) ? 1 : 0;
-    }
-    return copies;
+  private static Set<String> copies(
+      ChunkId id, List<Member> holders, Map<String, Set<ChunkId>> present) {
+    return holders.stream()
+        .map(Member::id)
+        .filter(member -> present.getOrDefault(member, Set.of()).contains(id))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** By responsive member, the ids that it stores. Records when the others became unreachable. */
@@ -297,8 +309,7 @@ public final class Repair {
       StoreFutures.await(batch.stored, timeoutMs());
       progress = progress.plusCopied(sent.size());
       copies.add(sent.size());
-      sent.forEach(
-          chunk -> replicaDeficits.computeIfPresent(chunk, (id, n) -> n == 1 ? null : n - 1));
+      sent.forEach(chunk -> Objects.requireNonNull(storedOn.get(chunk)).add(member.id()));
     } catch (StoreException e) {
       stopIfInterrupted(e);
       unrepaired.add(member.id());

@@ -46,6 +46,16 @@ final class ClusterTable {
           member.getPublicAddress());
     }
     var out = new StringBuilder("\n").append(table.render());
+    for (MemberStatus member : status.getMembersList()) {
+      member.getProblemsList().forEach(line -> out.append(member.getId() + ": " + line + "\n"));
+    }
+    if (status.hasFailuresTolerated()) {
+      int failures = status.getFailuresTolerated();
+      out.append(
+          "survives %d %s now (%s)\n"
+              .formatted(
+                  failures, failures == 1 ? "failure" : "failures", status.getToleranceReason()));
+    }
     if (status.getUnderReplicatedChunks() > 0) {
       out.append(Numbers.grouped(status.getUnderReplicatedChunks()))
           .append(" chunks are under-replicated\n");

@@ -57,6 +57,8 @@ public final class StatusCommand extends ClientCommand {
         object.add("members", MessageJson.object(cluster).get("members"));
         object.add("leaders", MessageJson.object(cluster).get("leaders"));
         object.addProperty("underReplicatedChunks", cluster.getUnderReplicatedChunks());
+        object.addProperty("failuresTolerated", cluster.getFailuresTolerated());
+        object.addProperty("toleranceReason", cluster.getToleranceReason());
         var peersDown = new JsonObject();
         down.forEach(peersDown::addProperty);
         object.add("peersDown", peersDown);
@@ -158,6 +160,7 @@ public final class StatusCommand extends ClientCommand {
     if (s.hasDamage()) {
       table.row("damage", DamageText.summary(s.getDamage()));
     }
+    s.getProblemsList().forEach(line -> table.row("problem", line));
     s.getSetAsideList().forEach(line -> table.row("set aside", line));
     peersDown.forEach((peer, cause) -> table.row("peer down", peer + ", " + cause));
     AlertSummary alerts = s.getAlerts();

@@ -1,12 +1,16 @@
 package org.mesohub.grpc.service;
 
 import io.vertx.grpc.server.Service;
+import java.util.List;
+import java.util.Map;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.ClusterApi.ClusterStatus;
+import org.mesohub.api.ClusterApi.Health;
 import org.mesohub.api.ClusterApi.MemberStatus;
 import org.mesohub.api.ClusterApi.Reign;
 import org.mesohub.api.Right;
+import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.placement.Member;
 import org.mesohub.proto.v1.AddNodeRequest;
@@ -31,7 +35,8 @@ public final class ClusterService {
             "Status",
             Right.READ,
             ClusterStatusRequest.parser(),
-            (principal, request) -> cluster.clusterStatus().map(ClusterService::status))
+            (principal, request) ->
+                cluster.clusterStatus().map(s -> status(s, cluster.health(), principal)))
         .unary(
             "TransferLeadership",
             Right.ADMIN,
@@ -75,7 +80,9 @@ public final class ClusterService {
     return NodeChange.newBuilder().setDone(change.done()).setText(change.text()).build();
   }
 
-  private static ClusterStatusResponse status(ClusterStatus status) {
+  private static ClusterStatusResponse status(
+      ClusterStatus status, Health health, Principal caller) {
+    Map<String, List<String>> problems = caller.scope().isAll() ? health.problems() : Map.of();
     return ClusterStatusResponse.newBuilder()
         .setCluster(status.clusterId())
         .setNode(status.nodeId())
@@ -83,13 +90,16 @@ public final class ClusterService {
         .setLeader(status.leaderId())
         .setCommitIndex(status.commitIndex())
         .setAppliedIndex(status.appliedIndex())
-        .addAllMembers(status.members().stream().map(ClusterService::member).toList())
+        .addAllMembers(status.members().stream().map(one -> member(one, problems)).toList())
         .addAllLeaders(status.leaders().stream().map(ClusterService::change).toList())
         .setUnderReplicatedChunks(status.underReplicatedChunks())
+        .setFailuresTolerated(health.failuresTolerated())
+        .setToleranceReason(health.reason())
         .build();
   }
 
-  private static org.mesohub.proto.v1.MemberStatus member(MemberStatus member) {
+  private static org.mesohub.proto.v1.MemberStatus member(
+      MemberStatus member, Map<String, List<String>> problems) {
     return org.mesohub.proto.v1.MemberStatus.newBuilder()
         .setId(member.id())
         .setNumber(member.number())
@@ -108,6 +118,7 @@ public final class ClusterService {
         .setUptimeS(member.uptimeSeconds())
         .setVoter(member.voter())
         .setLeaving(member.leaving())
+        .addAllProblems(problems.getOrDefault(member.id(), List.of()))
         .build();
   }
 

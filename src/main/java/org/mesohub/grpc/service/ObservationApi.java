@@ -58,7 +58,8 @@ public final class ObservationApi {
       ResultCache results,
       WebGuard guard,
       AlertApi alerts,
-      Supplier<List<String>> mqtt) {
+      Supplier<List<String>> mqtt,
+      Supplier<List<String>> problems) {
     var stats = new StatsCall(context.vertx(), results, guard);
     var api = new ObservationApi(node);
     var reads = new ObservationReads(node, results, guard.followers());
@@ -108,6 +109,8 @@ public final class ObservationApi {
                                 .putAllProfiles(node.profiles())
                                 .setAlerts(alerts.summary(principal))
                                 .addAllMqtt(principal.scope().isAll() ? mqtt.get() : List.of())
+                                .addAllProblems(
+                                    principal.scope().isAll() ? problems.get() : List.of())
                                 .build()))
         .unary(
             "Compact",
