@@ -69,7 +69,7 @@ class ArchitectureTest {
       access: hash observation station segment catalog query overview routing store api;
       analysis: hash observation station quality format query statistics api report access;
       monitor: heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
-      config: observation station format query placement tls api;
+      config: proto hash disk catalog cluster observation station format query placement tls api;
       retrieval: concurrent heap observation station quality segment catalog query store cluster api admission;
       cache: heap concurrent hash observation query routing api;
       ingest: heap proto hash concurrent observation station quality format segment catalog query store cluster api
@@ -93,7 +93,7 @@ class ArchitectureTest {
       recovery: disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: placement tls store cluster config ingest recovery;
-      service: heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
+      service: access placement heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent tls proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;

@@ -1,21 +1,27 @@
 package org.mesohub.cli;
 
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.cli.option.ConfigOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.config.ConfigSource;
 import org.mesohub.config.EffectiveConfig;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.IdleMemory;
 import org.mesohub.node.Logging;
 import org.mesohub.node.Node;
+import org.mesohub.node.NodeJoin;
 import org.mesohub.node.StartupChecks;
 import org.mesohub.node.Supervisor;
 import org.mesohub.node.TrainingRun;
@@ -23,6 +29,7 @@ import org.mesohub.node.oom.OutOfMemoryExit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code serve} command: runs a node until the process is signalled to stop. */
@@ -37,13 +44,26 @@ final class ServeCommand implements Callable<Integer> {
 
   private final Console console;
 
-  @Option(names = "--config", paramLabel = "FILE", description = "YAML file; see conf/node.yaml.")
-  @Nullable Path config;
+  @Mixin ConfigOptions config = new ConfigOptions();
+
+  @Option(
+      names = "--join",
+      paramLabel = "INVITATION",
+      description =
+          "Join a cluster by the line that 'node invite' has printed (default: MESOHUB_JOIN). Later starts do not need it.")
+  @Nullable String join;
+
+  @Option(
+      names = "--host",
+      paramLabel = "NAME",
+      description =
+          "With --join: where members reach this node (default: MESOHUB_HOST, or its address on the route to them).")
+  @Nullable String host;
 
   @Option(
       names = "--listen",
       paramLabel = "HOST:PORT",
-      description = "Address of a node without --config. Off loopback, first run token create.")
+      description = "Address for clients. Off loopback, first run token create.")
   @Nullable String listen;
 
   @Option(
@@ -64,36 +84,60 @@ final class ServeCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
     if (training) {
       TrainingRun.play(Path.of(System.getProperty("java.io.tmpdir")));
       return ExitCode.OK;
     }
-    NodeConfig settings = settings();
-    if (check) {
-      console.print(EffectiveConfig.render(settings));
-      Node.startupProblem(settings)
-          .ifPresent(why -> console.message("warning: the node will not start: " + why));
-      settings.alerts().warning().ifPresent(text -> console.message("warning: " + text));
-      return ExitCode.OK;
-    }
+    ConfigSource source = config.source(listen);
     try {
-      Logging.apply(settings.log());
-    } catch (IllegalStateException e) {
-      throw CliException.usage(String.valueOf(e.getMessage()));
+      return check ? check(source.read().config()) : serve(source);
+    } catch (ConfigException e) {
+      throw CliException.of(e);
+    } catch (ApiException e) {
+      if (e.reason() == ApiException.Reason.INVALID) {
+        throw CliException.usage(String.valueOf(e.getMessage()));
+      }
+      return notStarted(String.valueOf(e.getMessage()));
     }
-    Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
-    OutOfMemoryExit.install(System.err);
-    Optional<String> denied = StartupChecks.prepare(settings.data());
+  }
+
+  private int check(NodeConfig settings) {
+    console.print(EffectiveConfig.render(settings));
+    Node.startupProblem(settings)
+        .ifPresent(why -> console.message("warning: the node will not start: " + why));
+    settings.alerts().warning().ifPresent(text -> console.message("warning: " + text));
+    return ExitCode.OK;
+  }
+
+  private int serve(ConfigSource source) throws ConfigException, IOException, InterruptedException {
+    String invitation =
+        Objects.requireNonNullElse(join, console.environment().getOrDefault("MESOHUB_JOIN", ""));
+    if (invitation.isEmpty() && (join != null || host != null)) {
+      throw CliException.usage(
+          "--join and --host need the line that mesohub node invite has printed");
+    }
+    Path data = source.member().data();
+    Optional<String> denied = StartupChecks.prepare(data);
     if (denied.isPresent()) {
+      Logging.apply("info", source.own("log.format").equals("json"));
       return notStarted(denied.get());
     }
-    var supervisor = new Supervisor(settings);
-    ReloadSignal.install(() -> reload(supervisor));
-    // From the beginning: a node can lead before it lets clients in.
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> close(supervisor), "shutdown"));
-    try {
-      Node node = supervisor.start().toCompletionStage().toCompletableFuture().join();
+    try (NodeJoin joining = invitation.isEmpty() ? null : NodeJoin.of(source, invitation)) {
+      Future<Node> started =
+          joining == null
+              ? start(new Supervisor(source), source)
+              : joining.run(
+                  host == null ? console.environment().get("MESOHUB_HOST") : host,
+                  supervisor -> start(supervisor, source));
+      Node node = started.toCompletionStage().toCompletableFuture().join();
+      List<String> overridden = source.overridden();
+      if (!overridden.isEmpty()) {
+        LOG.warn(
+            "the settings inherited from the first member take precedence over {} in {}",
+            overridden,
+            source);
+      }
       if (Logging.isJson()) {
         LOG.info("{}", node.listening());
       } else {
@@ -103,7 +147,7 @@ final class ServeCommand implements Callable<Integer> {
       return Cli.STILL_RUNNING;
     } catch (CompletionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      return notStarted(StartupChecks.explain(settings.data(), cause));
+      return notStarted(StartupChecks.explain(data, cause));
     }
   }
 
@@ -115,26 +159,25 @@ final class ServeCommand implements Callable<Integer> {
     throw new CliException(ExitCode.UNAVAILABLE, "the node did not start: " + why);
   }
 
-  private void reload(Supervisor supervisor) {
-    if (config == null) {
-      LOG.info("nothing to reload: the node was started without --config");
-    } else {
-      supervisor.reload(config);
+  private Future<Node> start(Supervisor supervisor, ConfigSource source) {
+    try {
+      Logging.apply(supervisor.config().log());
+    } catch (IllegalStateException e) {
+      throw CliException.usage(String.valueOf(e.getMessage()));
     }
+    Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
+    OutOfMemoryExit.install(System.err);
+    ReloadSignal.install(() -> reload(supervisor, source));
+    // From the beginning: a node can lead before it lets clients in.
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> close(supervisor), "shutdown"));
+    return supervisor.start();
   }
 
-  private NodeConfig settings() {
-    if (listen != null && config != null) {
-      throw CliException.usage("--listen cannot be combined with --config: set listen in the file");
-    }
-    try {
-      if (listen != null) {
-        return ConfigFile.parse(
-            "--listen", "listen: '" + listen.replace("'", "''") + "'", Path.of(""));
-      }
-      return config == null ? ConfigFile.defaults() : ConfigFile.read(config);
-    } catch (ConfigException e) {
-      throw CliException.of(e);
+  private static void reload(Supervisor supervisor, ConfigSource source) {
+    if (source.file() == null && supervisor.config().cluster().members() == null) {
+      LOG.info("nothing to reload: the node was started without --config");
+    } else {
+      supervisor.reload(source);
     }
   }
 

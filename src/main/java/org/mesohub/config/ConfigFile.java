@@ -49,8 +49,7 @@ public final class ConfigFile {
    * @throws ConfigException with every problem, also when the file cannot be read
    */
   public static NodeConfig read(Path file) throws ConfigException {
-    Path folder = file.toAbsolutePath().getParent();
-    return parse(file.toString(), text(file), folder == null ? Path.of("") : folder);
+    return new ConfigSource(file, Map.of()).read().config();
   }
 
   /**
@@ -61,15 +60,12 @@ public final class ConfigFile {
    * @throws ConfigException with what is wrong about them
    */
   public static @Nullable Members members(Path file) throws ConfigException {
-    return parsed(
-        file.toString(),
-        text(file),
-        new EnvironmentValues(System.getenv(), unused -> {}),
-        new ArrayList<>(),
-        new ConfigReader(Path.of(""))::members);
+    var variables = new EnvironmentValues(System.getenv(), unused -> {});
+    Node root = tree(file.toString(), text(file), variables, new ArrayList<>());
+    return interpret(file.toString(), root, new ConfigReader(Path.of(""))::members);
   }
 
-  private static String text(Path file) throws ConfigException {
+  static String text(Path file) throws ConfigException {
     try {
       if (Files.size(file) > FILE_BYTES_MAX) {
         throw problem(file, "larger than " + Units.formatSize(FILE_BYTES_MAX));
@@ -94,21 +90,18 @@ public final class ConfigFile {
 
   static NodeConfig parse(String source, String text, Path folder, Map<String, String> environment)
       throws ConfigException {
-    var problems = new ArrayList<ConfigProblem>();
-    return parsed(
-        source,
-        text,
-        new EnvironmentValues(environment, problems::add),
-        problems,
-        new ConfigReader(folder)::read);
+    return interpret(source, tree(source, text, environment), new ConfigReader(folder)::read);
   }
 
-  private static <T extends @Nullable Object> T parsed(
-      String source,
-      String text,
-      EnvironmentValues variables,
-      List<ConfigProblem> problems,
-      Function<Section, T> read)
+  /** The YAML, with the values of its environment variables; null if it is empty. */
+  static @Nullable Node tree(String source, String text, Map<String, String> environment)
+      throws ConfigException {
+    var problems = new ArrayList<ConfigProblem>();
+    return tree(source, text, new EnvironmentValues(environment, problems::add), problems);
+  }
+
+  private static @Nullable Node tree(
+      String source, String text, EnvironmentValues variables, List<ConfigProblem> problems)
       throws ConfigException {
     Node root = null;
     try {
@@ -128,6 +121,12 @@ public final class ConfigFile {
       // A line may refer to an unset variable twice.
       throw new ConfigException(source, problems.stream().distinct().toList());
     }
+    return root;
+  }
+
+  static <T extends @Nullable Object> T interpret(
+      String source, @Nullable Node root, Function<Section, T> read) throws ConfigException {
+    var problems = new ArrayList<ConfigProblem>();
     T config = read.apply(new Section("", root, problems));
     if (!problems.isEmpty()) {
       problems.replaceAll(SenderReader::withoutKey);
@@ -175,7 +174,7 @@ public final class ConfigFile {
     return data.resolve("tokens-required");
   }
 
-  private static @Nullable Node compose(String text) {
+  static @Nullable Node compose(String text) {
     var options = new LoaderOptions();
     options.setCodePointLimit(FILE_BYTES_MAX);
     options.setNestingDepthLimit(DEPTH_MAX);
@@ -183,7 +182,7 @@ public final class ConfigFile {
     return new Yaml(new SafeConstructor(options)).compose(new java.io.StringReader(text));
   }
 
-  private static ConfigException problem(Path file, String message) {
+  static ConfigException problem(Path file, String message) {
     return new ConfigException(file.toString(), List.of(new ConfigProblem(0, "", message)));
   }
 }

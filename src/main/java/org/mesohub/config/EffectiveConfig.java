@@ -184,16 +184,7 @@ public final class EffectiveConfig {
       line(out, 1, "members", "[] # standalone");
     } else {
       out.append("  members:\n");
-      for (Member member : members.all()) {
-        out.append("    - {id: ").append(quoted(member.id()));
-        out.append(", number: ").append(member.number());
-        out.append(", host: ").append(quoted(member.host()));
-        out.append(", discoveryPort: ").append(member.discoveryPort());
-        out.append(", busPort: ").append(member.busPort());
-        out.append(", internalPort: ").append(member.internalPort());
-        out.append(", public: ").append(quoted(member.publicAddress()));
-        out.append(", contact: ").append(member.contact()).append("}\n");
-      }
+      members.all().forEach(member -> out.append("    - ").append(member(member)).append('\n'));
     }
     line(out, 1, "replication", cluster.replication());
     line(out, 1, "deadAfter", Units.formatDuration(cluster.deadAfter()));
@@ -207,6 +198,19 @@ public final class EffectiveConfig {
     out.append("  public:\n");
     line(out, 2, "certificate", shown == null ? "# none" : quoted(shown.certificate().toString()));
     line(out, 2, "key", shown == null ? "# none" : quoted(shown.key().toString()));
+  }
+
+  static String member(Member one) {
+    return "{id: %s, number: %s, host: %s, discoveryPort: %s, busPort: %s, internalPort: %s, public: %s, contact: %s}"
+        .formatted(
+            quoted(one.id()),
+            one.number(),
+            quoted(one.host()),
+            one.discoveryPort(),
+            one.busPort(),
+            one.internalPort(),
+            quoted(one.publicAddress()),
+            one.contact());
   }
 
   private static void access(StringBuilder out, NodeConfig.Access access) {

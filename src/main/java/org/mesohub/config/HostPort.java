@@ -1,6 +1,8 @@
 package org.mesohub.config;
 
 import java.util.Optional;
+import java.util.Set;
+import org.mesohub.Internal;
 
 /**
  * Where to listen or connect.
@@ -40,5 +42,11 @@ public record HostPort(String host, int port) {
   @Override
   public String toString() {
     return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
+  }
+
+  /** Whether a server on this address listens on all interfaces. */
+  @Internal(shared = true)
+  public boolean isWildcard() {
+    return Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0").contains(host);
   }
 }

@@ -77,7 +77,11 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
         .cluster(
             new NodeConfig.Cluster(
                 cluster.id(),
-                cluster.members(),
+                // The data folder of an invited member follows the roster, as the running node
+                // does.
+                new MemberFolder(old.data()).tls().equals(cluster.tls())
+                    ? next.cluster().members()
+                    : cluster.members(),
                 cluster.replication(),
                 cluster.deadAfter(),
                 next.cluster().tls()))

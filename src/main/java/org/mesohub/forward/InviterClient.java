@@ -2,6 +2,7 @@ package org.mesohub.forward;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.util.List;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
@@ -12,6 +13,8 @@ import org.mesohub.forward.FederationSettings.Peer;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.SingleResponseCalls;
+import org.mesohub.proto.internal.v1.JoinProgress;
+import org.mesohub.proto.internal.v1.JoinStep;
 import org.mesohub.proto.internal.v1.PartnerLink;
 import org.mesohub.proto.v1.Invitation;
 import org.mesohub.proto.v1.LinkServiceGrpcClient;
@@ -28,14 +31,23 @@ public record InviterClient(Vertx vertx, Invitation invitation, PartnerLink link
    * UNAVAILABLE.
    */
   public RedeemResponse redeem(PinnedKey key, boolean dryRun) throws InterruptedException {
+    return call(
+        key, RedeemRequest.newBuilder().setDryRun(dryRun), ", also with --address or --proxy");
+  }
+
+  /** Runs a step of joining as a member. Blocks, and fails as {@link #redeem}. */
+  public JoinProgress join(PinnedKey key, JoinStep step) throws InterruptedException, IOException {
+    var request =
+        RedeemRequest.newBuilder().setNode(step.toByteString()).setDryRun(!step.hasBegin());
+    return JoinProgress.parseFrom(call(key, request, "").getNode());
+  }
+
+  private RedeemResponse call(PinnedKey key, RedeemRequest.Builder fields, String advice)
+      throws InterruptedException {
     String cluster = invitation.getCluster();
     var client = new PeerClient(vertx, peer(key), null);
     var request =
-        RedeemRequest.newBuilder()
-            .setInvited(invitation.getInvited())
-            .setSecret(invitation.getSecret())
-            .setDryRun(dryRun)
-            .build();
+        fields.setInvited(invitation.getInvited()).setSecret(invitation.getSecret()).build();
     try {
       return SingleResponseCalls.await(
           new SingleResponseCalls(vertx, client).begin(LinkServiceGrpcClient.Redeem, request));
@@ -47,8 +59,7 @@ public record InviterClient(Vertx vertx, Invitation invitation, PartnerLink link
               + String.valueOf(e.getMessage()).replace("PERMISSION_DENIED: ", "");
       throw e.state() == PeerOutcome.State.REFUSED || PeerClient.isDenied(e)
           ? ApiException.invalid(text)
-          : ApiException.unavailable(
-              text + "; the command can be repeated, also with --address or --proxy");
+          : ApiException.unavailable(text + "; the command can be repeated" + advice);
     } finally {
       client.close();
     }

@@ -20,6 +20,7 @@ import org.mesohub.Internal;
 import org.mesohub.grpc.call.KeepAlive;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
+import org.mesohub.proto.internal.v1.MemberServiceGrpcClient;
 import org.mesohub.proto.internal.v1.NodeInfoRequest;
 import org.mesohub.proto.internal.v1.NodeInfoResponse;
 import org.mesohub.proto.internal.v1.NodeServiceGrpcClient;
@@ -28,6 +29,7 @@ import org.mesohub.proto.internal.v1.PinsResponse;
 import org.mesohub.proto.internal.v1.PrepareRequest;
 import org.mesohub.proto.internal.v1.ProbeRequest;
 import org.mesohub.proto.internal.v1.ProbeResponse;
+import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.proto.v1.Reject;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.store.RejectStore.Rejected;
@@ -89,6 +91,12 @@ public final class NodePeers implements AutoCloseable {
   @Internal(shared = true)
   public Future<ProbeResponse> probe(String id) {
     return ports.probe(membership.now(), id);
+}
+
+  /** Requests the shared configuration of a member. */
+  @Internal(shared = true)
+  public Future<SharedConfiguration> configuration(Member member, SharedConfiguration known) {
+    return new Peer(member).call(REJECTS_TIMEOUT_MS, MemberServiceGrpcClient.Configuration, known);
   }
 
   private static Rejected rejected(Reject reject) {

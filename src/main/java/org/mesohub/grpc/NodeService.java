@@ -4,10 +4,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.mesohub.Internal;
 import org.mesohub.grpc.call.ProxiedCallers;
 import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.wire.ResponseCodec;
+import org.mesohub.proto.internal.v1.MemberServiceGrpcService;
 import org.mesohub.proto.internal.v1.NodeInfoRequest;
 import org.mesohub.proto.internal.v1.NodeInfoResponse;
 import org.mesohub.proto.internal.v1.NodeServiceGrpcService;
@@ -16,6 +18,7 @@ import org.mesohub.proto.internal.v1.PinsResponse;
 import org.mesohub.proto.internal.v1.PrepareRequest;
 import org.mesohub.proto.internal.v1.PrepareResponse;
 import org.mesohub.proto.internal.v1.ProbeRequest;
+import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
 
@@ -45,6 +48,23 @@ public final class NodeService {
             PrepareRequest.parser(),
             (principal, request) ->
                 node.prepare().map(ready -> PrepareResponse.getDefaultInstance()))
+        .build();
+  }
+
+  /** Serves {@code mesohub.internal.v1.MemberService}. */
+  @Internal(shared = true)
+  public static Service configuration(
+      Vertx vertx, GrpcMetrics metrics, UnaryOperator<SharedConfiguration> shared) {
+    return new RawServiceBuilder(
+            vertx,
+            new ProxiedCallers(Principals.of(List.of())),
+            metrics,
+            MemberServiceGrpcService.SERVICE_DESCRIPTOR)
+        .unary(
+            "Configuration",
+            null,
+            SharedConfiguration.parser(),
+            (principal, known) -> Future.succeededFuture(shared.apply(known)))
         .build();
   }
 

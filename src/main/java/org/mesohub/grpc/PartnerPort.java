@@ -24,12 +24,14 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.peer.TunnelCall;
+import org.mesohub.proto.internal.v1.NodeInvitation;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.v1.LinkServiceGrpcService;
 import org.mesohub.proto.v1.RedeemRequest;
 import org.mesohub.proto.v1.RedeemResponse;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.settings.ClusterKeys;
+import org.mesohub.settings.NodeInvitations;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
 import org.mesohub.tls.PinnedKey;
@@ -60,6 +62,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
   private final WorkerExecutor redeeming;
 
   private final Supplier<Collection<PartnerSetting>> partners;
+  private final Supplier<Collection<NodeInvitation>> nodes;
   private final BiFunction<String, RedeemRequest, RedeemResponse> redeem;
   private final Shares links = new Shares(LINKS_MAX);
   private @Nullable Function<PinnedKey, PartnerListener> factory;
@@ -77,6 +80,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
     this.owner = vertx.getOrCreateContext();
     this.keys = new ClusterKeys(settings);
     this.partners = settings.view(Partner.KIND, Map::values);
+    this.nodes = settings.view(NodeInvitations.KIND, Map::values);
     this.redeem = redeem;
     this.sockets = vertx.createNetClient();
     // Like a worker executor, a client that is not closed keeps the whole node reachable.
@@ -143,6 +147,12 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
       if (one.hasInvitation()
           ? clockMicros.getAsLong() <= one.getInvitation().getExpiresUs()
           : one.hasLink() && one.getLink().getAddressesCount() == 0) {
+        expected++;
+      }
+    }
+    for (NodeInvitation one : nodes.get()) {
+      expiresMicros = Math.max(expiresMicros, one.getInvitation().getExpiresUs());
+      if (NodeInvitations.isOpen(one, clockMicros.getAsLong())) {
         expected++;
       }
     }

@@ -39,6 +39,7 @@ import org.mesohub.placement.Membership;
 import org.mesohub.placement.Room;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Init;
+import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.replication.ChunkPeers;
 import org.mesohub.replication.ChunkService;
@@ -87,6 +88,9 @@ final class ClusterModule implements AutoCloseable {
   private final MembershipReconciler reconciler;
   private final ClusterMonitor monitor;
   private final Vertx vertx;
+
+  /** What other members inherit from this one; empty while it starts. */
+  volatile SharedConfiguration shared = SharedConfiguration.getDefaultInstance();
 
   /**
    * @param localStore this node's own chunk store
@@ -307,6 +311,14 @@ final class ClusterModule implements AutoCloseable {
     return leadership;
   }
 
+  Membership membership() {
+    return membership;
+  }
+
+  NodePeers nodes() {
+    return nodes;
+  }
+
   ClusterMonitor monitor() {
     return monitor;
   }
@@ -314,7 +326,10 @@ final class ClusterModule implements AutoCloseable {
   /** The gRPC services that this node offers other members on the internal port. */
   List<Service> services(GrpcMetrics metrics) {
     return List.of(
-        ChunkService.of(vertx, local, store::heal), NodeService.of(vertx, metrics, monitor));
+        ChunkService.of(vertx, local, store::heal),
+        NodeService.configuration(
+            vertx, metrics, known -> known.getYaml().equals(shared.getYaml()) ? known : shared),
+        NodeService.of(vertx, metrics, monitor));
   }
 
   /** Why too few members have capacity for a write quorum; empty while enough do. */

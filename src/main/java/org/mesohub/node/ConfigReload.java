@@ -1,10 +1,9 @@
 package org.mesohub.node;
 
-import java.nio.file.Path;
 import java.util.Map;
 import org.mesohub.access.Audit;
 import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.config.ConfigSource;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.Reconfiguration;
 import org.mesohub.node.log.AuditFile;
@@ -18,10 +17,11 @@ final class ConfigReload {
   private ConfigReload() {}
 
   /** Returns the configuration now in effect: {@code running} if the reload failed. Blocks. */
-  static NodeConfig apply(Path file, NodeConfig running, Node node) {
+  static ConfigSource.Loaded apply(ConfigSource source, ConfigSource.Loaded running, Node node) {
     try {
+      ConfigSource.Loaded read = source.read();
       Reconfiguration change =
-          Reconfiguration.of(running, ConfigFile.read(file), node.security().hasStoredAdmin());
+          Reconfiguration.of(running.config(), read.config(), node.security().hasStoredAdmin());
       NodeConfig next = change.effective();
       AuditFile.check(next.log().audit());
       node.reload(next);
@@ -30,10 +30,11 @@ final class ConfigReload {
         LOG.warn(
             "changes under {} in {} take effect only at a restart",
             String.join(", ", change.needRestart()),
-            file);
+            source);
       }
       LOG.info(
-          "reloaded tokens, certificates, alerts, senders, brokers and log settings from {}", file);
+          "reloaded tokens, certificates, alerts, senders, brokers and log settings from {}",
+          source);
       Audit.record(
           "reload",
           Audit.SYSTEM,
@@ -46,7 +47,7 @@ final class ConfigReload {
               next.access().anonymousRead(),
               "needRestart",
               String.join(", ", change.needRestart())));
-      return next;
+      return new ConfigSource.Loaded(next, read.shared());
     } catch (ConfigException | RuntimeException e) {
       node.security().reloadFailed();
       LOG.error(

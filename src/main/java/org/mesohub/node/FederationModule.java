@@ -121,7 +121,7 @@ final class FederationModule {
     this.settingsCalls = new SettingsCalls(vertx);
     this.partners = settings.view(Partner.KIND, Partner::all);
     this.appliedPartners = partners.get();
-    this.links = new LinkModule(vertx, settings, clockMicros);
+    this.links = new LinkModule(vertx, settings, cluster, clockMicros);
     this.appliedRoutes = links.routes();
     this.registry =
         new PeerRegistry(
@@ -177,7 +177,8 @@ final class FederationModule {
             verticle,
             () -> LinkModule.addresses(cluster),
             clockMicros),
-        new Joiner(vertx, settings, registry, shares, clusterName, formerCopies, verticle));
+        new Joiner(vertx, settings, registry, shares, clusterName, formerCopies, verticle),
+        principals);
     verticle.setMaxCopyAge(federation.maxCopyAge());
     var copies =
         new PeerCopies(
@@ -380,6 +381,10 @@ final class FederationModule {
 
   Settings settings() {
     return settings;
+  }
+
+  LinkModule links() {
+    return links;
   }
 
   PartnerPort partnerPort() {

@@ -1,23 +1,32 @@
 package org.mesohub.node;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.forward.LinkRoute;
 import org.mesohub.grpc.PartnerPort;
+import org.mesohub.grpc.Principals;
+import org.mesohub.proto.internal.v1.JoinProgress;
 import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.proto.v1.InviteNodeRequest;
 import org.mesohub.proto.v1.InvitePeerRequest;
+import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.JoinPeerRequest;
+import org.mesohub.proto.v1.RedeemRequest;
+import org.mesohub.proto.v1.RedeemResponse;
 import org.mesohub.service.Inviter;
 import org.mesohub.service.Joiner;
+import org.mesohub.service.NodeInviter;
 import org.mesohub.service.SettingsCalls;
 import org.mesohub.settings.ClusterKeys;
 import org.mesohub.settings.Partner;
@@ -29,14 +38,14 @@ final class LinkModule {
   private final PartnerPort port;
   private final Supplier<Map<String, LinkRoute>> routes;
   private volatile @Nullable Inviter inviter;
+  private final @Nullable ClusterModule cluster;
+  private volatile @Nullable NodeInviter nodes;
+  private volatile @Nullable UnaryOperator<String> becomeMember;
 
-  LinkModule(Vertx vertx, Settings settings, LongSupplier clockMicros) {
-    this.port =
-        new PartnerPort(
-            vertx,
-            settings,
-            clockMicros,
-            (fingerprint, request) -> Objects.requireNonNull(inviter).redeem(fingerprint, request));
+  LinkModule(
+      Vertx vertx, Settings settings, @Nullable ClusterModule cluster, LongSupplier clockMicros) {
+    this.cluster = cluster;
+    this.port = new PartnerPort(vertx, settings, clockMicros, this::redeem);
     var keys = new ClusterKeys(settings);
     Supplier<Future<Integer>> listener = port::port; // one instance, so that routes stay equal
     this.routes =
@@ -57,11 +66,54 @@ final class LinkModule {
             });
   }
 
-  void serve(SettingsCalls calls, Inviter issuer, Joiner joiner) {
+  void serve(SettingsCalls calls, Inviter issuer, Joiner joiner, Principals principals) {
     inviter = issuer;
+    if (cluster != null) {
+      nodes =
+          new NodeInviter(
+              issuer, cluster.monitor(), cluster.membership(), principals::requiresTokens);
+    }
+    calls.add("InviteNode", InviteNodeRequest.parser(), (principal, request) -> invite(request));
     calls.add(
         "InvitePeer", InvitePeerRequest.parser(), (principal, request) -> issuer.invite(request));
     calls.addChange("JoinPeer", JoinPeerRequest.parser(), joiner::join);
+  }
+
+  /** Allows invitations of members; see {@link ManagedMember#become}. */
+  void enableMembers(UnaryOperator<String> become) {
+    becomeMember = become;
+  }
+
+  private IssuedSecret invite(InviteNodeRequest request) {
+    String restart = ready(becomeMember).apply(request.getHost());
+    return restart.isEmpty()
+        ? ready(nodes).invite(request)
+        : IssuedSecret.newBuilder().setText(restart).build();
+  }
+
+  private RedeemResponse redeem(String fingerprint, RedeemRequest request) {
+    if (request.getNode().isEmpty()) {
+      return ready(inviter).redeem(fingerprint, request);
+    }
+    ready(becomeMember);
+    try {
+      JoinProgress progress = ready(nodes).step(fingerprint, request, ready(cluster).shared);
+      return RedeemResponse.newBuilder().setNode(progress.toByteString()).build();
+    } catch (InvalidProtocolBufferException e) {
+      throw ApiException.invalid("the field node is malformed: use mesohub serve --join");
+    }
+  }
+
+  /** Blocks. */
+  void finishAbandonedJoins() {
+    ready(nodes).finishAbandoned(ready(cluster).leadership().isSelf());
+  }
+
+  private static <T> T ready(@Nullable T component) {
+    if (component == null) {
+      throw ApiException.unavailable("the node is starting; try again");
+    }
+    return component;
   }
 
   PartnerPort port() {

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -126,6 +127,7 @@ public final class Node {
   private final LongSupplier clockMicros;
   private final ExecutorService lookAhead;
   private final Ports ports;
+  private final AtomicReference<CompletableFuture<Void>> closing = new AtomicReference<>();
   private final Principals principals = Principals.of(List.of());
   private @Nullable NodeStore store;
   private @Nullable ClusterBus bus;
@@ -187,12 +189,19 @@ public final class Node {
 
   /** Starts a node with injected clocks and hooks. */
   static Future<Node> start(NodeConfig config, NodeEnvironment environment) {
+    return start(config, environment, created -> {});
+  }
+
+  /** Passes the node to a consumer before it starts, which may close it at any time. */
+  static Future<Node> start(
+      NodeConfig config, NodeEnvironment environment, Consumer<Node> created) {
     Node node;
     try {
       node = new Node(config, environment);
     } catch (RuntimeException e) {
       return Future.failedFuture(e);
     }
+    created.accept(node);
     // Wait for both: if one fails, close() must also see the one that finishes later.
     return Future.join(node.startStore(), node.startBus())
         .compose(ignored -> node.startLog())
@@ -721,6 +730,15 @@ public final class Node {
     return started(api);
   }
 
+  LinkModule links() {
+    return started(peers).links();
+  }
+
+  /** Null on a standalone node. */
+  @Nullable ClusterModule cluster() {
+    return cluster;
+  }
+
   NodeSecurity security() {
     return started(security);
   }
@@ -770,8 +788,12 @@ public final class Node {
 
   /** Shuts down gracefully: refuses new calls, drains calls and commits, closes log and store. */
   public Future<Void> close() {
-    // A dedicated thread: the last steps run after Vert.x and its threads are gone.
     var done = new CompletableFuture<Void>();
+    if (!closing.compareAndSet(null, done)) {
+      return Future.fromCompletionStage(closing.get());
+    }
+    // A dedicated thread: the last steps run after Vert.x and its threads are gone.
+
     new Thread(
             () -> {
               try {

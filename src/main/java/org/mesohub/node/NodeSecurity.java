@@ -72,6 +72,21 @@ final class NodeSecurity {
       rotation = secure.prepareRotation(Objects.requireNonNull(next.secure()));
     }
     List<NodeConfig.Peer> peers = FederationModule.withLoadedAuthorities(next.federation().peers());
+    rotateMember(next);
+    rotation.accept(vertx);
+    federation.reconfigure(peers);
+    applyAccess(next);
+    expiry.reload(next);
+    reloadSucceeded.set(1);
+  }
+
+  /** Loads the member certificate that has replaced the one in a configuration. Blocks. */
+  void renewMember(NodeConfig config) {
+    rotateMember(config);
+    expiry.reload(config);
+  }
+
+  private void rotateMember(NodeConfig next) {
     PeerTls memberTls = initial.cluster().tls();
     if (memberTls != null && bus != null) {
       Consumer<Vertx> memberRotation =
@@ -80,11 +95,6 @@ final class NodeSecurity {
       Blocking.await(BusTls.followRotations(bus.vertx(), memberTls), BUS_TIMEOUT_MS, "the bus");
       memberRotation.accept(vertx);
     }
-    rotation.accept(vertx);
-    federation.reconfigure(peers);
-    applyAccess(next);
-    expiry.reload(next);
-    reloadSucceeded.set(1);
   }
 
   boolean hasStoredAdmin() {

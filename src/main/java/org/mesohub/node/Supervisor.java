@@ -7,19 +7,24 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.cluster.LogStop;
+import org.mesohub.config.ConfigException;
+import org.mesohub.config.ConfigSource;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.host.BallastFile;
 import org.mesohub.host.SystemClock;
 import org.mesohub.node.warmup.JvmWarmup;
 import org.mesohub.node.warmup.ReadWarmup;
 import org.mesohub.placement.Room;
+import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.store.DiskSpace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +46,10 @@ public final class Supervisor {
   private static final int PROBE_BYTES = 64 << 10;
 
   private volatile NodeConfig config;
+  private SharedConfiguration shared = SharedConfiguration.getDefaultInstance();
+
+  /** Null if the configuration was not read from a {@link ConfigSource}. */
+  private @Nullable ManagedMember managed;
 
   /** A reload that arrived while no node was running. */
   private @Nullable Runnable deferredReload;
@@ -48,15 +57,33 @@ public final class Supervisor {
   /** Null while the first node starts. */
   private @Nullable BallastFile ballast;
 
-  private @Nullable Node node;
+  private volatile @Nullable Node node;
 
   /** Set while a starting node has joined its cluster, and may therefore be the leader. */
   private @Nullable ClusterModule joining;
+
+  /** The first node of a member, until it has started. */
+  private volatile @Nullable Node starting;
 
   private boolean closed;
 
   public Supervisor(NodeConfig config) {
     this.config = config;
+  }
+
+  /** Supervises a node that can invite members, or has joined by an invitation. */
+  @Internal(shared = true)
+  public Supervisor(ConfigSource source) throws ConfigException {
+    ConfigSource.Loaded loaded = source.readForStart();
+    this.config = loaded.config();
+    this.shared = loaded.shared();
+    this.managed = new ManagedMember(this, source);
+  }
+
+  /** The configuration in effect. */
+  @Internal(shared = true)
+  public NodeConfig config() {
+    return config;
   }
 
   /** Starts the first node; fails as {@link Node#start} does. */
@@ -66,7 +93,9 @@ public final class Supervisor {
     }
     Supplier<Future<?>> warmUp =
         config.tuning().warmUp() ? () -> JvmWarmup.begin(config.data()) : Future::succeededFuture;
-    return start(environment -> Node.start(config, environment.withWarmUp(warmUp)));
+    return start(
+        environment ->
+            Node.start(config, environment.withWarmUp(warmUp), created -> starting = created));
   }
 
   /**
@@ -90,6 +119,9 @@ public final class Supervisor {
    */
   public synchronized Future<Void> close() {
     closed = true;
+    if (managed != null) {
+      managed.close();
+    }
     if (ballast != null) {
       ballast.close();
     }
@@ -99,21 +131,84 @@ public final class Supervisor {
     return node == null ? Future.succeededFuture() : node.close();
   }
 
+  /** Like {@link #close}, but also stops a node that is still starting. */
+  synchronized Future<Void> abort() {
+    joining = null;
+    if (starting != null) {
+      node = starting;
+    }
+    return close();
+  }
+
   /**
    * Applies what can change at run time from a configuration file, and logs the outcome. An invalid
    * file changes nothing. While a node is starting, this happens when it has started. Blocks.
    */
-  public synchronized void reload(Path file) {
-    if (node == null) {
-      deferredReload = () -> reload(file);
-    } else if (!closed) {
-      config = ConfigReload.apply(file, config, node);
+  public void reload(Path file) {
+    reload(new ConfigSource(file, Map.of()));
+  }
+
+  /** Like {@link #reload(Path)}; returns whether the configuration is applied now. */
+  @Internal(shared = true)
+  @SuppressWarnings("ReferenceEquality") // a failed reload returns its argument
+  public synchronized boolean reload(ConfigSource source) {
+    if (node == null || closed) {
+      deferredReload = () -> reload(source);
+      return false;
+    }
+    var running = new ConfigSource.Loaded(config, shared);
+    ConfigSource.Loaded next = ConfigReload.apply(source, running, node);
+    use(next);
+    return next != running;
+  }
+
+  private synchronized void use(ConfigSource.Loaded next) {
+    config = next.config();
+    shared = next.shared();
+    ClusterModule cluster = node == null ? null : node.cluster();
+    if (cluster != null) {
+      cluster.shared = shared;
     }
   }
 
-  private synchronized Node detach(Node stopped) {
+  /** Null while a node starts. */
+  @Nullable Node node() {
+    return node;
+  }
+
+  /**
+   * Restarts the node with another configuration. If that fails, runs {@code undo} and returns to
+   * the former one.
+   */
+  synchronized void restartWith(ConfigSource.Loaded next, Runnable undo) {
+    Node running = node;
+    if (running == null || closed) {
+      return;
+    }
     node = null;
-    return stopped;
+    var former = new ConfigSource.Loaded(config, shared);
+    use(next);
+    Runnable onFailure =
+        () -> {
+          undo.run();
+          use(former);
+        };
+    inBackground(() -> replace(running, onFailure));
+  }
+
+  private static void inBackground(Runnable restart) {
+    var thread = new Thread(restart, "mesohub-supervisor");
+    thread.setDaemon(false); // between two nodes, only this thread keeps the JVM alive
+    thread.start();
+  }
+
+  /** Returns false if the node is already being replaced. */
+  private synchronized boolean detach(Node stopped) {
+    if (node != stopped) {
+      return false;
+    }
+    node = null;
+    return true;
   }
 
   private synchronized boolean isClosed() {
@@ -125,9 +220,8 @@ public final class Supervisor {
         .stopped()
         .thenAccept(
             stop -> {
-              if (mayRestart(running, stop)) {
-                // Not a daemon: between two nodes, only this thread keeps the JVM alive.
-                new Thread(() -> restart(running, stop), "mesohub-supervisor").start();
+              if (node() == running && mayRestart(running, stop)) {
+                inBackground(() -> restart(running, stop));
               }
             });
   }
@@ -151,16 +245,20 @@ public final class Supervisor {
       pause(RETRY_MS);
     }
     // The disk may have failed under the store since the log stopped.
-    if (isClosed() || !mayRestart(stopped, stopped.stopped().getNow(stop))) {
+    if (isClosed() || !mayRestart(stopped, stopped.stopped().getNow(stop)) || !detach(stopped)) {
       return;
     }
     LOG.warn("restarting the node after it stopped: {}", stop.why());
+    replace(stopped, () -> pause(RETRY_MS));
+  }
+
+  private void replace(Node stopped, Runnable afterFirstFailure) {
     try {
-      detach(stopped).close().toCompletionStage().toCompletableFuture().join();
+      stopped.close().toCompletionStage().toCompletableFuture().join();
     } catch (CompletionException e) {
       LOG.warn("the node did not shut down gracefully; acknowledged writes are safe", e);
     }
-    while (!isClosed()) {
+    for (int attempt = 0; !isClosed(); attempt++) {
       try {
         Node started =
             supervise(
@@ -173,13 +271,18 @@ public final class Supervisor {
         return;
       } catch (CompletionException e) {
         LOG.error("the node failed to start; retrying", e.getCause());
-        pause(RETRY_MS);
+        if (attempt == 0) {
+          afterFirstFailure.run();
+        } else {
+          pause(RETRY_MS);
+        }
       }
     }
   }
 
   private synchronized Node supervise(Node started) {
     node = started;
+    starting = null;
     joining = null;
     if (closed) {
       started.close();
@@ -192,6 +295,10 @@ public final class Supervisor {
       }
     }
     watch(started);
+    if (managed != null) {
+      use(new ConfigSource.Loaded(config, shared));
+      managed.attach(started);
+    }
     if (deferredReload != null) {
       new Thread(deferredReload, "mesohub-reload").start();
       deferredReload = null;

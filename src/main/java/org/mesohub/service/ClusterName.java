@@ -96,7 +96,7 @@ public record ClusterName(
     }
     settings.update(KIND, "name", stored -> NameSetting.newBuilder().setName(name).build());
     String result =
-        "this cluster is now named %s; a new member still needs the cluster.id %s"
+        "this cluster is now named %s; a configured member still needs the cluster.id %s"
             .formatted(name, id);
     return peerNames().isEmpty()
         ? result

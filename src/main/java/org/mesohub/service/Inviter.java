@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -36,7 +35,6 @@ import org.mesohub.settings.ClusterKeys;
 import org.mesohub.settings.InvitationText;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
-import org.mesohub.tls.PinnedKey;
 
 /**
  * Issues invitations to other clusters, and redeems them. The methods block; call them on the
@@ -58,26 +56,19 @@ public record Inviter(
   private static final Duration VALIDITY = Duration.ofDays(7);
   private static final Duration VALIDITY_MAX = Duration.ofDays(366);
   private static final int SECRET_BYTES = 16;
-  private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
   public IssuedSecret invite(InvitePeerRequest request) {
     String peer = request.getCluster();
     registry.requireFree(peer);
     requireNoPartner(settings.all(Partner.KIND).get(peer));
     List<NetworkShare> shared = shares.validated(peer, request.getSharesList());
-    long expiresMicros = expiry(request.getValidSeconds());
+    long expiresMicros = expiry(request.getValidSeconds(), VALIDITY);
     var notes = new ArrayList<String>();
     List<String> addresses = addresses(request.getAddressesList(), notes);
     if (name.isGenerated()) {
       notes.add(nameAfterHost(peer));
     }
-    PinnedKey key = new ClusterKeys(settings).getOrCreate();
-    var secret = new byte[SECRET_BYTES];
-    new SecureRandom().nextBytes(secret);
-    var pending =
-        PendingInvitation.newBuilder()
-            .setSecretHash(ByteString.copyFrom(Sha256.newDigest().digest(secret)))
-            .setExpiresUs(expiresMicros);
+    Invitation invitation = create(peer, addresses);
     PartnerSetting former =
         settings.update(
             Partner.KIND,
@@ -87,7 +78,7 @@ public record Inviter(
               return PartnerSetting.newBuilder()
                   .setCluster(peer)
                   .addAllShares(shared)
-                  .setInvitation(pending)
+                  .setInvitation(pending(invitation, expiresMicros))
                   .build();
             });
     if (former != null && former.hasInvitation()) {
@@ -97,17 +88,43 @@ public record Inviter(
     notes.add(
         "send the invitation privately; %s can use it once until %s, and connects to %s: mesohub peer join INVITATION"
             .formatted(peer, time(expiresMicros), String.join(", ", addresses)));
-    var invitation =
-        Invitation.newBuilder()
-            .setCluster(name.get())
-            .setInvited(peer)
-            .addAllAddresses(addresses)
-            .setFingerprint(ByteString.fromHex(key.fingerprint()))
-            .setSecret(ByteString.copyFrom(secret));
+
     return IssuedSecret.newBuilder()
-        .setToken(InvitationText.PEER.write(invitation.build()))
+        .setToken(InvitationText.PEER.write(invitation))
         .setText(String.join("\n", notes))
         .build();
+  }
+
+  Invitation create(String invited, List<String> urls) {
+    var secret = new byte[SECRET_BYTES];
+    new SecureRandom().nextBytes(secret);
+    return Invitation.newBuilder()
+        .setCluster(name.get())
+        .setInvited(invited)
+        .addAllAddresses(urls)
+        .setFingerprint(ByteString.fromHex(new ClusterKeys(settings).getOrCreate().fingerprint()))
+        .setSecret(ByteString.copyFrom(secret))
+        .build();
+  }
+
+  /** What the inviter stores of an invitation. */
+  static PendingInvitation pending(Invitation invitation, long expiresMicros) {
+    byte[] hash = Sha256.newDigest().digest(invitation.getSecret().toByteArray());
+    return PendingInvitation.newBuilder()
+        .setSecretHash(ByteString.copyFrom(hash))
+        .setExpiresUs(expiresMicros)
+        .build();
+  }
+
+  /** Fails as FORBIDDEN unless a request has the secret of an invitation that has not expired. */
+  void requireValid(PendingInvitation pending, RedeemRequest request) {
+    byte[] hash = Sha256.newDigest().digest(request.getSecret().toByteArray());
+    if (!MessageDigest.isEqual(hash, pending.getSecretHash().toByteArray())) {
+      throw refusal(request, "was withdrawn or replaced");
+    }
+    if (clockMicros.getAsLong() > pending.getExpiresUs()) {
+      throw refusal(request, "expired at " + time(pending.getExpiresUs()));
+    }
   }
 
   private static void requireNoPartner(@Nullable PartnerSetting stored) {
@@ -118,12 +135,12 @@ public record Inviter(
     }
   }
 
-  private long expiry(long seconds) {
+  long expiry(long seconds, Duration fallback) {
     if (seconds < 0 || seconds > VALIDITY_MAX.toSeconds()) {
       throw invalid("--expires: expected at most " + VALIDITY_MAX.toDays() + "d");
     }
     return clockMicros.getAsLong()
-        + TimeUnit.SECONDS.toMicros(seconds == 0 ? VALIDITY.toSeconds() : seconds);
+        + TimeUnit.SECONDS.toMicros(seconds == 0 ? fallback.toSeconds() : seconds);
   }
 
   private List<String> addresses(List<String> requested, List<String> notes) {
@@ -131,7 +148,7 @@ public record Inviter(
     List<String> chosen = requested.isEmpty() ? own : requested;
     if (chosen.isEmpty()) {
       HostPort listen = config.listen();
-      if (WILDCARDS.contains(listen.host())) {
+      if (listen.isWildcard()) {
         listen = new HostPort(HostNames.address(), listen.port());
         notes.add(
             "assumed the address "
@@ -200,21 +217,15 @@ public record Inviter(
         return stored;
       }
       throw refusal(
+          request,
           "was already used by another cluster; if that is unexpected, the inviter should run mesohub peer remove "
               + stored.getCluster());
     }
-    PendingInvitation pending = stored.getInvitation();
-    if (!MessageDigest.isEqual(
-        Sha256.newDigest().digest(request.getSecret().toByteArray()),
-        pending.getSecretHash().toByteArray())) {
-      throw refusal("was withdrawn or replaced");
-    }
-    if (clockMicros.getAsLong() > pending.getExpiresUs()) {
-      throw refusal("expired at " + time(pending.getExpiresUs()));
-    }
+    requireValid(stored.getInvitation(), request);
     for (PartnerSetting other : settings.all(Partner.KIND).values()) {
       if (other.getLink().getFingerprint().equals(fingerprint)) {
         throw refusal(
+            request,
             "cannot be used with the key of its partner "
                 + other.getCluster()
                 + ", which the inviter would have to remove");
@@ -222,7 +233,7 @@ public record Inviter(
     }
     if (federation.peers().stream()
         .anyMatch(one -> !one.added() && one.cluster().equals(stored.getCluster()))) {
-      throw refusal("is for a name that a configured peer has taken since");
+      throw refusal(request, "is for a name that a configured peer has taken since");
     }
     return stored.toBuilder().setLink(PartnerLink.newBuilder().setFingerprint(fingerprint)).build();
   }
@@ -237,13 +248,14 @@ public record Inviter(
                     && !one.seen().paused());
   }
 
-  private static ApiException refusal(String cause) {
+  static ApiException refusal(RedeemRequest request, String cause) {
     return new ApiException(
         ApiException.Reason.FORBIDDEN,
-        "the invitation " + cause + "; ask for a new one (mesohub peer invite)");
+        "the invitation %s; ask for a new one (mesohub %s invite)"
+            .formatted(cause, request.getNode().isEmpty() ? "peer" : "node"));
   }
 
-  private static Instant time(long micros) {
+  static Instant time(long micros) {
     return Instant.ofEpochSecond(TimeUnit.MICROSECONDS.toSeconds(micros));
   }
 }

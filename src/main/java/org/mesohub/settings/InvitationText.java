@@ -18,6 +18,7 @@ import org.mesohub.proto.v1.Invitation;
 @Internal(shared = true)
 public record InvitationText(String kind) {
   public static final InvitationText PEER = new InvitationText("peer");
+  public static final InvitationText NODE = new InvitationText("node");
 
   public String write(Invitation invitation) {
     byte[] body = invitation.toByteArray();

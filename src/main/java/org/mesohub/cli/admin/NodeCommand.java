@@ -16,9 +16,12 @@ import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.AddNodeRequest;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
+import org.mesohub.proto.v1.InviteNodeRequest;
+import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.NodeAddresses;
 import org.mesohub.proto.v1.NodeChange;
 import org.mesohub.proto.v1.RemoveNodeRequest;
+import org.mesohub.proto.v1.SettingsServiceGrpcClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "node",
     description = "Add a node to a running cluster, or remove one.",
-    synopsisSubcommandLabel = "(add | remove)")
+    synopsisSubcommandLabel = "(invite | add | remove)")
 public final class NodeCommand implements Runnable {
   private static final long PAUSE_MS = 1_000;
 
@@ -44,6 +47,62 @@ public final class NodeCommand implements Runnable {
   @Override
   public void run() {
     throw CliException.usage("missing subcommand; see: mesohub node --help");
+  }
+
+  @Command(
+      name = "invite",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Print an invitation for one new member, which starts with 'serve --join'.",
+        "A standalone node first restarts as a cluster of one."
+      })
+  int invite(
+      @Mixin ConnectionOptions connection,
+      @Mixin InvitationOptions options,
+      @Parameters(
+              paramLabel = "ID",
+              arity = "0..1",
+              defaultValue = "",
+              description = "Id of the new member (default: node2, node3 and so on).")
+          String id,
+      @Option(
+              names = "--host",
+              paramLabel = "NAME",
+              defaultValue = "",
+              description =
+                  "Where members reach the inviting node, while it is the only one (default: the address on which it listens).")
+          String host) {
+    var request =
+        InviteNodeRequest.newBuilder()
+            .setNode(id)
+            .setHost(host)
+            .addAllAddresses(options.addresses)
+            .setValidSeconds(options.validSeconds())
+            .build();
+    try (NodeClient client = connection.connect(console)) {
+      boolean restarted = false;
+      for (int failures = 0; ; ) {
+        try {
+          IssuedSecret issued = client.call(SettingsServiceGrpcClient.InviteNode, request);
+          if (!issued.getToken().isEmpty()) {
+            return InvitationOptions.print(issued, console);
+          }
+          if (restarted) {
+            throw CliException.refused(
+                "the node did not start as a member, and runs as before: see its log");
+          }
+          restarted = true;
+          console.message(issued.getText());
+        } catch (CallException e) {
+          boolean neverReached = !restarted && e.kind() == CallException.Kind.UNREACHABLE;
+          if (neverReached || !e.kind().retryable() || ++failures > FAILURES_MAX) {
+            throw e;
+          }
+          client.moveOn();
+        }
+        Retries.sleep(PAUSE_MS);
+      }
+    }
   }
 
   @Command(
@@ -154,8 +213,7 @@ public final class NodeCommand implements Runnable {
         if (e.status().equals(GrpcStatus.UNIMPLEMENTED.name())) {
           throw CliException.refused(
               "the node is standalone, or its release does not support membership changes;"
-                  + " configure cluster.members first: docs/operations/membership.md, \"From one node to"
-                  + " three\"");
+                  + " use mesohub node invite, or configure cluster.members first");
         }
         begun |= e.kind() == CallException.Kind.INDETERMINATE;
         boolean nothingBegun = !begun && e.kind() == CallException.Kind.UNREACHABLE;

@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.option.ClientCommand;
+import org.mesohub.cli.option.ConfigOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
 import org.mesohub.cli.terminal.DamageText;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.recovery.FolderAccess;
 import org.mesohub.recovery.OwnerGuard;
 import org.mesohub.recovery.offline.Recovery;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Makes a stopped node start again whose log, store file or quorum is lost. */
@@ -31,11 +31,7 @@ import picocli.CommandLine.Option;
           + " Exits with 1 when chunks are still lost afterwards."
     })
 public final class RecoverCommand extends ClientCommand {
-  @Option(
-      names = "--config",
-      paramLabel = "FILE",
-      description = "The node's configuration (default: that of 'serve', data in ./data).")
-  @Nullable Path config;
+  @Mixin ConfigOptions config = new ConfigOptions();
 
   @Option(names = "--dry-run", description = "Only report; change nothing.")
   boolean dryRun;
@@ -77,7 +73,7 @@ public final class RecoverCommand extends ClientCommand {
       throw CliException.usage(
           "--node requires --from or --drop-damaged; to recover a stopped node, pass its --config");
     }
-    NodeConfig settings = settings();
+    NodeConfig settings = config.read();
     Optional<String> denied = FolderAccess.problem(settings.data());
     if (denied.isPresent()) {
       throw new CliException(ExitCode.UNAVAILABLE, "cannot recover: " + denied.get());
@@ -155,8 +151,8 @@ public final class RecoverCommand extends ClientCommand {
           "--log is for a stopped node, --from and --drop-damaged for a running one: do not"
               + " combine them");
     }
-    if (config != null && connection.node == null) {
-      HostPort listen = settings().listen();
+    if (config.isGiven() && connection.node == null) {
+      HostPort listen = config.read().listen();
       boolean wildcard = listen.host().equals("0.0.0.0") || listen.host().equals("::");
       connection.node =
           new HostPort(wildcard ? "127.0.0.1" : listen.host(), listen.port()).toString();
@@ -168,13 +164,5 @@ public final class RecoverCommand extends ClientCommand {
     repair.dryRun = dryRun;
     repair.yes = yes;
     return repair.call();
-  }
-
-  private NodeConfig settings() {
-    try {
-      return config == null ? ConfigFile.defaults() : ConfigFile.read(config);
-    } catch (ConfigException e) {
-      throw CliException.of(e);
-    }
   }
 }

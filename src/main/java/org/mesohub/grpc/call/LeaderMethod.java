@@ -75,6 +75,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           change(V1 + "FederationService/Policies", Right.PEER),
           change(V1 + "LinkService/Redeem", null),
           change(V1 + "SettingsService/InvitePeer", Right.ADMIN),
+          change(V1 + "SettingsService/InviteNode", Right.ADMIN),
           change(V1 + "SettingsService/JoinPeer", Right.ADMIN),
           change(V1 + "SettingsService/SeparatePeer", Right.ADMIN),
           change(V1 + "SettingsService/Share", Right.ADMIN),

@@ -1,0 +1,197 @@
+package org.mesohub.config;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.placement.Member;
+import org.mesohub.placement.Members;
+import org.mesohub.proto.internal.v1.MemberRecord;
+import org.mesohub.proto.internal.v1.SharedConfiguration;
+import org.mesohub.tls.PeerTls;
+import org.slf4j.LoggerFactory;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/**
+ * Where the configuration of a node comes from. Each layer overrides the one before it: the file,
+ * the options, the {@link SharedKeys} that the node has inherited, and the membership in its {@link
+ * MemberFolder}. The methods block.
+ *
+ * @param options top-level keys from the command line
+ */
+@Internal(shared = true)
+public record ConfigSource(@Nullable Path file, Map<String, String> options) {
+  /** The discovery port of a member that has its machine to itself. */
+  public static final int DISCOVERY_PORT = 5701;
+
+  /** Distance between the ports for consoles of members on one machine. */
+  private static final int CONSOLE_PORT_STEP = 100;
+
+  /**
+   * @param shared what other members inherit from this one
+   */
+  public record Loaded(NodeConfig config, SharedConfiguration shared) {}
+
+  /** The value of a dotted key in the file or the options; empty if it has none. */
+  public String own(String key) throws ConfigException {
+    return YamlTrees.text(YamlTrees.get(ownTree(), key));
+  }
+
+  /** Whether the file lists the members, which the data folder then does not. */
+  public boolean listsMembers() throws ConfigException {
+    return listsMembers(ownTree());
+  }
+
+  private static boolean listsMembers(Node own) {
+    return YamlTrees.get(own, "cluster.members") instanceof SequenceNode list
+        && !list.getValue().isEmpty();
+  }
+
+  public MemberFolder member() throws ConfigException {
+    return member(ownTree());
+  }
+
+  private static MemberFolder member(Node own) {
+    return new MemberFolder(
+        new Section("", own, new ArrayList<>()).value("data", Path.of("data"), ValueSyntax.PATH));
+  }
+
+  /** Reads the layers, and changes nothing. */
+  public Loaded read() throws ConfigException {
+    return read(false);
+  }
+
+  /** Like {@link #read()}, but first gives an invited member a certificate for its current host. */
+  public Loaded readForStart() throws ConfigException {
+    return read(true);
+  }
+
+  private Loaded read(boolean starting) throws ConfigException {
+    Node tree = ownTree();
+    MemberFolder folder = member(tree);
+    String name = toString();
+    try {
+      MemberRecord record = listsMembers(tree) ? null : folder.read();
+      Node inherited = ConfigFile.compose(folder.shared());
+      Node local = YamlTrees.of(Map.of());
+      if (record != null) {
+        if (starting) {
+          renew(folder, record);
+        }
+        local = membership(record, folder.tls(), tree, inherited);
+      }
+      if (inherited != null) {
+        name += " with " + folder.file(MemberFolder.SHARED);
+        tree =
+            YamlTrees.merge(
+                tree, SharedKeys.replaceFiles(inherited, folder.file(""), Path::toString));
+      }
+      Path base = file == null ? Path.of("") : file.toAbsolutePath().resolveSibling("");
+      NodeConfig config =
+          ConfigFile.interpret(
+              name,
+              record == null ? tree : YamlTrees.merge(tree, local),
+              new ConfigReader(base)::read);
+      return new Loaded(
+          config,
+          config.cluster().members() == null
+              ? SharedConfiguration.getDefaultInstance()
+              : SharedKeys.export(tree, base));
+    } catch (IOException | YAMLException e) {
+      throw ConfigFile.problem(
+          folder.file(""),
+          "cannot be used ("
+              + e.getClass().getSimpleName()
+              + "); check its permissions and the disk, or replace this member");
+    }
+  }
+
+  private void renew(MemberFolder folder, MemberRecord record) {
+    try {
+      folder.issueCertificate(MemberFolder.members(record).self(), Instant.now());
+      if (HostPort.parse(options.getOrDefault("listen", ""))
+          .filter(at -> at.port() > 0)
+          .isPresent()) {
+        folder.writeRecord(record.toBuilder().setListen(options.get("listen")).build());
+      }
+    } catch (IOException | IllegalArgumentException e) { // a full disk must not prevent the start
+      LoggerFactory.getLogger(ConfigSource.class)
+          .warn("the certificate in {} was not renewed: {}", folder.file(""), e.toString());
+    }
+  }
+
+  private static Node membership(
+      MemberRecord record, PeerTls tls, Node own, @Nullable Node inherited) {
+    Members members = MemberFolder.members(record);
+    Member self = members.self();
+    String listed =
+        members.all().stream()
+            .map(EffectiveConfig::member)
+            .collect(Collectors.joining(", ", "[", "]"));
+    var keys = new HashMap<String, Object>();
+    keys.put("cluster.id", record.getClusterId());
+    keys.put("listen", record.getListen());
+    HostPort.parse(YamlTrees.text(YamlTrees.get(inherited, "senders.listen")))
+        .ifPresent(first -> keys.put("senders.listen", consoles(first, self).toString()));
+    // Those are only defaults, but a member cannot take another free port at each start.
+    keys.replaceAll(
+        (key, value) ->
+            YamlTrees.get(own, key) instanceof ScalarNode given && !given.getValue().endsWith(":0")
+                ? given.getValue()
+                : value);
+    keys.put("node", Map.of("id", self.id(), "number", self.number()));
+    keys.put("tls.certificate", tls.certificate().toString());
+    keys.put("tls.key", tls.key().toString());
+    keys.put("tls.authority", tls.authority().toString());
+    keys.put("tls.plaintext", false);
+    Node tree = YamlTrees.at("cluster.members", Objects.requireNonNull(ConfigFile.compose(listed)));
+    for (var key : keys.entrySet()) {
+      tree = YamlTrees.merge(tree, YamlTrees.at(key.getKey(), YamlTrees.of(key.getValue())));
+    }
+    return tree;
+  }
+
+  private static HostPort consoles(HostPort first, Member self) {
+    return new HostPort(
+        first.isLoopback() || first.isWildcard() ? first.host() : self.host(),
+        first.port() == 0
+            ? 0
+            : first.port() + CONSOLE_PORT_STEP * (self.discoveryPort() - DISCOVERY_PORT));
+  }
+
+  /** The keys of the file that inherited ones override, wholly or in part. */
+  public List<String> overridden() throws ConfigException, IOException {
+    Node own = ownTree();
+    Node inherited = ConfigFile.compose(member(own).shared());
+    return SharedKeys.ALL.stream()
+        .filter(key -> YamlTrees.get(own, key) != null && YamlTrees.get(inherited, key) != null)
+        .toList();
+  }
+
+  private Node ownTree() throws ConfigException {
+    Node tree =
+        file == null ? null : ConfigFile.tree(toString(), ConfigFile.text(file), System.getenv());
+    boolean isMalformed =
+        tree != null && !(tree instanceof MappingNode) && !Tag.NULL.equals(tree.getTag());
+    return tree != null && (options.isEmpty() || isMalformed)
+        ? tree
+        : YamlTrees.merge(tree, YamlTrees.of(options));
+  }
+
+  @Override
+  public String toString() {
+    return file == null ? "the options" : file.toString();
+  }
+}

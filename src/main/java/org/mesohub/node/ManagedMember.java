@@ -1,0 +1,306 @@
+package org.mesohub.node;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.cluster.LogBootstrap;
+import org.mesohub.cluster.LogException;
+import org.mesohub.concurrent.Threads;
+import org.mesohub.config.ConfigException;
+import org.mesohub.config.ConfigSource;
+import org.mesohub.config.HostPort;
+import org.mesohub.config.MemberFolder;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.config.Reconfiguration;
+import org.mesohub.host.HostNames;
+import org.mesohub.placement.Member;
+import org.mesohub.placement.Members;
+import org.mesohub.placement.Membership;
+import org.mesohub.proto.internal.v1.MemberRecord;
+import org.mesohub.proto.internal.v1.SharedConfiguration;
+import org.mesohub.recovery.FolderOwner;
+import org.mesohub.retrieval.Blocking;
+import org.mesohub.tls.Authority;
+import org.mesohub.tls.Certified;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates the {@link MemberFolder} of a node that invites its first member, and keeps that of any
+ * member current. It outlives restarts of the node. Thread-safe.
+ */
+final class ManagedMember implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ManagedMember.class);
+  private static final long POLL_MS = 1_000;
+  private static final long REQUEST_MS = 5_000;
+  private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(45);
+  private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(200 * 365);
+  private static final Duration RENEWAL = MemberFolder.CERTIFICATE_VALIDITY.dividedBy(3);
+
+  private final Supervisor supervisor;
+  private final ConfigSource source;
+  private final MemberFolder folder;
+  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-member");
+  private Instant renewed = Instant.now();
+  private long recordedEpoch;
+  private String lastFailure = "";
+  private boolean polling;
+  private @Nullable SharedConfiguration awaited;
+  private long awaitedNanos;
+
+  /** The inherited YAML with which this node cannot run. */
+  private volatile String rejected = "";
+
+  /** Why this member does not have the configuration of the first; empty if it has. */
+  private volatile String problem = "";
+
+  ManagedMember(Supervisor supervisor, ConfigSource source) {
+    this.supervisor = supervisor;
+    this.source = source;
+    this.folder = new MemberFolder(supervisor.config().data());
+  }
+
+  /** Called with the supervisor's lock whenever a node has started. */
+  void attach(Node node) {
+    node.links().enableMembers(host -> become(node, host));
+    if (node.cluster() != null && !polling) {
+      polling = true;
+      var unused =
+          thread.scheduleWithFixedDelay(
+              () -> poll(Instant.now()), 0, POLL_MS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /**
+   * Restarts a standalone node as a cluster of one, or a sole member under another host.
+   *
+   * @param requested the host; empty to derive it
+   * @return a description of the restart; empty if none is needed
+   */
+  synchronized String become(Node node, String requested) {
+    if (supervisor.node() != node) {
+      throw ApiException.unavailable("the node is restarting; try again");
+    }
+    NodeConfig config = supervisor.config();
+    var listen = new HostPort(config.listen().host(), node.port());
+    String host =
+        !requested.isEmpty()
+            ? requested
+            : listen.isWildcard() ? HostNames.address() : listen.host();
+    ClusterModule cluster = node.cluster();
+    Member self;
+    if (cluster == null) {
+      self = MemberAddresses.choose(config.nodeId(), config.nodeNumber(), host, listen, List.of());
+    } else {
+      Members members = cluster.membership().now();
+      Member old = members.self();
+      if (!members.others().isEmpty() || !isManaged()) {
+        if (requested.isEmpty()
+            || members.all().stream().anyMatch(one -> one.host().equals(requested))) {
+          return "";
+        }
+        throw ApiException.invalid(
+            "--host is the address of a sole inviting node: give the new node's to mesohub serve --join, or use mesohub node renumber");
+      }
+      host = requested.isEmpty() && !old.isLoopback() ? old.host() : host;
+      MemberAddresses.requireUsable(host);
+      self =
+          new Member(
+              old.id(),
+              old.number(),
+              host,
+              old.discoveryPort(),
+              old.busPort(),
+              old.internalPort(),
+              new HostPort(host, listen.port()).toString(),
+              true);
+      if (self.equals(old)) {
+        return "";
+      }
+    }
+    try {
+      restartAs(self, listen);
+    } catch (IOException | ConfigException e) {
+      throw ApiException.invalid("this node cannot restart as a member: " + e.getMessage());
+    }
+    return "%s restarts as a cluster of one; members will reach it at %s (see --host), on the ports %d, %d and %d"
+        .formatted(self.id(), host, self.discoveryPort(), self.busPort(), self.internalPort());
+  }
+
+  private void restartAs(Member self, HostPort listen) throws IOException, ConfigException {
+    MemberRecord former = folder.read();
+    String id = FolderOwner.read(folder.data()).orElseThrow().cluster();
+    if (former == null) {
+      // From 1970 on, so that a wrong clock cannot invalidate it.
+      Certified authority =
+          Authority.create("Mesohub " + id, Instant.EPOCH, AUTHORITY_VALIDITY, new SecureRandom())
+              .certified();
+      folder.writeAuthority(authority.certificatePem(), authority.keyPem());
+    }
+    var record = former == null ? MemberRecord.newBuilder() : former.toBuilder();
+    record.setClusterId(id).setNode(self.id()).setListen(listen.toString());
+    folder.writeRecord(
+        MemberFolder.withMembers(
+            record.build(), LogBootstrap.roster(folder.data()).epoch(), List.of(self)));
+    Runnable undo =
+        () ->
+            attempt(
+                () -> {
+                  folder.writeRecord(former);
+                  source.readForStart();
+                });
+    try {
+      supervisor.restartWith(source.readForStart(), undo);
+    } catch (ConfigException e) {
+      undo.run();
+      throw e;
+    }
+  }
+
+  private boolean isManaged() {
+    return folder.tls().equals(supervisor.config().cluster().tls());
+  }
+
+  synchronized void poll(Instant now) {
+    Node node = supervisor.node();
+    ClusterModule cluster = node == null ? null : node.cluster();
+    if (node == null || cluster == null) {
+      return;
+    }
+    attempt(node.links()::finishAbandonedJoins);
+    if (isManaged()) {
+      attempt(() -> renew(node, cluster.membership(), now));
+      attempt(() -> inherit(node, cluster));
+    }
+  }
+
+  private void renew(Node node, Membership membership, Instant now) throws IOException {
+    // A clock that was ahead has issued a certificate that is not valid yet.
+    if (now.isAfter(renewed.plus(RENEWAL)) || now.isBefore(renewed.minus(Duration.ofHours(1)))) {
+      folder.issueCertificate(membership.now().self(), now);
+      node.security().renewMember(supervisor.config());
+      renewed = now;
+      LOG.info("renewed the certificate of this member");
+    }
+    if (membership.epoch() > recordedEpoch) { // for a start after the log was lost
+      MemberRecord record = Objects.requireNonNull(folder.read());
+      if (record.getEpoch() > recordedEpoch) {
+        folder.writeRecord(record);
+        recordedEpoch = record.getEpoch();
+      }
+    }
+  }
+
+  /** Applies the shared keys of the first member, by a reload if possible. */
+  private void inherit(Node node, ClusterModule cluster) throws IOException {
+    Members members = cluster.membership().now();
+    Member first = members.all().get(0);
+    var current = SharedConfiguration.newBuilder().setYaml(folder.shared()).build();
+    if (first.equals(members.self()) || members.leaving().contains(members.selfId())) {
+      problem = "";
+      return;
+    }
+    SharedConfiguration next = request(cluster, first, current);
+    if (next.equals(current)) {
+      problem = "";
+      rejected = "";
+    }
+    if (next.getYaml().isEmpty() || next.equals(current) || next.getYaml().equals(rejected)) {
+      return;
+    }
+    Consumer<String> reject =
+        cause -> {
+          rejected = next.getYaml();
+          problem =
+              "it cannot apply the configuration of %s (%s): correct that, then restart it"
+                  .formatted(first.id(), cause);
+          LOG.error("{}: {}", members.selfId(), problem);
+          attempt(() -> folder.writeShared(current));
+        };
+    folder.writeShared(next);
+    try {
+      ConfigSource.Loaded loaded = source.read();
+      problem = "";
+      if (!needsRestart(node, loaded.config())) {
+        if (!supervisor.reload(source)) {
+          reject.accept("see its log");
+        }
+      } else if (mayRestart(cluster, members, next)) {
+        LOG.info("restarting to apply the configuration of {}", first.id());
+        supervisor.restartWith(loaded, () -> reject.accept("see its log"));
+      } else {
+        problem = "it is waiting to restart with the configuration of " + first.id();
+        folder.writeShared(current);
+      }
+    } catch (ConfigException e) {
+      reject.accept(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private boolean needsRestart(Node node, NodeConfig next) {
+    try {
+      return !Reconfiguration.of(supervisor.config(), next, node.security().hasStoredAdmin())
+          .needRestart()
+          .isEmpty();
+    } catch (IllegalStateException refused) {
+      return true;
+    }
+  }
+
+  /**
+   * Members restart in their order, so that a majority keeps running. One that is down is not
+   * awaited for long.
+   */
+  private boolean mayRestart(ClusterModule cluster, Members members, SharedConfiguration next) {
+    if (!next.equals(awaited)) {
+      awaited = next;
+      awaitedNanos = System.nanoTime();
+    }
+    int position = members.all().indexOf(members.self());
+    return System.nanoTime() - awaitedNanos > (position - 1) * RESTART_NANOS
+        || request(cluster, members.all().get(position - 1), next).equals(next);
+  }
+
+  /** Empty if the member does not respond. */
+  private static SharedConfiguration request(
+      ClusterModule cluster, Member member, SharedConfiguration known) {
+    return Blocking.await(
+        cluster
+            .nodes()
+            .configuration(member, known)
+            .otherwise(SharedConfiguration.getDefaultInstance()),
+        REQUEST_MS,
+        member.id());
+  }
+
+  private interface Task {
+    void run() throws IOException, ConfigException;
+  }
+
+  /** Logs a failure unless it repeats the last one. */
+  private void attempt(Task task) {
+    try {
+      task.run();
+    } catch (ApiException | LogException e) {
+      LOG.debug("another member is unavailable", e);
+    } catch (IOException | ConfigException | RuntimeException e) {
+      if (!thread.isShutdown() && !e.toString().equals(lastFailure)) {
+        lastFailure = e.toString();
+        LOG.warn("{} cannot be updated: {}", folder.file(""), lastFailure);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdown();
+  }
+}
