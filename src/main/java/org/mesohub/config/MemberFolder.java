@@ -51,7 +51,7 @@ public record MemberFolder(Path data) {
       throw new IOException(file(RECORD) + " is damaged");
     }
     Roster roster = LogBootstrap.roster(data);
-    return roster.epoch() > stored.getEpoch() && roster.member(stored.getNode()).isPresent()
+    return roster.epoch() >= stored.getEpoch() && roster.member(stored.getNode()).isPresent()
         ? withMembers(stored, roster.epoch(), roster.all())
         : stored;
   }

@@ -149,7 +149,7 @@ final class ManagedMember implements AutoCloseable {
     record.setClusterId(id).setNode(self.id()).setListen(listen.toString());
     folder.writeRecord(
         MemberFolder.withMembers(
-            record.build(), LogBootstrap.roster(folder.data()).epoch(), List.of(self)));
+            record.build(), LogBootstrap.roster(folder.data()).epoch() + 1, List.of(self)));
     Runnable undo =
         () ->
             attempt(
