@@ -91,7 +91,7 @@ public final class NodePeers implements AutoCloseable {
   @Internal(shared = true)
   public Future<ProbeResponse> probe(String id) {
     return ports.probe(membership.now(), id);
-}
+  }
 
   /** Requests the shared configuration of a member. */
   @Internal(shared = true)
