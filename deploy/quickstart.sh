@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # From a fresh Debian or Ubuntu to a running node with data in it: installs a JDK (17 or newer) and Maven (3.8 or newer) where they are
 # missing, builds the jar, starts a node, puts a synthetic network, and keeps the node running and the network reporting until Ctrl-C.
+# The first run writes the configuration, node.yaml in the repository; later runs keep your changes to it.
+#   --federation   run "mesohub demo" instead: a temporary cluster of three nodes with two partners
 #   MESOHUB_PORT   port of the node (default 8080)
 #   MESOHUB_DATA   its data folder (default ./data of the repository); what is there is kept
 #   MESOHUB_ONCE   set: end after the put instead of waiting for Ctrl-C
@@ -29,6 +31,16 @@ build() {
 
 port_taken() { (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; }
 
+case "$*" in
+  '') ;;
+  --federation)
+    install_missing
+    build
+    PATH="$PWD/deploy:$PATH" exec java -jar "$jar" demo
+    ;;
+  *) fail "unknown arguments '$*'; the only option is --federation" ;;
+esac
+
 node=
 feeder=
 work="$(mktemp -d)"
@@ -53,10 +65,15 @@ install_missing
 build
 mesohub() { java -jar "$jar" "$@"; }
 
-printf 'listen: 127.0.0.1:%s\ndata: "%s"\n' "$port" "$data" >"$work/node.yaml"
+[ -e node.yaml ] || cat >node.yaml <<'END'
+# The node of deploy/quickstart.sh. Add your own keys; conf/node.yaml describes them all.
+# Leave these two as they are: the script takes the port and the folder from the same variables.
+listen: "127.0.0.1:${MESOHUB_PORT:-8080}"
+data: "${MESOHUB_DATA:-./data}"
+END
 # In a process group of its own, so that Ctrl-C reaches this script first and the node is ended in order.
 set -m
-java -jar "$jar" serve --config "$work/node.yaml" &
+MESOHUB_PORT="$port" MESOHUB_DATA="$data" java -jar "$jar" serve --config "$PWD/node.yaml" &
 node=$!
 set +m
 
@@ -77,6 +94,7 @@ mesohub generate --mesonet --output "$work/demo"
 mesohub generate --mesonet --quiet --stations 1 --days 1830 --output "$work/climate"
 mesohub put "$work/demo" "$work/climate/weather-60min.csv"
 say "the node listens on $MESOHUB_NODE (gRPC and HTTP), data in $data"
+say "its configuration: $PWD/node.yaml; to reload it: kill -HUP $node"
 say "the map: http://$MESOHUB_NODE/"
 say "the state of each station: http://$MESOHUB_NODE/#/stations"
 say "one station: http://$MESOHUB_NODE/#/station?station=demo/VALD"

@@ -54,6 +54,7 @@ class ManualIT {
     assertThat(Path.of(scripts.get(1).split(" ")[0])).hasFileName("test.sh").isExecutable();
 
     quickstart(scripts.get(0));
+    assertThat(root.resolve("node.yaml")).content().contains("listen:");
     run("readme", readme.subList(1, readme.size()));
     run("tutorial", steps("docs/start/tutorial.md"));
     var formats = new ArrayList<>(steps("docs/formats/files.md"));

@@ -337,6 +337,12 @@ public interface FederationApi {
   /** The peers as seen by this node, in configuration order. */
   List<PeerState> peers();
 
+  /** Client requests since this node started, by the peer that they needed; "" for none. */
+  @Internal(shared = true)
+  default Map<String, Long> routedRequests() {
+    return Map.of();
+  }
+
   /**
    * The status of a peer.
    *

@@ -28,6 +28,7 @@ import org.mesohub.cli.backup.RestoreCommand;
 import org.mesohub.cli.bench.BenchCommand;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.ClientPreload;
+import org.mesohub.cli.demo.DemoCommand;
 import org.mesohub.cli.export.ExportCommand;
 import org.mesohub.cli.object.ObjectsCommand;
 import org.mesohub.cli.option.RefusesOptions;
@@ -105,6 +106,7 @@ public final class Cli {
     commands.put("network", NetworkCommand::new);
     commands.put("peer", PeerCommand::new);
     commands.put("token", TokenCommand::new);
+    commands.put("demo", DemoCommand::new);
     commands.put("generate", GenerateCommand::new);
     commands.put("bench", BenchCommand::new);
     commands.put("compact", CompactCommand::new);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,9 @@ import org.mesohub.forward.listing.DayListing;
 import org.mesohub.forward.listing.FederatedListing;
 import org.mesohub.forward.listing.ListFanOut;
 import org.mesohub.forward.listing.StationListing;
+import org.mesohub.forward.query.FanOutPlan;
 import org.mesohub.forward.query.RedirectedResult;
+import org.mesohub.forward.query.RouteCounts;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -64,12 +67,13 @@ final class FederatedNode implements NodeApi {
   private final ForwardingVerticle federation;
   private final Reach reach;
   private final boolean redirects;
+  private final Consumer<FanOutPlan> observer;
 
   /** The client's scope; null before {@link #calledBy} and for a peer, whose names are literal. */
   private final @Nullable NetworkScope reader;
 
   FederatedNode(NodeApi local, ForwardingVerticle federation) {
-    this(local, federation, Reach.LOCAL, false, null);
+    this(local, federation, Reach.LOCAL, false, null, RouteCounts.UNCOUNTED);
   }
 
   private FederatedNode(
@@ -77,7 +81,9 @@ final class FederatedNode implements NodeApi {
       ForwardingVerticle federation,
       Reach reach,
       boolean redirects,
-      @Nullable NetworkScope reader) {
+      @Nullable NetworkScope reader,
+      Consumer<FanOutPlan> observer) {
+    this.observer = observer;
     this.reader = reader;
     this.local = local;
     this.federation = federation;
@@ -88,23 +94,25 @@ final class FederatedNode implements NodeApi {
   @Override
   public NodeApi reaching(Reach other) {
     return federation.hasPeers() || federation.resultWarnings().exist()
-        ? new FederatedNode(local, federation, other, redirects, reader)
+        ? new FederatedNode(local, federation, other, redirects, reader, observer)
         : local;
   }
 
   @Override
   public NodeApi allowing(Duration staleness) {
-    return new FederatedNode(local.allowing(staleness), federation, reach, redirects, reader);
+    return new FederatedNode(
+        local.allowing(staleness), federation, reach, redirects, reader, observer);
   }
 
   @Override
   public NodeApi skippingDamage() {
-    return new FederatedNode(local.skippingDamage(), federation, reach, redirects, reader);
+    return new FederatedNode(
+        local.skippingDamage(), federation, reach, redirects, reader, observer);
   }
 
   @Override
   public NodeApi redirecting() {
-    return new FederatedNode(local, federation, reach, true, reader);
+    return new FederatedNode(local, federation, reach, true, reader, observer);
   }
 
   /** Adds to a local result the peers that the client may query directly. */
@@ -125,12 +133,14 @@ final class FederatedNode implements NodeApi {
         federation,
         reach,
         redirects,
-        reader == null ? caller.scope() : reader);
+        reader == null ? caller.scope() : reader,
+        // Only the reads of clients have a profile.
+        caller.profile() == null ? observer : federation.routeCounts.newRequest());
   }
 
   @Override
   public NodeApi relayed(int clusters) {
-    return new FederatedNode(local.relayed(clusters), federation, reach, redirects, null);
+    return new FederatedNode(local.relayed(clusters), federation, reach, redirects, null, observer);
   }
 
   @Override
@@ -158,7 +168,7 @@ final class FederatedNode implements NodeApi {
     }
     return historical || reach.scope() == Scope.LOCAL
         ? local.query(query).map(warnings::result)
-        : federation.execute(local, query, Order.KEYS, reach).map(warnings::result);
+        : federation.execute(local, query, Order.KEYS, reach, observer).map(warnings::result);
   }
 
   @Override
@@ -176,9 +186,11 @@ final class FederatedNode implements NodeApi {
       return redirected(local.latest(query), query, reach.scope());
     }
     ReadWarnings warnings = warnings(query.selection());
+    // A search for the latest keys only corrects a list of stations.
+    var counted = query.variables().equals(Query.KEYS_ONLY) ? RouteCounts.UNCOUNTED : observer;
     return reach.scope() == Scope.LOCAL
         ? local.latest(query).map(warnings::result)
-        : federation.execute(local, query, Order.STATIONS, reach).map(warnings::result);
+        : federation.execute(local, query, Order.STATIONS, reach, counted).map(warnings::result);
   }
 
   @Override
@@ -198,7 +210,7 @@ final class FederatedNode implements NodeApi {
     return historical || reach.scope() == Scope.LOCAL
         ? local.prepare(query, latest).map(warnings::read)
         : federation
-            .prepare(local, query, latest ? Order.STATIONS : Order.KEYS, reach)
+            .prepare(local, query, latest ? Order.STATIONS : Order.KEYS, reach, observer)
             .map(warnings::read);
   }
 
@@ -237,7 +249,7 @@ final class FederatedNode implements NodeApi {
     }
     var query = Query.builder(selection).variables(Query.KEYS_ONLY).quality(quality).build();
     return federation
-        .execute(local, query, Order.KEYS, reach)
+        .execute(local, query, Order.KEYS, reach, observer)
         .compose(
             result -> {
               if (result.peers().isEmpty()) {
@@ -324,7 +336,7 @@ final class FederatedNode implements NodeApi {
                 meant ->
                     warnings(meant.selection()).needRows()
                         ? Future.succeededFuture(Optional.empty())
-                        : federation.split(local, meant, reach));
+                        : federation.split(local, meant, reach, observer));
   }
 
   @Override

@@ -80,8 +80,10 @@ import org.mesohub.forward.peer.RequestIds;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.forward.query.ConfirmedReads;
 import org.mesohub.forward.query.FanOut.Request;
+import org.mesohub.forward.query.FanOutPlan;
 import org.mesohub.forward.query.ForwardedQueryHandler;
 import org.mesohub.forward.query.Forwarder;
+import org.mesohub.forward.query.RouteCounts;
 import org.mesohub.forward.query.RoutePlanner;
 import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.forward.sync.EditExchange;
@@ -130,6 +132,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   /** Interval between checks of whether peers still hold this cluster's overflow rows. */
   private static final long PRUNE_INTERVAL_MS = 60_000;
 
+  final RouteCounts routeCounts = new RouteCounts();
   private final FederationSettings settings;
   private final Catalogue catalogue;
   private final LongSupplier clockMicros;
@@ -587,30 +590,33 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     return !trackers().isEmpty();
   }
 
-  Future<AnswerStream> execute(NodeApi from, Query query, Order order, Reach reach) {
-    return plan(from, query, order, reach)
+  Future<AnswerStream> execute(
+      NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
+    return plan(from, query, order, reach, observer)
         .compose(read -> read.begin().onComplete(begun -> read.close()));
   }
 
   /** Plans a client's query. Its client cannot cancel it, because others may share the result. */
-  Future<PreparedRead> prepare(NodeApi from, Query query, Order order, Reach reach) {
-    var shared = reach.cancelledBy(action -> {});
-    return plan(from, query, order, shared);
+  Future<PreparedRead> prepare(
+      NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
+    return plan(from, query, order, reach.cancelledBy(action -> {}), observer);
   }
 
   /** See {@link NodeApi#split}. */
-  Future<Optional<SplitRead>> split(NodeApi from, Query query, Reach reach) {
+  Future<Optional<SplitRead>> split(
+      NodeApi from, Query query, Reach reach, Consumer<FanOutPlan> observer) {
     return started(forwarder)
-        .split(newRequest(from, query, Order.KEYS, reach), started(publisher)::filter)
+        .split(newRequest(from, query, Order.KEYS, reach), started(publisher)::filter, observer)
         .map(split -> split.filter(one -> !one.peerNetworks().isEmpty()));
   }
 
-  private Future<PreparedRead> plan(NodeApi from, Query query, Order order, Reach reach) {
+  private Future<PreparedRead> plan(
+      NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
     Forwarder.OwnFilter filter = started(publisher)::filter;
     Supplier<Future<PreparedRead>> replan =
-        () -> started(forwarder).replan(newRequest(from, query, order, reach), filter);
+        () -> started(forwarder).replan(newRequest(from, query, order, reach), filter, observer);
     return started(forwarder)
-        .prepare(newRequest(from, query, order, reach), filter)
+        .prepare(newRequest(from, query, order, reach), filter, observer)
         .compose(
             read ->
                 mayInvolvePeers(query.selection())
@@ -786,6 +792,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Internal(shared = true)
   public List<AnnouncedNetwork> announced() {
     return trackers().stream().flatMap(peer -> peer.announced().stream()).toList();
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Map<String, Long> routedRequests() {
+    return routeCounts.snapshot();
   }
 
   List<PeerTracker> trackers() {

@@ -150,7 +150,7 @@ public record ForwardedQueryHandler(
             reach);
     return forwarder
         .among(sources)
-        .split(request, filter)
+        .split(request, filter, RouteCounts.UNCOUNTED)
         .map(
             split ->
                 split.orElseThrow(

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
@@ -95,23 +96,25 @@ public final class Forwarder {
   }
 
   Future<AnswerStream> execute(Request request, OwnFilter filter) {
-    return prepare(request, filter).compose(read -> read.begin().onComplete(begun -> read.close()));
+    return prepare(request, filter, RouteCounts.UNCOUNTED)
+        .compose(read -> read.begin().onComplete(begun -> read.close()));
   }
 
   /**
    * Plans which peers to query, skipping those that the routing header lists as visited or already
    * queried. The query's networks must have their stored names, not aliases.
    */
-  public Future<PreparedRead> prepare(Request request, OwnFilter filter) {
-    return prepare(request, filter, true);
+  public Future<PreparedRead> prepare(
+      Request request, OwnFilter filter, Consumer<FanOutPlan> observer) {
+    return replan(
+        request,
+        filter,
+        observer.andThen(plan -> countSkipped(candidates(request), plan.shares())));
   }
 
   /** Like {@link #prepare}, but does not count the query in the peers' statistics again. */
-  public Future<PreparedRead> replan(Request request, OwnFilter filter) {
-    return prepare(request, filter, false);
-  }
-
-  private Future<PreparedRead> prepare(Request request, OwnFilter filter, boolean countStats) {
+  public Future<PreparedRead> replan(
+      Request request, OwnFilter filter, Consumer<FanOutPlan> observer) {
     Wanted wanted = wanted(request.query().selection(), request.scope());
     if (wanted == null) {
       return request.prepareLocal(request.query());
@@ -122,9 +125,7 @@ public final class Forwarder {
                 plan(routed, wanted, filter)
                     .compose(
                         plan -> {
-                          if (countStats) {
-                            countSkipped(candidates(request), plan.shares());
-                          }
+                          observer.accept(plan);
                           return plan.shares().isEmpty()
                               ? routed.prepareLocal(routed.query())
                               : fanOut.prepare(routed, plan);
@@ -132,14 +133,20 @@ public final class Forwarder {
   }
 
   /** Plans as {@link #prepare}; empty unless each network's rows are at one cluster. */
-  public Future<Optional<SplitRead>> split(Request request, OwnFilter filter) {
+  public Future<Optional<SplitRead>> split(
+      Request request, OwnFilter filter, Consumer<FanOutPlan> observer) {
     Wanted wanted = wanted(request.query().selection(), request.scope());
     return wanted == null || request.scope() == Scope.LOCAL
         ? splitter.split(request, FanOutPlan.NO_PEERS)
         : skippingUnaffected(request)
             .compose(
                 routed ->
-                    plan(routed, wanted, filter).compose(plan -> splitter.split(routed, plan)));
+                    plan(routed, wanted, filter)
+                        .compose(
+                            plan -> {
+                              observer.accept(plan);
+                              return splitter.split(routed, plan);
+                            }));
   }
 
   private Future<Request> skippingUnaffected(Request request) {

@@ -62,6 +62,7 @@ public final class PageRoutes {
               Endpoint.get("/pages/stations", PageRoutes::stations),
               Endpoint.get("/pages/networks", PageRoutes::networks),
               Endpoint.get("/pages/holdings", PageRoutes::holdings),
+              Endpoint.get("/pages/leader", PageRoutes::cluster),
               new Endpoint<>("/pages/cluster", Endpoint.Kind.NODE, PageRoutes::cluster)));
 
   private final Vertx vertx;
@@ -121,7 +122,7 @@ public final class PageRoutes {
   }
 
   private void cluster(Exchange exchange) {
-    reply(exchange, status.cluster(exchange.local()));
+    reply(exchange, status.cluster(exchange));
   }
 
   private void stations(Exchange exchange) {

@@ -20,6 +20,7 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.NodeStatus;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.cache.ResultCache;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
@@ -47,21 +48,32 @@ record StatusPageData(Web web) {
   private static final int DAMAGED_DAYS_MAX = 100;
 
   /** The status of this node, its cluster and its peers; cheap enough to poll. */
-  Future<JsonObject> cluster(NodeApi node) {
+  Future<JsonObject> cluster(Exchange exchange) {
     ClusterApi cluster = web.cluster();
     Future<@Nullable ClusterStatus> clusterStatus =
         cluster == null ? Future.succeededFuture() : cluster.clusterStatus().map(status -> status);
-    return Future.all(node.status(), clusterStatus)
+    return Future.all(exchange.local().status(), clusterStatus)
         .map(
             both -> {
               NodeStatus status = both.resultAt(0);
               @Nullable ClusterStatus members = both.resultAt(1);
               var json = node(status).put("peers", peers(web.federation()));
+              if (exchange.caller().scope().isAll()) {
+                json.put("requests", requests());
+              }
               return members == null
                   ? json
                   : json.put("members", array(members.members(), StatusPageData::member))
                       .put("underReplicated", members.underReplicatedChunks());
             });
+  }
+
+  /** Counts the requests for all networks, including those that some readers may not see. */
+  private JsonObject requests() {
+    FederationApi federation = web.federation();
+    ResultCache results = web.results();
+    return JsonObject.of("routed", federation == null ? Map.of() : federation.routedRequests())
+        .put("cacheHits", results == null ? 0 : results.counts().hits());
   }
 
   private static JsonObject node(NodeStatus status) {

@@ -1,11 +1,14 @@
 /** The page of the cluster: who is in it, who it asks, what it holds, and how data come in. */
 
 import { ask, askPartial, showPartial } from "./ask.js";
+import { LiveView } from "./cluster-live.js";
 import { mapOfDay } from "./day-link.js";
+import { errorMessage, replaceContent } from "./widgets.js";
 import { bytes, count, h, span, utc } from "./words.js";
 
-const AGAIN_MS = 2_000;
-const HOLDINGS_EVERY = 30; // rounds
+const STATE_MS = 1_000;
+const HOLDINGS_MS = 60_000;
+const SLOW_MS = 2_000; // after a failure, and for readers who see no queries and may have a rate limit
 const DAY = 86400;
 let visit = null; // the one that goes on; what is left of an earlier one ends when it wakes
 
@@ -16,24 +19,53 @@ export function hideCluster() {
 export async function showCluster(page) {
   if (visit) return;
   const mine = (visit = Symbol());
-  const parts = Object.fromEntries(["notice", "summary", "damage", "members", "peers", "days", "networks", "stations", "rejects"].map((name) => [name, h("section", { id: `part-${name}` })]));
+  const parts = Object.fromEntries(["notice", "summary", "damage", "live", "members", "peers", "days", "networks", "stations", "rejects"].map((name) => [name, h("section", { id: `part-${name}` })]));
   parts.stations.append(h("h2", {}, "Stations"), h("p", {}, "The ", h("a", { href: "#/stations" }, "Stations page"), " shows which stations are late, silent or suspect."));
   page.replaceChildren(...Object.values(parts));
-  for (let round = 0; visit === mine; round++) {
-    try {
-      const state = await ask("pages/cluster");
-      if (visit !== mine) return;
-      parts.notice.replaceChildren();
-      parts.summary.replaceChildren(...summary(state));
-      parts.damage.replaceChildren(...damage(state.damage));
-      parts.members.replaceChildren(...members(state));
-      parts.peers.replaceChildren(...peers(state));
-      if (round % HOLDINGS_EVERY === 0) await holdings(parts);
-    } catch (failure) {
-      parts.notice.replaceChildren(h("p", { className: "bad", role: "alert" }, failure.message));
+  const live = new LiveView();
+  let state, leader;
+  const leads = () => !state.members || state.leader === state.node;
+
+  /** Repeats a step, which returns its pause. Each has its own loop, so that one that waits for a leader delays no other. */
+  async function poll(step, onFailure) {
+    while (visit === mine) {
+      const pause = await step().catch((failure) => {
+        onFailure(failure);
+        return SLOW_MS;
+      });
+      await new Promise((done) => setTimeout(done, pause));
     }
-    await new Promise((done) => setTimeout(done, AGAIN_MS));
   }
+
+  poll(async () => {
+    state = await ask("pages/cluster");
+    parts.notice.replaceChildren();
+    if (!parts.live.firstChild) parts.live.append(live.element);
+    live.showState(state);
+    if (leads()) live.showRequests((leader = state));
+    update(parts.summary, summary(state));
+    update(parts.damage, damage(state.damage));
+    update(parts.members, members(state));
+    update(parts.peers, peers(leader?.node === state.leader ? leader : state));
+    return state.requests ? STATE_MS : SLOW_MS;
+  }, (failure) => {
+    live.markStale();
+    const others = (state?.members ?? []).filter((member) => member.id !== state.node).map((member) => member.address);
+    update(parts.notice, [errorMessage(others.length ? `${failure.message} Other members: ${others.join(", ")}.` : failure)]);
+  });
+  poll(async () => {
+    if (state?.requests && !leads()) live.showRequests((leader = await ask("pages/leader")));
+    return state ? STATE_MS : STATE_MS / 10;
+  }, () => { leader = undefined; }); // the diagram shows that there is no leader
+  poll(() => holdings(parts).then(() => HOLDINGS_MS), (failure) => update(parts.networks, [errorMessage(failure)]));
+}
+
+/** Replaces the content of a section if it differs, and keeps the focus and the scroll position of its table. */
+function update(part, children) {
+  if (children.length === part.children.length && children.every((child, i) => child.isEqualNode(part.children[i]))) return;
+  const left = part.querySelector(".scroll")?.scrollLeft ?? 0;
+  replaceContent(part, children);
+  part.querySelector(".scroll")?.scrollTo({ left });
 }
 
 async function holdings(parts) {
@@ -100,7 +132,7 @@ function room(member) {
 }
 
 function peers(state) {
-  if (!state.peers.length) return [h("h2", {}, "Other clusters"), h("p", {}, "None. With ", h("code", {}, "peers"), " in its configuration this cluster queries other clusters for data that it does not hold.")];
+  if (!state.peers.length) return [h("h2", {}, "Other clusters"), h("p", {}, "None. Connect one with ", h("code", {}, "mesohub peer invite"), ", and queries include the networks that it shares.")];
   const rows = state.peers.map((peer) => [
     h("strong", {}, peer.cluster),
     peer.trouble ? badge(false, peer.trouble) : peer.paused ? badge(false, "paused: it did not respond") : badge(peer.current, peer.current ? "current" : "waiting for its digest"),
@@ -109,7 +141,7 @@ function peers(state) {
     peer.networks === undefined ? "–" : peer.networks === 0 ? "nothing" : `${peer.networks} networks, ${new Date(peer.firstDay * DAY * 1000).toISOString().slice(0, 10)} to ${new Date(peer.lastDay * DAY * 1000).toISOString().slice(0, 10)}`,
     count(peer.asked), count(peer.avoided), count(peer.failed), count(peer.rows),
   ]);
-  return [h("h2", {}, "Other clusters"), table(["Cluster", "State", "Address", "#Digest age", "Holds", "#Queried", "#Skipped", "#Failed", "#Rows received"], rows)];
+  return [h("h2", {}, "Other clusters"), h("p", { className: "fine" }, `As seen by ${state.node}. The counts include its background work.`), table(["Cluster", "State", "Address", "#Digest age", "Holds", "#Queried", "#Skipped", "#Failed", "#Rows received"], rows)];
 }
 
 /** A square for each day, a column for each week, a row of them for each year. */

@@ -1,0 +1,226 @@
+package org.mesohub.cli.demo;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.mesohub.Resources;
+import org.mesohub.cli.Cli;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.format.MesonetGenerator;
+import org.mesohub.observation.TimeRange;
+import picocli.CommandLine.Command;
+
+/** The {@code demo} command: runs a hub of three nodes and two partners until it is stopped. */
+@Command(
+    name = "demo",
+    description =
+        "Run a cluster of three nodes and two partners on loopback, with sample data. Needs 3 GB of memory; Ctrl-C stops and deletes everything.")
+public final class DemoCommand implements Callable<Integer> {
+  /** The networks of hub, lab and farm, which divide the sample's stations. */
+  private static final List<String> NETWORKS = List.of("uni", "valley", "agro");
+
+  private static final int STATIONS = 40;
+  private static final Duration FEED_INTERVAL = Duration.ofMinutes(5);
+  private static final int POLL_MS = 500;
+
+  private final Console console;
+  private final List<DemoNode> hub = new ArrayList<>();
+  private final List<DemoNode> partners = new ArrayList<>();
+
+  /** For each network, the end of the rows that it has. */
+  private final Instant[] loaded = new Instant[3];
+
+  public DemoCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    var sandbox = new Sandbox();
+    try {
+      String memcached = startMemcached(sandbox);
+      startNodes(sandbox, memcached);
+      connectPartners();
+      recordLeader(sandbox.folder);
+      console.print(tour(sandbox.folder, memcached));
+      supervise(sandbox);
+    } catch (IOException | RuntimeException e) {
+      // Stopping the nodes fails whichever step is in progress.
+      if (!sandbox.isClosed()) {
+        throw e;
+      }
+    } finally {
+      sandbox.close();
+    }
+    return Cli.STILL_RUNNING; // the signal sets the exit code
+  }
+
+  /** Returns its address, or nothing if it is not installed. */
+  private String startMemcached(Sandbox sandbox) throws IOException {
+    Optional<String> program = onPath("memcached");
+    if (program.isEmpty()) {
+      return "";
+    }
+    String address = "127.0.0.1:" + DemoNode.freePort();
+    sandbox.start("memcached", List.of(program.get(), "-l", address, "-U", "0", "-u", "nobody"));
+    return address;
+  }
+
+  private void startNodes(Sandbox sandbox, String memcached)
+      throws IOException, InterruptedException {
+    console.message("starting hub, lab and farm in " + sandbox.folder);
+    var first = new DemoNode(sandbox, "node1", memcached);
+    hub.add(first);
+    partners.add(new DemoNode(sandbox, "lab", ""));
+    partners.add(new DemoNode(sandbox, "farm", ""));
+    for (int part = 0; part < NETWORKS.size(); part++) {
+      DemoNode owner = part == 0 ? first : partners.get(part - 1);
+      owner.await("start", status -> true);
+      owner.run("cluster name", part == 0 ? "hub" : owner.name);
+      loaded[part] = Instant.now().minus(Duration.ofDays(part == 0 ? 30 : 7));
+      load(sandbox.folder, part, owner);
+    }
+    for (String name : List.of("node2", "node3")) {
+      console.message("adding " + name + " to hub: node invite, serve --join");
+      var member = new DemoNode(sandbox, name, memcached, "--join", first.run("node invite"));
+      hub.add(member);
+      member.await("join", status -> count(status, "members", "voter") == hub.size());
+    }
+  }
+
+  /** Only an inviter's address is known to the other side, so lab is as if behind NAT. */
+  private void connectPartners() throws IOException, InterruptedException {
+    console.message("connecting the partners: peer invite, peer join");
+    partners.get(0).run("peer join --share valley", hub.get(0).run("peer invite lab --share uni"));
+    hub.get(0).run("peer join --share uni", partners.get(1).run("peer invite hub --share agro"));
+    for (DemoNode member : hub) {
+      member.await("reach its partners", status -> count(status, "peers", "current") == 2);
+    }
+  }
+
+  private static long count(JsonObject status, String list, String flag) {
+    return status.getJsonArray(list).stream()
+        .filter(one -> ((JsonObject) one).getBoolean(flag))
+        .count();
+  }
+
+  /** Puts a third of the sample's stations, with the rows that the owner lacks. */
+  private void load(Path folder, int part, DemoNode owner) throws IOException {
+    Instant now = Instant.now();
+    long from = loaded[part].minus(Duration.ofHours(2)).toEpochMilli(); // one station reports late
+    var sample =
+        new MesonetGenerator(
+            1, STATIONS, 60, new TimeRange(1_000 * from, 1_000 * now.toEpochMilli()));
+    var stations = new ByteArrayOutputStream();
+    var reports = new ByteArrayOutputStream();
+    sample.writeStations(stations);
+    sample.writeReports(60, reports);
+    for (var table : List.of(stations, reports)) {
+      List<String> lines =
+          table
+              .toString(UTF_8)
+              .lines()
+              .filter(line -> line.startsWith("network,") || partOf(line) == part)
+              .map(line -> line.replaceFirst("^demo", NETWORKS.get(part)))
+              .toList();
+      owner.run("put", Files.write(folder.resolve("sample.csv"), lines).toString());
+    }
+    loaded[part] = now;
+  }
+
+  private static int partOf(String line) {
+    return Math.floorMod(line.split(",", 3)[1].hashCode(), NETWORKS.size());
+  }
+
+  private String tour(Path folder, String memcached) {
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    String jar = quoted(DemoNode.JAVA) + " -jar " + quoted(DemoNode.JAR);
+    return Resources.text(DemoCommand.class, "tour.txt")
+        .replace("{follower}", hub.get(isLeader(hub.get(2)) ? 1 : 2).address)
+        .replace("{hub}", String.join(",", hub.stream().map(node -> node.address).toList()))
+        .replace("{lab}", partners.get(0).address)
+        .replace("{farm}", partners.get(1).address)
+        .replace(
+            "{cache}",
+            memcached.isEmpty()
+                ? "the heap, as memcached is not installed"
+                : "the heap and memcached")
+        .replace("{day}", today.minusDays(20).toString())
+        .replace("{mesohub}", onPath("mesohub").map(DemoCommand::quoted).orElse(jar))
+        .replace("{folder}", quoted(folder.toString()));
+  }
+
+  /** Restarts nodes on request, and keeps the stations reporting. */
+  private void supervise(Sandbox sandbox) throws IOException, InterruptedException {
+    Instant fed = Instant.now();
+    while (!sandbox.isClosed()) {
+      Optional<DemoNode> leader = recordLeader(sandbox.folder);
+      if (Files.deleteIfExists(sandbox.folder.resolve("restart"))) {
+        for (DemoNode node : Stream.concat(hub.stream(), partners.stream()).toList()) {
+          if (!node.process().isAlive()) {
+            console.message("restarting " + node.name);
+            node.restart();
+          }
+        }
+      }
+      if (leader.isPresent() && Instant.now().isAfter(fed.plus(FEED_INTERVAL))) {
+        fed = Instant.now();
+        feed(sandbox.folder, List.of(leader.get(), partners.get(0), partners.get(1)));
+      }
+      Thread.sleep(POLL_MS);
+    }
+  }
+
+  private void feed(Path folder, List<DemoNode> owners) throws IOException {
+    for (int part = 0; part < owners.size(); part++) {
+      try {
+        load(folder, part, owners.get(part));
+      } catch (CliException e) {
+        console.message("new reports will be put later: " + e.getMessage());
+      }
+    }
+  }
+
+  /** Writes the leader's process id to {@code leader.pid}, which is empty while there is none. */
+  private Optional<DemoNode> recordLeader(Path folder) throws IOException {
+    Optional<DemoNode> leader = hub.stream().filter(DemoCommand::isLeader).findFirst();
+    String pid = leader.map(node -> node.process().pid() + "\n").orElse("");
+    Path next = Files.writeString(folder.resolve("leader.tmp"), pid);
+    Files.move(next, folder.resolve("leader.pid"), StandardCopyOption.ATOMIC_MOVE);
+    return leader;
+  }
+
+  private static boolean isLeader(DemoNode node) {
+    return node.get("/pages/cluster")
+        .filter(own -> own.getString("role").equals("LEADER"))
+        .isPresent();
+  }
+
+  private Optional<String> onPath(String program) {
+    return Stream.of(console.environment().getOrDefault("PATH", "").split(":"))
+        .map(folder -> new File(folder, program))
+        .filter(file -> file.isFile() && file.canExecute())
+        .map(File::getAbsolutePath)
+        .findFirst();
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w/.-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}
