@@ -60,35 +60,21 @@ import org.mesohub.store.RejectStore.Rejected;
 /**
  * A {@code NodeApi} decorator whose reads may also query other clusters. Everything else is
  * delegated to the local node.
+ *
+ * @param reader the client's scope; null before {@link #calledBy} and for a peer, whose names are
+ *     literal
  */
-final class FederatedNode implements NodeApi {
-
-  private final NodeApi local;
-  private final ForwardingVerticle federation;
-  private final Reach reach;
-  private final boolean redirects;
-  private final Consumer<FanOutPlan> observer;
-
-  /** The client's scope; null before {@link #calledBy} and for a peer, whose names are literal. */
-  private final @Nullable NetworkScope reader;
+record FederatedNode(
+    NodeApi local,
+    ForwardingVerticle federation,
+    Reach reach,
+    boolean redirects,
+    @Nullable NetworkScope reader,
+    Consumer<FanOutPlan> observer)
+    implements NodeApi {
 
   FederatedNode(NodeApi local, ForwardingVerticle federation) {
     this(local, federation, Reach.LOCAL, false, null, RouteCounts.UNCOUNTED);
-  }
-
-  private FederatedNode(
-      NodeApi local,
-      ForwardingVerticle federation,
-      Reach reach,
-      boolean redirects,
-      @Nullable NetworkScope reader,
-      Consumer<FanOutPlan> observer) {
-    this.observer = observer;
-    this.reader = reader;
-    this.local = local;
-    this.federation = federation;
-    this.reach = reach;
-    this.redirects = redirects;
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import org.mesohub.Internal;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.warmup.ElectionWarmup;
 import org.mesohub.node.warmup.JvmWarmup;
@@ -91,7 +92,7 @@ public final class TrainingRun {
   }
 
   private static List<Member> members() throws IOException {
-    List<Integer> ports = freePorts();
+    List<Integer> ports = freePorts(NODES * PORTS);
     var members = new ArrayList<Member>();
     for (int n = 0; n < NODES; n++) {
       List<Integer> nodePorts = ports.subList(n * PORTS, (n + 1) * PORTS);
@@ -109,17 +110,18 @@ public final class TrainingRun {
     return members;
   }
 
-  /** Avoids port 0: the system could reuse such a port for one of the nodes' own connections. */
-  private static List<Integer> freePorts() throws IOException {
+  /** Unused loopback ports. Avoids port 0, whose range the nodes' own connections also use. */
+  @Internal(shared = true)
+  public static List<Integer> freePorts(int count) throws IOException {
     List<Integer> ports =
         ThreadLocalRandom.current()
             .ints(PORT_TRIES, PORT_FIRST, PORT_END)
             .distinct()
             .filter(TrainingRun::isFree)
-            .limit(NODES * PORTS)
+            .limit(count)
             .boxed()
             .toList();
-    if (ports.size() < NODES * PORTS) {
+    if (ports.size() < count) {
       throw new IOException(
           "too few loopback ports from %d to %d are free".formatted(PORT_FIRST, PORT_END));
     }

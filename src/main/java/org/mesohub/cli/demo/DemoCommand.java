@@ -1,16 +1,12 @@
 package org.mesohub.cli.demo;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.json.JsonObject;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -21,9 +17,6 @@ import java.util.stream.Stream;
 import org.mesohub.Resources;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.cli.terminal.CliException;
-import org.mesohub.format.MesonetGenerator;
-import org.mesohub.observation.TimeRange;
 import picocli.CommandLine.Command;
 
 /** The {@code demo} command: runs a hub of three nodes and two partners until it is stopped. */
@@ -35,16 +28,11 @@ public final class DemoCommand implements Callable<Integer> {
   /** The networks of hub, lab and farm, which divide the sample's stations. */
   private static final List<String> NETWORKS = List.of("uni", "valley", "agro");
 
-  private static final int STATIONS = 40;
-  private static final Duration FEED_INTERVAL = Duration.ofMinutes(5);
   private static final int POLL_MS = 500;
 
   private final Console console;
   private final List<DemoNode> hub = new ArrayList<>();
   private final List<DemoNode> partners = new ArrayList<>();
-
-  /** For each network, the end of the rows that it has. */
-  private final Instant[] loaded = new Instant[3];
 
   public DemoCommand(Console console) {
     this.console = console;
@@ -77,7 +65,7 @@ public final class DemoCommand implements Callable<Integer> {
     if (program.isEmpty()) {
       return "";
     }
-    String address = "127.0.0.1:" + DemoNode.freePort();
+    String address = sandbox.newAddress();
     sandbox.start("memcached", List.of(program.get(), "-l", address, "-U", "0", "-u", "nobody"));
     return address;
   }
@@ -93,7 +81,7 @@ public final class DemoCommand implements Callable<Integer> {
       DemoNode owner = part == 0 ? first : partners.get(part - 1);
       owner.await("start", status -> true);
       owner.run("cluster name", part == 0 ? "hub" : owner.name);
-      loaded[part] = Instant.now().minus(Duration.ofDays(part == 0 ? 30 : 7));
+
       load(sandbox.folder, part, owner);
     }
     for (String name : List.of("node2", "node3")) {
@@ -120,28 +108,17 @@ public final class DemoCommand implements Callable<Integer> {
         .count();
   }
 
-  /** Puts a third of the sample's stations, with the rows that the owner lacks. */
-  private void load(Path folder, int part, DemoNode owner) throws IOException {
-    Instant now = Instant.now();
-    long from = loaded[part].minus(Duration.ofHours(2)).toEpochMilli(); // one station reports late
-    var sample =
-        new MesonetGenerator(
-            1, STATIONS, 60, new TimeRange(1_000 * from, 1_000 * now.toEpochMilli()));
-    var stations = new ByteArrayOutputStream();
-    var reports = new ByteArrayOutputStream();
-    sample.writeStations(stations);
-    sample.writeReports(60, reports);
-    for (var table : List.of(stations, reports)) {
-      List<String> lines =
-          table
-              .toString(UTF_8)
-              .lines()
-              .filter(line -> line.startsWith("network,") || partOf(line) == part)
-              .map(line -> line.replaceFirst("^demo", NETWORKS.get(part)))
-              .toList();
-      owner.run("put", Files.write(folder.resolve("sample.csv"), lines).toString());
+  /** Puts a third of the sample's stations. The hub has days that its partners lack. */
+  private static void load(Path folder, int part, DemoNode owner) throws IOException {
+    Path sample = folder.resolve("sample");
+    owner.run("generate --mesonet --interval 60 --days " + (part == 0 ? 30 : 7), "-o=" + sample);
+    for (Path file : List.of(sample.resolve("stations.csv"), sample.resolve("weather-60min.csv"))) {
+      List<String> lines = Files.readAllLines(file);
+      lines.removeIf(line -> line.startsWith("demo,") && partOf(line) != part);
+      lines.replaceAll(line -> line.replaceFirst("^demo", NETWORKS.get(part)));
+      Files.write(file, lines);
     }
-    loaded[part] = now;
+    owner.run("put", sample.toString());
   }
 
   private static int partOf(String line) {
@@ -156,54 +133,32 @@ public final class DemoCommand implements Callable<Integer> {
         .replace("{hub}", String.join(",", hub.stream().map(node -> node.address).toList()))
         .replace("{lab}", partners.get(0).address)
         .replace("{farm}", partners.get(1).address)
-        .replace(
-            "{cache}",
-            memcached.isEmpty()
-                ? "the heap, as memcached is not installed"
-                : "the heap and memcached")
+        .replace("{cache}", memcached.isEmpty() ? "not installed" : "at " + memcached)
+        .replace("{recent}", today.minusDays(2).toString())
         .replace("{day}", today.minusDays(20).toString())
         .replace("{mesohub}", onPath("mesohub").map(DemoCommand::quoted).orElse(jar))
         .replace("{folder}", quoted(folder.toString()));
   }
 
-  /** Restarts nodes on request, and keeps the stations reporting. */
+  /** Follows the leader, and restarts dead nodes when the file {@code restart} appears. */
   private void supervise(Sandbox sandbox) throws IOException, InterruptedException {
-    Instant fed = Instant.now();
     while (!sandbox.isClosed()) {
-      Optional<DemoNode> leader = recordLeader(sandbox.folder);
       if (Files.deleteIfExists(sandbox.folder.resolve("restart"))) {
         for (DemoNode node : Stream.concat(hub.stream(), partners.stream()).toList()) {
-          if (!node.process().isAlive()) {
-            console.message("restarting " + node.name);
-            node.restart();
-          }
+          node.restartIfDead();
         }
       }
-      if (leader.isPresent() && Instant.now().isAfter(fed.plus(FEED_INTERVAL))) {
-        fed = Instant.now();
-        feed(sandbox.folder, List.of(leader.get(), partners.get(0), partners.get(1)));
-      }
       Thread.sleep(POLL_MS);
-    }
-  }
-
-  private void feed(Path folder, List<DemoNode> owners) throws IOException {
-    for (int part = 0; part < owners.size(); part++) {
-      try {
-        load(folder, part, owners.get(part));
-      } catch (CliException e) {
-        console.message("new reports will be put later: " + e.getMessage());
-      }
+      recordLeader(sandbox.folder);
     }
   }
 
   /** Writes the leader's process id to {@code leader.pid}, which is empty while there is none. */
-  private Optional<DemoNode> recordLeader(Path folder) throws IOException {
+  private void recordLeader(Path folder) throws IOException {
     Optional<DemoNode> leader = hub.stream().filter(DemoCommand::isLeader).findFirst();
-    String pid = leader.map(node -> node.process().pid() + "\n").orElse("");
+    String pid = leader.map(node -> node.pid() + "\n").orElse("");
     Path next = Files.writeString(folder.resolve("leader.tmp"), pid);
     Files.move(next, folder.resolve("leader.pid"), StandardCopyOption.ATOMIC_MOVE);
-    return leader;
   }
 
   private static boolean isLeader(DemoNode node) {

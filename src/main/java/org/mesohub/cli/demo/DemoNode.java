@@ -9,9 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.net.InetAddress;
 import java.net.Proxy;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
@@ -44,7 +42,7 @@ final class DemoNode {
   private static final int POLL_MS = 200;
 
   final String name;
-  final String address = "127.0.0.1:" + freePort();
+  final String address;
   private final Sandbox sandbox;
   private Process process;
 
@@ -52,16 +50,11 @@ final class DemoNode {
   DemoNode(Sandbox sandbox, String name, String memcached, String... options) throws IOException {
     this.sandbox = sandbox;
     this.name = name;
+    address = sandbox.newAddress();
     String yaml =
         Resources.text(DemoNode.class, "node.yaml.in").formatted(address, name, memcached);
     Files.writeString(sandbox.folder.resolve(name + ".yaml"), yaml);
     process = serve(options);
-  }
-
-  static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      return socket.getLocalPort();
-    }
   }
 
   private Process serve(String... options) throws IOException {
@@ -72,23 +65,23 @@ final class DemoNode {
     return sandbox.start(name, command);
   }
 
-  Process process() {
-    return process;
+  long pid() {
+    return process.pid();
   }
 
-  void restart() throws IOException {
-    process = serve();
+  void restartIfDead() throws IOException {
+    process = process.isAlive() ? process : serve();
   }
 
   /** Runs a client command against the node, in this process, and returns its output. */
   String run(String words, String... more) {
-    var args = new ArrayList<>(List.of((words + " --node " + address).split(" ")));
+    var args = new ArrayList<>(List.of(words.split(" ")));
     Collections.addAll(args, more);
     var out = new ByteArrayOutputStream();
     var messages = new ByteArrayOutputStream();
     var err = new PrintStream(messages, true, UTF_8);
-    var console =
-        new Console(InputStream.nullInputStream(), out, err, false, false, false, Map.of());
+    var env = Map.of("MESOHUB_NODE", address);
+    var console = new Console(InputStream.nullInputStream(), out, err, false, false, false, env);
     int code = Cli.run(args.toArray(String[]::new), console);
     if (code != ExitCode.OK) {
       throw new CliException(

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.node.TrainingRun;
 
 /**
  * A temporary folder and child processes that do not outlive this process. Each has a shell that
@@ -17,8 +19,9 @@ final class Sandbox implements AutoCloseable {
       "trap '' INT; exec 3<&0; (" + IGNORE_SIGNALS + "read _ <&3; kill -9 $$) & exec \"$@\"";
   private static final String DELETE = IGNORE_SIGNALS + "read _; sleep 1; rm -rf -- \"$0\"";
 
-  final Path folder = Files.createTempDirectory("mesohub-demo-").toAbsolutePath();
   private final List<Process> children = new ArrayList<>();
+  private final Iterator<Integer> ports = TrainingRun.freePorts(6).iterator();
+  final Path folder = Files.createTempDirectory("mesohub-demo-").toAbsolutePath();
   private boolean closed;
 
   Sandbox() throws IOException {
@@ -37,6 +40,11 @@ final class Sandbox implements AutoCloseable {
     Process child = shell.redirectErrorStream(true).start();
     children.add(child);
     return child;
+  }
+
+  /** A free address, for each of five nodes and memcached. */
+  synchronized String newAddress() {
+    return "127.0.0.1:" + ports.next();
   }
 
   Path log(String name) {

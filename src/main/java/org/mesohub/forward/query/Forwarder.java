@@ -122,14 +122,12 @@ public final class Forwarder {
     return skippingUnaffected(request)
         .compose(
             routed ->
-                plan(routed, wanted, filter)
+                plan(routed, wanted, filter, observer)
                     .compose(
-                        plan -> {
-                          observer.accept(plan);
-                          return plan.shares().isEmpty()
-                              ? routed.prepareLocal(routed.query())
-                              : fanOut.prepare(routed, plan);
-                        }));
+                        plan ->
+                            plan.shares().isEmpty()
+                                ? routed.prepareLocal(routed.query())
+                                : fanOut.prepare(routed, plan)));
   }
 
   /** Plans as {@link #prepare}; empty unless each network's rows are at one cluster. */
@@ -141,12 +139,8 @@ public final class Forwarder {
         : skippingUnaffected(request)
             .compose(
                 routed ->
-                    plan(routed, wanted, filter)
-                        .compose(
-                            plan -> {
-                              observer.accept(plan);
-                              return splitter.split(routed, plan);
-                            }));
+                    plan(routed, wanted, filter, observer)
+                        .compose(plan -> splitter.split(routed, plan)));
   }
 
   private Future<Request> skippingUnaffected(Request request) {
@@ -175,12 +169,15 @@ public final class Forwarder {
     return peers.stream().filter(peer -> request.ticket().mayAsk(peer.cluster())).toList();
   }
 
-  private Future<FanOutPlan> plan(Request request, Wanted wanted, OwnFilter filter) {
+  private Future<FanOutPlan> plan(
+      Request request, Wanted wanted, OwnFilter filter, Consumer<FanOutPlan> observer) {
     List<PeerTracker> candidates = candidates(request);
     List<PeerView> views = views(candidates, request.ticket());
-    return planner.isRuledOut(wanted, candidates, views)
-        ? Future.succeededFuture(FanOutPlan.NO_PEERS)
-        : planner.plan(request.local(), wanted, candidates, views, filter);
+    Future<FanOutPlan> plan =
+        planner.isRuledOut(wanted, candidates, views)
+            ? Future.succeededFuture(FanOutPlan.NO_PEERS)
+            : planner.plan(request.local(), wanted, candidates, views, filter);
+    return plan.andThen(done -> Optional.ofNullable(done.result()).ifPresent(observer));
   }
 
   /** What each peer may hold, without the clusters behind it that are queried by another route. */
