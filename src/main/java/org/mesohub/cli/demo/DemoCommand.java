@@ -1,6 +1,5 @@
 package org.mesohub.cli.demo;
 
-
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
@@ -99,6 +98,7 @@ public final class DemoCommand implements Callable<Integer> {
     hub.get(0).run("peer join --share uni", partners.get(1).run("peer invite hub --share agro"));
     for (DemoNode member : hub) {
       member.await("reach its partners", status -> count(status, "peers", "current") == 2);
+      member.await("replicate", status -> status.getInteger("tolerated") == 1);
     }
   }
 

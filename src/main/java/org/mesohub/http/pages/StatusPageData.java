@@ -61,9 +61,10 @@ record StatusPageData(Web web) {
               if (exchange.caller().scope().isAll()) {
                 json.put("requests", requests());
               }
-              return members == null
+              return members == null || cluster == null
                   ? json
                   : json.put("members", array(members.members(), StatusPageData::member))
+                      .put("tolerated", cluster.health().failuresTolerated())
                       .put("underReplicated", members.underReplicatedChunks());
             });
   }
