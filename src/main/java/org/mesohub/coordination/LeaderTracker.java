@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.mesohub.Internal;
 import org.mesohub.cluster.LeaderChange;
 import org.mesohub.cluster.Progress;
 import org.mesohub.cluster.RaftConfig;
@@ -136,6 +137,12 @@ public final class LeaderTracker implements Leadership, StaleBound, AutoCloseabl
     // One that has not applied everything acknowledged before it yet answers nobody.
     Members members = membership.now();
     return id.equals(members.selfId()) && !isSelf() ? Optional.empty() : members.member(id);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public List<Member> members() {
+    return membership.now().all();
   }
 
   @Override

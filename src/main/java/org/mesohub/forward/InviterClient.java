@@ -65,9 +65,17 @@ public record InviterClient(Vertx vertx, Invitation invitation, PartnerLink link
     }
   }
 
+  /** The link with the inviter's members, or unchanged if it does not list them. Blocks. */
+  public PartnerLink withMembers(PinnedKey key) throws InterruptedException {
+    var client = new PeerClient(vertx, peer(key), null);
+    Future<PartnerLink> found = new MemberDiscovery(vertx, peer(key), client).discover();
+    return SingleResponseCalls.await(found.otherwise(link).andThen(done -> client.close()));
+  }
+
   /** The inviter as a peer that is called with a key. */
   public Peer peer(PinnedKey key) {
-    var route = new LinkRoute(link, key, () -> Future.failedFuture("this client opens no tunnel"));
+    var route =
+        new LinkRoute(link, key, () -> Future.failedFuture("this client opens no tunnel"), null);
     List<Endpoint> endpoints =
         route.addresses().stream().map(at -> new Endpoint(at.host(), at.port())).toList();
     var trust = new ClusterTrust(invitation.getCluster(), null, link.getFingerprint());

@@ -2,7 +2,9 @@ package org.mesohub.grpc;
 
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import org.mesohub.Internal;
 import org.mesohub.placement.Member;
 
 /**
@@ -13,6 +15,11 @@ public interface Leadership {
   Optional<Member> leader();
 
   boolean isSelf();
+
+  @Internal(shared = true)
+  default List<Member> members() {
+    return List.of();
+  }
 
   /** Succeeds, on any thread, as soon as {@link #leader} is not empty; fails after the timeout. */
   Future<Void> awaitKnown(Duration timeout);

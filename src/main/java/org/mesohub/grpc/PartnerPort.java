@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Right;
 import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ProxyHeaders;
@@ -26,6 +27,8 @@ import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.peer.TunnelCall;
 import org.mesohub.proto.internal.v1.NodeInvitation;
 import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.proto.v1.LinkMembers;
+import org.mesohub.proto.v1.LinkMembersRequest;
 import org.mesohub.proto.v1.LinkServiceGrpcService;
 import org.mesohub.proto.v1.RedeemRequest;
 import org.mesohub.proto.v1.RedeemResponse;
@@ -64,6 +67,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
   private final Supplier<Collection<PartnerSetting>> partners;
   private final Supplier<Collection<NodeInvitation>> nodes;
   private final BiFunction<String, RedeemRequest, RedeemResponse> redeem;
+  private final Supplier<LinkMembers> members;
   private final Shares links = new Shares(LINKS_MAX);
   private @Nullable Function<PinnedKey, PartnerListener> factory;
   private final Map<PinnedKey, Future<PartnerListener>> listeners = new HashMap<>();
@@ -75,6 +79,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
       Vertx vertx,
       Settings settings,
       LongSupplier clockMicros,
+      Supplier<LinkMembers> members,
       BiFunction<String, RedeemRequest, RedeemResponse> redeem) {
     this.vertx = vertx;
     this.owner = vertx.getOrCreateContext();
@@ -82,6 +87,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
     this.partners = settings.view(Partner.KIND, Map::values);
     this.nodes = settings.view(NodeInvitations.KIND, Map::values);
     this.redeem = redeem;
+    this.members = members;
     this.sockets = vertx.createNetClient();
     // Like a worker executor, a client that is not closed keeps the whole node reachable.
     ((VertxInternal) vertx).closeFuture().future().onComplete(closed -> sockets.close());
@@ -136,6 +142,11 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
     return context.service(LinkServiceGrpcService.SERVICE_DESCRIPTOR).stream(
             "Connect", null, this::connect)
         .serverStream("Redeem", null, RedeemRequest.parser(), this::redeem)
+        .unary(
+            "Members",
+            Right.PEER,
+            LinkMembersRequest.parser(),
+            (principal, request) -> Future.succeededFuture(members.get()))
         .build();
   }
 

@@ -121,7 +121,7 @@ final class FederationModule {
     this.settingsCalls = new SettingsCalls(vertx);
     this.partners = settings.view(Partner.KIND, Partner::all);
     this.appliedPartners = partners.get();
-    this.links = new LinkModule(vertx, settings, cluster, clockMicros);
+    this.links = new LinkModule(vertx, config, settings, cluster, clockMicros);
     this.appliedRoutes = links.routes();
     this.registry =
         new PeerRegistry(

@@ -16,12 +16,14 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.forward.LinkRoute;
 import org.mesohub.grpc.PartnerPort;
 import org.mesohub.grpc.Principals;
+import org.mesohub.placement.Member;
 import org.mesohub.proto.internal.v1.JoinProgress;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.v1.InviteNodeRequest;
 import org.mesohub.proto.v1.InvitePeerRequest;
 import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.JoinPeerRequest;
+import org.mesohub.proto.v1.LinkMembers;
 import org.mesohub.proto.v1.RedeemRequest;
 import org.mesohub.proto.v1.RedeemResponse;
 import org.mesohub.service.Inviter;
@@ -43,9 +45,14 @@ final class LinkModule {
   private volatile @Nullable UnaryOperator<String> becomeMember;
 
   LinkModule(
-      Vertx vertx, Settings settings, @Nullable ClusterModule cluster, LongSupplier clockMicros) {
+      Vertx vertx,
+      NodeConfig config,
+      Settings settings,
+      @Nullable ClusterModule cluster,
+      LongSupplier clockMicros) {
     this.cluster = cluster;
-    this.port = new PartnerPort(vertx, settings, clockMicros, this::redeem);
+    this.port =
+        new PartnerPort(vertx, settings, clockMicros, () -> members(cluster, config), this::redeem);
     var keys = new ClusterKeys(settings);
     Supplier<Future<Integer>> listener = port::port; // one instance, so that routes stay equal
     this.routes =
@@ -59,7 +66,8 @@ final class LinkModule {
                       .ifPresent(
                           key ->
                               linked.put(
-                                  one.getCluster(), new LinkRoute(one.getLink(), key, listener)));
+                                  one.getCluster(),
+                                  new LinkRoute(one.getLink(), key, listener, settings)));
                 }
               }
               return linked;
@@ -147,5 +155,15 @@ final class LinkModule {
                 member -> member.voter() && member.contact() && !member.publicAddress().isEmpty())
             .map(ClusterApi.MemberStatus::publicAddress)
             .toList();
+  }
+
+  private static LinkMembers members(@Nullable ClusterModule cluster, NodeConfig config) {
+    var all = LinkMembers.newBuilder();
+    String scheme = config.secure() == null ? "http://" : "https://";
+    for (Member one : cluster == null ? List.<Member>of() : cluster.leadership().members()) {
+      boolean contact = one.contact() && !one.publicAddress().isEmpty();
+      all.putAddresses(one.id(), contact ? scheme + one.publicAddress() : "");
+    }
+    return all.build();
   }
 }

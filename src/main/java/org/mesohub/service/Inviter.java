@@ -144,8 +144,7 @@ public record Inviter(
   }
 
   private List<String> addresses(List<String> requested, List<String> notes) {
-    List<String> own = members.get();
-    List<String> chosen = requested.isEmpty() ? own : requested;
+    List<String> chosen = requested.isEmpty() ? members.get() : requested;
     if (chosen.isEmpty()) {
       HostPort listen = config.listen();
       if (listen.isWildcard()) {
@@ -162,12 +161,6 @@ public record Inviter(
     if (urls.stream().map(LinkRoute::hostPort).anyMatch(HostPort::isLoopback)) {
       notes.add(
           "warning: only this machine reaches a loopback address; for a peer elsewhere, invite again with --address");
-    }
-    if (urls.size() < own.size()) {
-      notes.add(
-          "warning: a member can read from the peer only if an address always leads to it; give one --address for each of the "
-              + own.size()
-              + " members");
     }
     return urls;
   }

@@ -74,6 +74,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           change(V1 + "FederationService/Take", Right.PEER),
           change(V1 + "FederationService/Policies", Right.PEER),
           change(V1 + "LinkService/Redeem", null),
+          read(V1 + "LinkService/Members", Right.PEER),
           change(V1 + "SettingsService/InvitePeer", Right.ADMIN),
           change(V1 + "SettingsService/InviteNode", Right.ADMIN),
           change(V1 + "SettingsService/JoinPeer", Right.ADMIN),

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.SendBudget.Charge;
@@ -54,7 +55,9 @@ final class LeaderProxyClient {
     /** The default, for throughput. */
     WIDE(InternalPortLimits.STREAM_WINDOW_BYTES, 256 << 10),
     /** Used while the budget is tight, and for streams that stay open. */
-    NARROW(16 << 10, 4 << 10);
+    NARROW(16 << 10, 4 << 10),
+    /** For reverse tunnels, whose connections may lead to a follower. */
+    TUNNEL(64 << 10, 16 << 10);
 
     /** An HTTP/2 frame, by which the unsent bytes may exceed their limit. */
     private static final int FRAME_BYTES = 16 << 10;
@@ -148,11 +151,13 @@ final class LeaderProxyClient {
     if (tls != null) {
       tls.secure(options);
     }
+    ToLongFunction<HttpConnection> timeoutMillis =
+        window == Window.TUNNEL ? connection -> BUSY_LEADER_MS : this::keepAliveTimeoutMillis;
     return vertx
         .httpClientBuilder()
         .with(options)
         .with(new PoolOptions().setHttp2MaxSize(1).setMaxWaitQueueSize(WAITING_MAX))
-        .withConnectHandler(new KeepAlive(vertx, this::keepAliveTimeoutMillis)::watch)
+        .withConnectHandler(new KeepAlive(vertx, timeoutMillis)::watch)
         .build();
   }
 
@@ -176,7 +181,8 @@ final class LeaderProxyClient {
     if (LeaderMethod.changes(path)) {
       return Window.WIDE; // its response is short
     }
-    Window window = budget.isTight() || LONG_LIVED.contains(path) ? Window.NARROW : Window.WIDE;
+    Window usual = budget.isTight() || LONG_LIVED.contains(path) ? Window.NARROW : Window.WIDE;
+    Window window = path.equals(LeaderProxy.TUNNEL) ? Window.TUNNEL : usual;
     if (!account.tryAdd(List.of(window.reservation()), false)) {
       throw SendBudget.exhausted();
     }
