@@ -5,6 +5,7 @@ import io.vertx.core.net.ProxyOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
@@ -12,6 +13,7 @@ import org.mesohub.config.HostPort;
 import org.mesohub.feed.fetch.WebAddress;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.proto.internal.v1.PartnerLink;
+import org.mesohub.settings.Settings;
 import org.mesohub.tls.PinnedKey;
 
 /**
@@ -19,9 +21,14 @@ import org.mesohub.tls.PinnedKey;
  *
  * @param key the key of this cluster
  * @param listener opens this node's partner listener if necessary, and supplies its loopback port
+ * @param settings where the link is stored; null during a join
  */
 @Internal(shared = true)
-public record LinkRoute(PartnerLink link, PinnedKey key, Supplier<Future<Integer>> listener) {
+public record LinkRoute(
+    PartnerLink link,
+    PinnedKey key,
+    Supplier<Future<Integer>> listener,
+    @Nullable Settings settings) {
   /**
    * Converts {@code host:port} or a URL to its stored form; fails as INVALID.
    *
@@ -55,13 +62,26 @@ public record LinkRoute(PartnerLink link, PinnedKey key, Supplier<Future<Integer
     return url.host() + ":" + url.port();
   }
 
-  /** The partner's public ports; none if it opens the connections. */
+  /** The partner's public ports, verified ones first; none if it opens the connections. */
   public List<HostPort> addresses() {
-    return link.getAddressesList().stream().map(LinkRoute::hostPort).toList();
+    return Stream.concat(link.getVerifiedList().stream(), link.getAddressesList().stream())
+        .map(LinkRoute::hostPort)
+        .distinct()
+        .toList();
+  }
+
+  /** Whether a URL that the inviter lists is valid. A remote inviter must not list loopback. */
+  boolean mayProbe(String url) {
+    boolean local = addresses().stream().anyMatch(HostPort::isLoopback);
+    return WebAddress.tryParse(url)
+        .flatMap(at -> HostPort.parse(authority(at)))
+        .filter(at -> local || !at.isLoopback())
+        .isPresent();
   }
 
   public boolean hasTls(Endpoint endpoint) {
-    return link.getAddressesList().contains("https://" + endpoint);
+    String url = "https://" + endpoint;
+    return link.getAddressesList().contains(url) || link.getMembersMap().containsValue(url);
   }
 
   /** Null for a direct connection; fails as INVALID. */

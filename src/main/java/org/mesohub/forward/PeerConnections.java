@@ -220,8 +220,17 @@ final class PeerConnections implements PeerDirectory {
         Subscribed subscribed =
             subscribe(
                 peer, peer, () -> tunnelClients.stream().mapToInt(TunnelClient::tunnelCount).sum());
-        yield Future.succeededFuture(
-            subscribed.connection(() -> tunnelClients.forEach(TunnelClient::close), () -> {}));
+        long discovery =
+            peer.link() == null
+                ? -1
+                : new MemberDiscovery(vertx, peer, subscribed.client())
+                    .start(() -> commits.leads() && subscribed.tracker().isStreaming());
+        Runnable stop =
+            () -> {
+              vertx.cancelTimer(discovery);
+              tunnelClients.forEach(TunnelClient::close);
+            };
+        yield Future.succeededFuture(subscribed.connection(stop, () -> {}));
       }
       case IN -> {
         var tunnelServer = new TunnelServer(vertx, context, peer);
@@ -264,19 +273,18 @@ final class PeerConnections implements PeerDirectory {
     tunnelServer.closeIdle();
   }
 
+  /** Opens tunnels to each member of an inviter, or to each endpoint if no members are known. */
   private List<TunnelClient> dialOut(Peer peer) {
     List<TunnelClient> tunnelClients = new ArrayList<>();
-    for (Endpoint endpoint : peer.endpoints()) {
-      // Two endpoints may be one node, where tunnels with the same name would supersede each other.
-      String name = settings.node() + "/" + tunnelClients.size();
-      tunnelClients.add(
-          new TunnelClient(
-              vertx,
-              settings.cluster(),
-              name,
-              peer.at(endpoint),
-              settings.identity(),
-              settings.own()));
+    if (peer.link() != null && peer.link().link().getMembersCount() > 0) {
+      for (String member : peer.link().link().getMembersMap().keySet()) {
+        tunnelClients.add(new TunnelClient(vertx, settings, member, peer, member));
+      }
+    } else {
+      for (Endpoint endpoint : peer.endpoints()) {
+        String name = String.valueOf(tunnelClients.size());
+        tunnelClients.add(new TunnelClient(vertx, settings, name, peer.at(endpoint), null));
+      }
     }
     tunnelClients.forEach(TunnelClient::start);
     return tunnelClients;

@@ -72,7 +72,8 @@ public record Joiner(
     List<NetworkShare> shared = shares.validated(peer, request.getSharesList());
     var inviter = new InviterClient(vertx, invitation, link);
     PartnerSetting known = partners.getOrDefault(peer, PartnerSetting.getDefaultInstance());
-    if (inviter.redeem(trial, true).getRepeated() && known.getLink().equals(link)) {
+    PartnerLink joined = known.getLink().toBuilder().clearMembers().clearVerified().build();
+    if (inviter.redeem(trial, true).getRepeated() && joined.equals(link)) {
       throw invalid(
           "the invitation was already used: this cluster has joined %s; see mesohub peer status, and change what it reads with mesohub peer share %<s"
               .formatted(peer));
@@ -85,7 +86,7 @@ public record Joiner(
     RedeemResponse response = inviter.redeem(key, false);
     var lines = new ArrayList<>(List.of("joined " + peer + " as " + invitation.getInvited()));
     name.set(invitation.getInvited());
-    List<NetworkShare> stored = store(peer, link, shared);
+    List<NetworkShare> stored = store(peer, inviter.withMembers(key), shared);
     lines.add(shares.describe(peer, stored));
     lines.add("this cluster can read " + received(peer, response.getSharesList(), stored));
     if (!awaitConnection(inviter, key)) {

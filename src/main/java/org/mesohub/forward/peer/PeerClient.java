@@ -163,6 +163,10 @@ public final class PeerClient {
     return peer.endpoints().get(Math.floorMod(current.get(), peer.endpoints().size()));
   }
 
+  public void prefer(Endpoint endpoint) {
+    current.set(peer.endpoints().indexOf(endpoint));
+  }
+
   /** Advances to the next endpoint, unless the failed one is no longer the current one. */
   public void failOver(Endpoint failed) {
     int index = current.get();

@@ -12,6 +12,8 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.concurrent.Backoff;
+import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.FederationSettings.Peer;
 import org.mesohub.forward.LinkRoute;
@@ -29,15 +32,14 @@ import org.mesohub.grpc.TunnelSocket;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.LinkHello;
 import org.mesohub.proto.v1.LinkMessage;
-import org.mesohub.tls.PublicTls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The dialling end of a reverse tunnel, for networks that block inbound connections. It holds
- * connections to one endpoint of a peer open, one more than are in use; through each the peer
- * reaches this node's public port, or an inviter its partner listener. Pings detect a dead path,
- * such as an expired NAT mapping, within seconds. Confined to one context.
+ * connections to one endpoint or member of a peer open, one more than are in use; through each the
+ * peer reaches this node's public port, or an inviter its partner listener. Pings detect a dead
+ * path, such as an expired NAT mapping, within seconds. Confined to one context.
  */
 public final class TunnelClient {
   private static final Logger LOG = LoggerFactory.getLogger(TunnelClient.class);
@@ -69,6 +71,7 @@ public final class TunnelClient {
   private final String cluster;
   private final String node;
   private final Peer peer;
+  private final @Nullable String member;
   private final PeerClient client;
   private final NetClient sockets;
   private final Endpoint localEndpoint;
@@ -86,25 +89,21 @@ public final class TunnelClient {
   private volatile int count;
 
   /**
-   * @param cluster the name of this cluster
-   * @param node id of this node
-   * @param identity the client certificate presented to the peer; null for none
-   * @param localEndpoint the address of this node's public port
+   * @param name unique for the peer: two endpoints may be one node, where tunnels with the same
+   *     name would supersede each other
+   * @param member id of the inviter's member at which the tunnels end, through any endpoint; null
+   *     for the node that accepts them
    */
   public TunnelClient(
-      Vertx vertx,
-      String cluster,
-      String node,
-      Peer peer,
-      @Nullable PublicTls identity,
-      Endpoint localEndpoint) {
+      Vertx vertx, FederationSettings settings, String name, Peer peer, @Nullable String member) {
     this.vertx = vertx;
     this.context = vertx.getOrCreateContext();
-    this.cluster = cluster;
-    this.node = node;
+    this.cluster = settings.cluster();
+    this.node = settings.node() + "/" + name;
     this.peer = peer;
-    this.localEndpoint = localEndpoint;
-    this.client = new PeerClient(vertx, peer, identity);
+    this.member = member;
+    this.localEndpoint = settings.own();
+    this.client = new PeerClient(vertx, peer, settings.identity());
     this.sockets = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MS));
   }
 
@@ -268,6 +267,11 @@ public final class TunnelClient {
         if (System.nanoTime() - openedNanos > STABLE_NANOS) {
           backoffMs.reset();
         }
+        if (member != null && !established && tunnels.isEmpty() && !closed) {
+          // The member that proxies may be cut off from the others.
+          client.failOver(client.endpoint());
+          client.reconnect(0);
+        }
         scheduleRetry(
             failure == null ? new PeerFailure(State.UNREACHABLE, "it closed the tunnel") : failure);
       }
@@ -275,6 +279,11 @@ public final class TunnelClient {
   }
 
   public void start() {
+    if (member != null && peer.link() != null) {
+      // At its own address, the tunnels depend on no other member.
+      String url = peer.link().link().getMembersOrThrow(member);
+      peer.endpoints().stream().filter(at -> url.endsWith("//" + at)).forEach(client::prefer);
+    }
     ensureSpare();
   }
 
@@ -317,6 +326,13 @@ public final class TunnelClient {
       // The epoch need only increase, also across restarts, so the local clock suffices.
       epoch = Math.max(epoch + 1, System.currentTimeMillis());
       ping(request.connection());
+    }
+    if (member != null) {
+      request
+          .headers()
+          .set(LinkEnd.MEMBER_HEADER, URLEncoder.encode(member, StandardCharsets.UTF_8));
+      // A member that is stopping would wait for the tunnels that it proxies.
+      request.connection().goAwayHandler(frame -> request.connection().close());
     }
     var tunnel = new Tunnel(request);
     tunnels.add(tunnel);

@@ -6,9 +6,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.LinkEnd;
+import org.mesohub.api.Right;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.Principal;
@@ -20,11 +25,12 @@ import org.mesohub.grpc.call.PeekedRequest;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.http.StallWatch;
+import org.mesohub.placement.Member;
 
 /**
  * Proxies leader-only calls to the leader while this node does not lead, as byte streams in both
- * directions, without parsing messages. The caller is authorized here first. Confined to one
- * instance of the public port and its event loop.
+ * directions, without parsing messages. A reverse tunnel goes to the member that it names. The
+ * caller is authorized here first. Confined to one instance of the public port and its event loop.
  */
 public final class LeaderProxy {
 
@@ -32,6 +38,8 @@ public final class LeaderProxy {
 
   /** Most calls that may wait while no leader is alive. */
   static final int WAITING_MAX = 1_000;
+
+  static final String TUNNEL = "/mesohub.v1.FederationService/Link";
 
   private final Vertx vertx;
   private final RelayOptions options;
@@ -67,13 +75,19 @@ public final class LeaderProxy {
 
   /** Routes a new call to the local services or to the leader. */
   public void handle(HttpServerRequest request) {
+    String named = TUNNEL.equals(request.path()) ? request.getHeader(LinkEnd.MEMBER_HEADER) : null;
+    if (named != null
+        && !named.equals(URLEncoder.encode(options.nodeId(), StandardCharsets.UTF_8))) {
+      proxy(new PauseSafeRequest(request), new LeaderMethod(Right.PEER, false, 0), named);
+      return;
+    }
     LeaderMethod call = LeaderMethod.at(request.path());
     if (call == null || options.leadership().isSelf()) {
       local.handle(request);
       return;
     }
     if (call.stalenessField() == 0) {
-      proxy(new PauseSafeRequest(request), call);
+      proxy(new PauseSafeRequest(request), call, null);
       return;
     }
     var peeked = new PeekedRequest(request, guard);
@@ -90,13 +104,21 @@ public final class LeaderProxy {
       local.handle(peeked);
       peeked.resume();
     } else {
-      proxy(peeked, call);
+      proxy(peeked, call, null);
     }
   }
 
-  private void proxy(HttpServerRequest request, LeaderMethod call) {
+  private Member member(String encodedId) {
+    return options.leadership().members().stream()
+        .filter(one -> URLEncoder.encode(one.id(), StandardCharsets.UTF_8).equals(encodedId))
+        .findAny()
+        .orElseThrow(() -> ApiException.unavailable("it has no member " + encodedId));
+  }
+
+  private void proxy(HttpServerRequest request, LeaderMethod call, @Nullable String memberId) {
     try {
       Principal principal = authenticator.admit(request.headers(), call.right());
+      Member target = memberId == null ? null : member(memberId);
       if (waiting >= WAITING_MAX && !client.isLeaderAlive()) {
         throw ApiException.unavailable(
             "no leader is known and "
@@ -105,7 +127,7 @@ public final class LeaderProxy {
       }
       LeaderProxyClient.Window window =
           client.reserve(request, ProxyHeaders.caller(request, principal));
-      new ProxiedCall(this, request, call, principal, window).start();
+      new ProxiedCall(this, request, call, principal, window, target).start();
     } catch (RuntimeException e) {
       if (e instanceof ApiException refused && refused.isDenial()) {
         authenticator.refused(request, refused);

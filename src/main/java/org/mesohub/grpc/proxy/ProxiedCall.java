@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.grpc.Leadership;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.Call;
@@ -33,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One call proxied to the leader. Confined to its event loop.
+ * One call proxied to the leader, or to a given member. Confined to its event loop.
  *
  * <p>It finds a leader, opens a stream, and streams until the leader, the client, the deadline or a
  * lost connection ends it. It retries if the leader is unreachable, or no longer leads and the
@@ -67,6 +68,9 @@ final class ProxiedCall {
   private final HttpServerResponse response;
   private final LeaderMethod call;
   private final Principal principal;
+
+  /** The only member that may serve the call; null for the leader. */
+  private final @Nullable Member target;
 
   /** The name under which the call holds its slot. */
   private final String caller;
@@ -105,7 +109,9 @@ final class ProxiedCall {
       HttpServerRequest request,
       LeaderMethod call,
       Principal principal,
-      LeaderProxyClient.Window window) {
+      LeaderProxyClient.Window window,
+      @Nullable Member target) {
+    this.target = target;
     this.window = window;
     this.outflow = window.outflow(request.response());
     this.proxy = proxy;
@@ -138,6 +144,10 @@ final class ProxiedCall {
 
   private void findLeader() {
     if (done) {
+      return;
+    }
+    if (target != null) {
+      open(target);
       return;
     }
     Leadership leadership = proxy.options().leadership();
@@ -213,7 +223,9 @@ final class ProxiedCall {
               connectFailed =
                   unreachable instanceof SocketException
                       && !(unreachable instanceof ConnectTimeoutException);
-              if (!done) {
+              if (target != null) {
+                onUpstreamFailure(unreachable);
+              } else if (!done) {
                 proxy.vertx().setTimer(RETRY_MS, id -> findLeader());
               }
             });
@@ -399,6 +411,10 @@ final class ProxiedCall {
       done("RESET");
       response.reset(reset.getCode());
       stopSending();
+      return;
+    }
+    if (target != null) {
+      fail(ApiException.unavailable("its member " + target.id() + " does not respond"));
       return;
     }
     String leaderName = leader == null ? "the leader" : "the leader " + leader.id();

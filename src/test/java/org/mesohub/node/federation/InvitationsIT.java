@@ -17,11 +17,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -112,7 +115,7 @@ class InvitationsIT {
     run(lab, "peer join " + invitation + " --share valley");
     assertBothRead(hub, lab);
 
-    assertClonesConflict(hub, lab);
+    assertClonesConflict(List.of(hub), lab);
     run(hub, "peer remove lab");
     eventually(
         "lab knows why",
@@ -177,7 +180,8 @@ class InvitationsIT {
     run(hub, "peer remove farm");
   }
 
-  private void assertClonesConflict(NodeFixture hub, NodeFixture lab) throws Exception {
+  private void assertClonesConflict(List<NodeFixture> members, NodeFixture lab) throws Exception {
+    NodeFixture hub = members.get(0);
     lab.stop();
     vertx
         .fileSystem()
@@ -186,9 +190,11 @@ class InvitationsIT {
     lab.start();
     NodeFixture clone = start("clone", "");
     put(lab, "valley", "NEW");
-    eventually(
-        "a conflict",
-        () -> assertThat(run(hub, "peer status")).contains("conflict at cluster lab"));
+    for (NodeFixture member : members) {
+      eventually(
+          "a conflict",
+          () -> assertThat(run(member, "peer status")).contains("conflict at cluster lab"));
+    }
     assertThat(refused(hub, "get --network valley@lab -s NEW")).contains("INCOMPLETE");
     clone.stop();
     eventually("no conflict", () -> assertThat(run(hub, "peer status")).doesNotContain("clones"));
@@ -207,7 +213,7 @@ class InvitationsIT {
     int port = FreePorts.one();
     var targets = new CopyOnWriteArrayList<String>();
     String proxy = "127.0.0.1:" + proxy(targets);
-    Process nginx = nginx(port, hub.port());
+    Process nginx = nginx(port, List.of(hub));
     try {
       eventually("nginx listens", () -> assertThat(folder.resolve("nginx.pid")).exists());
       String join =
@@ -315,8 +321,111 @@ class InvitationsIT {
     nodes.forEach(NodeFixture::interrupt); // followers proxy the digest streams, which stay open
   }
 
+  @Test
+  void a_partner_follows_an_inviter_that_grows_and_loses_its_first_node() throws Exception {
+    List<Member> members = NodeFixture.three();
+    Member first = members.get(0);
+    NodeFixture alone =
+        start(
+            "hub" + first.id(), port(first), "node: {id: " + first.id() + "}\ncluster: {id: hub}");
+    NodeFixture lab = start("lab", "");
+    put(alone, "uni", "TOWER");
+    put(lab, "valley", "RIVER");
+    run(lab, "peer join " + run(alone, "peer invite lab --share uni") + " --share valley");
+    alone.stop();
+    NodeFixture founder =
+        start("hub" + first.id(), port(first), yaml("hub", first, List.of(first)));
+    List<Member> added = members.subList(1, 3);
+    for (Member one : added) {
+      Path file = Files.writeString(folder.resolve("added.yaml"), yaml("hub", one, members));
+      eventually("a leader", () -> run(founder, "node add --no-wait " + file));
+    }
+    List<NodeFixture> hub =
+        NodeFixture.startAll(
+            added, one -> start("hub" + one.id(), port(one), yaml("hub", one, members)));
+    for (NodeFixture member : hub) {
+      eventually(
+          "its address",
+          () -> assertThat(run(lab, "peer status --json")).contains(":" + member.port()));
+    }
+    eventually("a removal", () -> run(hub.get(0), "node remove " + first.id()));
+    founder.interrupt();
+    eventually("another leader", () -> assertBothRead(hub.get(0), lab));
+    lab.restart();
+    eventually("a restart", () -> assertBothRead(hub.get(1), lab));
+    lab.stop();
+  }
+
+  @Test
+  @Tag("slow")
+  void every_member_reads_through_one_address_and_detects_clones() throws Exception {
+    assumeTrue(Files.isExecutable(NGINX), "no nginx: install Debian's nginx-light");
+    certificate();
+    NodeFixture lab = start("lab", "");
+    try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      // From the partner, the members' addresses hang, lead to another cluster, or refuse.
+      List<Integer> wrong = List.of(silent.getLocalPort(), lab.port(), FreePorts.one());
+      var members = new ArrayList<Member>();
+      for (Member one : NodeFixture.three()) {
+        members.add(
+            new Member(
+                one.id(),
+                one.number(),
+                one.host(),
+                one.discoveryPort(),
+                one.busPort(),
+                one.internalPort(),
+                "127.0.0.1:" + wrong.get(members.size()),
+                true));
+      }
+      List<NodeFixture> hub =
+          NodeFixture.startAll(members, one -> start("hub" + one.id(), yaml("hub", one, members)));
+      int port = FreePorts.one();
+      Process nginx = nginx(port, hub);
+      try {
+        eventually("nginx listens", () -> assertThat(folder.resolve("nginx.pid")).exists());
+        String invitation =
+            eventually(
+                "a leader",
+                () ->
+                    run(
+                        hub.get(0),
+                        "peer invite lab --share uni --address https://127.0.0.1:" + port));
+        put(hub.get(0), "uni", "TOWER");
+        put(lab, "valley", "RIVER");
+        assertThat(run(lab, "peer join " + invitation + " --share valley"))
+            .doesNotContain("warning");
+        assertThat(refused(lab, "peer join " + invitation)).contains("already used");
+        for (int i = 0; i < 3; i++) {
+          for (NodeFixture member : hub) {
+            eventually(
+                "a tunnel", () -> assertThat(run(member, "peer status")).contains("current"));
+          }
+          NodeFixture next = hub.get((i + 1) % 3);
+          hub.get(i).interrupt();
+          eventually("a failover", () -> assertBothRead(next, lab));
+          assertThat(run(next, "peer status")).doesNotContain("clones");
+          assertThat(run(lab, "peer status --json")).doesNotContain("127.0.0.1:" + wrong.get(i));
+          hub.get(i).start();
+        }
+        assertClonesConflict(hub, lab);
+      } finally {
+        nginx.destroyForcibly().waitFor();
+      }
+    }
+  }
+
   private List<NodeFixture> cluster(String name) throws IOException {
     List<Member> members = NodeFixture.three();
+    return NodeFixture.startAll(
+        members, one -> start(name + one.id(), port(one), yaml(name, one, members)));
+  }
+
+  private static int port(Member member) {
+    return HostPort.parse(member.publicAddress()).orElseThrow().port();
+  }
+
+  private static String yaml(String name, Member self, List<Member> members) {
     List<String> items =
         members.stream()
             .map(
@@ -330,14 +439,8 @@ class InvitationsIT {
                             one.internalPort(),
                             one.publicAddress()))
             .toList();
-    return NodeFixture.startAll(
-        members,
-        one ->
-            start(
-                name + one.id(),
-                HostPort.parse(one.publicAddress()).orElseThrow().port(),
-                "node: {id: %s, number: %d}\ncluster: {id: %s, members: %s}\ntls: {plaintext: true}"
-                    .formatted(one.id(), one.number(), name, items)));
+    return "node: {id: %s, number: %d}\ncluster: {id: %s, members: %s}\ntls: {plaintext: true}"
+        .formatted(self.id(), self.number(), name, items);
   }
 
   private boolean assertBothRead(NodeFixture hub, NodeFixture lab) {
@@ -404,7 +507,11 @@ class InvitationsIT {
         .actualPort();
   }
 
-  private Process nginx(int port, int upstream) throws IOException {
+  private Process nginx(int port, List<NodeFixture> hub) throws IOException {
+    String upstream =
+        hub.stream()
+            .map(one -> "server 127.0.0.1:" + one.port() + ";")
+            .collect(Collectors.joining("", "upstream hub {", "}"));
     String paths =
         Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
             .map(kind -> kind + "_temp_path " + kind + ";")
@@ -417,10 +524,10 @@ http { access_log off; %s
   server { listen 127.0.0.1:%d ssl http2; ssl_certificate cert.pem; ssl_certificate_key key.pem; %s } }
 """
             .formatted(
-                paths,
+                paths + upstream,
                 port,
                 Files.readString(Path.of("conf/nginx-location.conf"))
-                    .replace(":8080", ":" + upstream)));
+                    .replace("127.0.0.1:8080", "hub")));
     return new ProcessBuilder(
             NGINX.toString(), "-p", folder.toString(), "-c", "nginx.conf", "-e", "stderr")
         .redirectErrorStream(true)
