@@ -63,6 +63,8 @@ senders:
 
 # MongoDB to keep the data in (mongodb://host/database). Empty: an embedded engine in the data folder.
 mongo:
+# The MongoDB that this node used before; its data is copied at the next start. Embedded data is copied without this key.
+mongoFrom:
 
 security:
   # Bearer tokens and their rights. Empty: no authentication, which is allowed on loopback only. Each entry has a principal, exactly

@@ -103,7 +103,8 @@ record ConfigReader(Path folder) {
             AlertReader.read(root, folder),
             SenderReader.read(root, folder),
             MqttReader.read(root, folder),
-            root.read("tuning", ConfigReader::tuning));
+            root.read("tuning", ConfigReader::tuning),
+            root.optional("mongoFrom", MONGO_URI));
     if (!config.listen().isLoopback() && config.isOpen() && !mayHaveStoredTokens) {
       root.problem(
           "listen",

@@ -41,6 +41,8 @@ public final class EffectiveConfig {
         0,
         "mongo",
         quotedOr(mongo == null ? null : UriSecrets.redact(mongo), "# the embedded engine"));
+    String from = config.mongoFrom();
+    line(out, 0, "mongoFrom", quotedOr(from == null ? null : UriSecrets.redact(from), "# none"));
     out.append("security:\n  tokens:").append(config.tokens().isEmpty() ? " []\n" : "\n");
     for (NodeConfig.Token token : config.tokens()) {
       out.append("    - principal: ").append(quoted(token.principal())).append('\n');

@@ -42,6 +42,7 @@ import org.mesohub.tls.PublicTls;
  * @param senders stations that send over HTTP
  * @param mqtt subscriptions to brokers
  * @param tuning optimizations that can be turned off
+ * @param mongoFrom the MongoDB that the node used before, to copy its data from; null: none
  */
 public record NodeConfig(
     String nodeId,
@@ -72,7 +73,8 @@ public record NodeConfig(
     @Internal(shared = true) AlertSettings alerts,
     @Internal(shared = true) SenderSettings senders,
     @Internal(shared = true) MqttSettings mqtt,
-    @Internal(shared = true) Tuning tuning) {
+    @Internal(shared = true) Tuning tuning,
+    @Internal(shared = true) @Nullable String mongoFrom) {
 
   /**
    * Optimizations that can be turned off.
@@ -200,7 +202,8 @@ public record NodeConfig(
         AlertSettings.NONE,
         SenderSettings.NONE,
         MqttSettings.NONE,
-        Tuning.DEFAULT);
+        Tuning.DEFAULT,
+        null);
   }
 
   /** Without anonymous access, and with default logging. */
@@ -768,6 +771,7 @@ public record NodeConfig(
     private SenderSettings senders;
     private MqttSettings mqtt;
     private Tuning tuning;
+    private final @Nullable String mongoFrom;
 
     private Builder(NodeConfig from) {
       nodeId = from.nodeId;
@@ -799,6 +803,7 @@ public record NodeConfig(
       senders = from.senders;
       mqtt = from.mqtt;
       tuning = from.tuning;
+      mongoFrom = from.mongoFrom;
     }
 
     public Builder nodeId(String nodeId) {
@@ -981,7 +986,8 @@ public record NodeConfig(
           alerts,
           senders,
           mqtt,
-          tuning);
+          tuning,
+          mongoFrom);
     }
   }
 }

@@ -179,7 +179,9 @@ public final class Node {
     } catch (IllegalStateException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
-    return Optional.ofNullable(config.mongoUri()).flatMap(MongoVerticle::uriProblem);
+    return Optional.ofNullable(config.mongoUri())
+        .flatMap(MongoVerticle::uriProblem)
+        .or(() -> Optional.ofNullable(config.mongoFrom()).flatMap(MongoVerticle::uriProblem));
   }
 
   /** Starts a node. If a component fails to start, closes the others and fails with its error. */
@@ -220,8 +222,9 @@ public final class Node {
         .map(opened -> store = opened)
         .compose(
             opened -> opened.mongo().claim(Identity.of(identity.clusterId(), identity.nodeId())))
+        .compose(claimed -> started(store).settle(vertx, config, log))
         .compose(
-            claimed ->
+            settled ->
                 vertx.executeBlocking(
                     () -> guard = new LogGuard(vertx, log, started(store).mongo(), machine)))
         .recover(failure -> Future.failedFuture(withRemedy(failure)));

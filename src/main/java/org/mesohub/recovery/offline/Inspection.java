@@ -74,6 +74,11 @@ final class Inspection {
       CatalogueChoice choice = choose(log, salvage);
       Optional<CatalogueImage> replacement = planLog(log, salvage, choice);
       ChunkSurvey chunks = survey(store, choice.image());
+      Optional<String> abandoned = new StoreLocation(config).abandoned(chunks.lost() > 0);
+      if (abandoned.isPresent()) {
+        actions.add("use the configured store from now on");
+        losses.add(abandoned.get());
+      }
       if (storeAction == StoreAction.REBUILD) {
         actions.add(
             format(

@@ -21,10 +21,10 @@ final class OfflineStore implements AutoCloseable {
 
   private final Vertx vertx;
   private final @Nullable EmbeddedMongo engine;
-  private final MongoVerticle database;
+  final MongoVerticle database;
   private final String deployment;
 
-  private OfflineStore(Vertx vertx, @Nullable EmbeddedMongo engine, String uri) {
+  OfflineStore(Vertx vertx, @Nullable EmbeddedMongo engine, String uri) {
     this.vertx = vertx;
     this.engine = engine;
     this.database = new MongoVerticle(MongoOptions.of(uri), engine, Future::succeededFuture);
@@ -60,7 +60,7 @@ final class OfflineStore implements AutoCloseable {
         : open(vertx, config);
   }
 
-  private static OfflineStore of(Vertx vertx, EmbeddedMongo engine) {
+  static OfflineStore of(Vertx vertx, EmbeddedMongo engine) {
     return new OfflineStore(vertx, engine, engine.connectionString());
   }
 

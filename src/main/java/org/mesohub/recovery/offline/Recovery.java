@@ -121,6 +121,7 @@ public final class Recovery implements Closeable {
         }
       }
     }
+    new StoreLocation(config).record();
     return aside.folder();
   }
 
