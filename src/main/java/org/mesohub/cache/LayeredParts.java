@@ -1,7 +1,9 @@
 package org.mesohub.cache;
 
 import io.vertx.core.Future;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /** Parts that were used here lately, in front of a store that has more and is further away. */
 public final class LayeredParts implements PartStore {
@@ -38,6 +40,12 @@ public final class LayeredParts implements PartStore {
   @Override
   public Held held() {
     return new Held(near.held().bytes(), near.held().evictions(), far.held().failures());
+  }
+
+  @Internal
+  @Override
+  public List<String> problems() {
+    return far.problems();
   }
 
   @Override

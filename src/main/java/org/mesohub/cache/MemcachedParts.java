@@ -7,11 +7,13 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.concurrent.Threads;
 
 /**
@@ -31,6 +33,7 @@ public final class MemcachedParts implements PartStore {
   private static final long PUT_BYTES_MAX = 8 << 20;
 
   private static final int IDLE_SECONDS = 30;
+  private static final long PROBE_MS = 500;
 
   private final List<MemcachedServer> servers;
   private final ThreadPoolExecutor gets = threads(GETS);
@@ -38,6 +41,7 @@ public final class MemcachedParts implements PartStore {
   /** Of their own: they are large, and nobody waits for them. */
   private final ThreadPoolExecutor puts = threads(PUTS);
 
+  private final ScheduledExecutorService probes = Threads.scheduler("mesohub-memcached-probe");
   private final AtomicLong putBytes = new AtomicLong();
 
   /** Where a memcached listens. */
@@ -48,6 +52,8 @@ public final class MemcachedParts implements PartStore {
    */
   public MemcachedParts(List<Address> addresses) {
     this.servers = addresses.stream().map(a -> new MemcachedServer(a.host(), a.port())).toList();
+    probes.scheduleWithFixedDelay(
+        () -> servers.forEach(MemcachedServer::probe), PROBE_MS, PROBE_MS, TimeUnit.MILLISECONDS);
   }
 
   private static ThreadPoolExecutor threads(int count) {
@@ -91,37 +97,29 @@ public final class MemcachedParts implements PartStore {
   }
 
   private <T> Future<@Nullable T> later(ThreadPoolExecutor threads, Supplier<@Nullable T> call) {
-    for (MemcachedServer server : servers) {
-      if (server.isSilent()) {
-        start(gets, server::revive);
-      }
-    }
+
     Promise<@Nullable T> promise =
         Vertx.currentContext() instanceof ContextInternal own ? own.promise() : Promise.promise();
-    boolean started =
-        start(
-            threads,
-            () -> {
-              T answer = null;
-              try {
-                answer = call.get();
-              } finally {
-                promise.complete(answer);
-              }
-            });
-    if (!started) {
+    try {
+      threads.execute(
+          () -> {
+            T answer = null;
+            try {
+              answer = call.get();
+            } finally {
+              promise.complete(answer);
+            }
+          });
+    } catch (RejectedExecutionException e) {
       promise.complete(null);
     }
     return promise.future();
   }
 
-  private static boolean start(ThreadPoolExecutor threads, Runnable call) {
-    try {
-      threads.execute(call);
-      return true;
-    } catch (RejectedExecutionException e) {
-      return false;
-    }
+  @Internal
+  @Override
+  public List<String> problems() {
+    return servers.stream().flatMap(server -> server.problem().stream()).toList();
   }
 
   @Override
@@ -131,6 +129,7 @@ public final class MemcachedParts implements PartStore {
 
   @Override
   public void close() {
+    probes.shutdownNow();
     gets.shutdownNow();
     puts.shutdownNow();
     servers.forEach(MemcachedServer::close);

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -69,7 +70,7 @@ final class MemcachedServer {
 
   private @Nullable MemcachedClient client;
   private boolean closed;
-  private volatile boolean silent;
+  private final AtomicBoolean silent = new AtomicBoolean();
   private volatile boolean garbage;
 
   /** Something that is asked of the server. */
@@ -169,9 +170,16 @@ final class MemcachedServer {
     }
   }
 
-  /** Asks a silent server, when it is time to, whether it answers again. */
-  void revive() {
-    if (isSilent() && breaker.tryCall(System.nanoTime())) {
+  /** Why it is not used, for the operator; empty while it responds. */
+  Optional<String> problem() {
+    return isSilent()
+        ? Optional.of("memcached is unavailable: " + name + " does not respond")
+        : Optional.empty();
+  }
+
+  /** Checks that it responds; a silent one only after its pause. */
+  void probe() {
+    if (breaker.tryCall(System.nanoTime())) {
       answered(memcached -> memcached.get("mesohub", CALL_MS, RawBytesTranscoder.TRANSCODER));
     }
   }
@@ -185,8 +193,7 @@ final class MemcachedServer {
     try {
       T answer = call.with(connected());
       breaker.succeeded();
-      if (silent) {
-        silent = false;
+      if (silent.compareAndSet(true, false)) {
         // It may have been restarted with other limits.
         itemBytesMax.set(ITEM_BYTES_DEFAULT);
         refusalLogged.set(false);
@@ -206,13 +213,12 @@ final class MemcachedServer {
   private void failed(Exception cause) {
     failures.increment();
     breaker.failed(System.nanoTime());
-    if (breaker.isOpen() && !silent) {
-      silent = true;
-      LOG.warn(
-          "memcached {} does not respond; queries are recomputed until it does: {}",
-          name,
-          cause.toString());
-    }
+    problem()
+        .filter(problem -> !silent.getAndSet(true))
+        .ifPresent(
+            problem ->
+                LOG.warn(
+                    "{}; queries are recomputed until it does: {}", problem, cause.toString()));
   }
 
   private synchronized MemcachedClient connected() throws IOException {

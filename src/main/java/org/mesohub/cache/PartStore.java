@@ -1,7 +1,9 @@
 package org.mesohub.cache;
 
 import io.vertx.core.Future;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * Keeps bytes for a while under keys that are never used for other bytes. Threading: any, and
@@ -20,6 +22,12 @@ public interface PartStore {
 
   /** What it holds and has done. */
   Held held();
+
+  /** A line for each server that is down. */
+  @Internal
+  default List<String> problems() {
+    return List.of();
+  }
 
   /** Lets go of connections and threads. */
   void close();

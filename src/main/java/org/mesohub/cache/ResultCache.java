@@ -142,6 +142,12 @@ public final class ResultCache {
     }
   }
 
+  /** A line for each memcached that is down. */
+  @Internal(shared = true)
+  public List<String> problems() {
+    return store == null ? List.of() : store.problems();
+  }
+
   /** What became of reads. */
   public Counts counts() {
     return new Counts(

@@ -216,6 +216,12 @@ public final class HttpRoutes {
               if (!result.ready()) {
                 body.put("reason", result.reason());
               }
+              List<String> problems = readiness.problems.get();
+              if (!problems.isEmpty()) {
+                // Anyone may call this route, so the addresses and causes after the colon are
+                // omitted.
+                body.put("problems", problems.stream().map(line -> line.split(":", 2)[0]).toList());
+              }
               json(rc, result.ready() ? 200 : 503, body);
             });
   }

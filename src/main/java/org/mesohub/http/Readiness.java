@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -23,6 +24,7 @@ public final class Readiness {
 
   private final Vertx vertx;
   private final Supplier<Future<Void>> probe;
+  final Supplier<List<String>> problems;
   private final AtomicReference<@Nullable Result> last = new AtomicReference<>();
   private volatile boolean stopping;
   private volatile @Nullable String fatal;
@@ -41,6 +43,13 @@ public final class Readiness {
   }
 
   public Readiness(Vertx vertx, Supplier<Future<Void>> probe) {
+    this(vertx, probe, List::of);
+  }
+
+  /** With a line for each service that is down, whether or not the node can do without it. */
+  @Internal(shared = true)
+  public Readiness(Vertx vertx, Supplier<Future<Void>> probe, Supplier<List<String>> problems) {
+    this.problems = problems;
     this.vertx = vertx;
     this.probe = probe;
   }

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
@@ -16,6 +17,7 @@ import org.mesohub.node.log.AuditFile;
 import org.mesohub.node.log.JulBridge;
 import org.mesohub.node.log.StandardError;
 import org.mesohub.node.log.StderrAppender;
+import org.mesohub.store.StoreException;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -83,6 +85,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     stderr.setContext(context);
     stderr.setName("stderr");
     stderr.addFilter(new LateFailures());
+    stderr.addFilter(new OutageEchoes());
     stderr.start();
     context.getLogger("ROOT").addAppender(stderr);
     setLevel(context, Level.INFO);
@@ -119,6 +122,22 @@ public final class Logging extends ContextAwareBase implements Configurator {
               && "Promise already completed".equals(failure.getMessage())
           ? FilterReply.DENY
           : FilterReply.NEUTRAL;
+    }
+  }
+
+  /**
+   * Drops the warnings of work that fails while MongoDB is down; the store logs the outage once.
+   */
+  static final class OutageEchoes extends Filter<ILoggingEvent> {
+    @Override
+    public FilterReply decide(ILoggingEvent event) {
+      if (!event.getLevel().equals(Level.WARN)
+          || event.getLoggerName().startsWith("org.mesohub.store")) {
+        return FilterReply.NEUTRAL;
+      }
+      String text =
+          event.getFormattedMessage() + ThrowableProxyUtil.asString(event.getThrowableProxy());
+      return text.contains(StoreException.OUTAGE) ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
   }
 }

@@ -10,9 +10,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.LogStop;
+import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RatisLog;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.host.DiskSpaceMonitor;
+import org.mesohub.recovery.offline.StoreLocation;
 import org.mesohub.store.DatabaseSpace;
 import org.mesohub.store.EmbeddedMongo;
 import org.mesohub.store.MongoOptions;
@@ -31,6 +34,8 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
 
   /** How long a starting node waits for a configured server, which may be starting too. */
   private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
+
+  private static final long PROBE_PAUSE_MS = 1_000;
 
   static Future<NodeStore> start(Vertx vertx, NodeConfig config) {
     String uri = config.mongoUri();
@@ -56,6 +61,34 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
                               .executeBlocking(Executors.callable(store::close))
                               .transform(closed -> Future.failedFuture(failure)));
             });
+  }
+
+  /** Brings the node's data into this store, which may take hours; then watches for outages. */
+  Future<?> settle(Vertx vertx, NodeConfig config, RaftConfig log) {
+    var done = new CompletableFuture<Void>();
+    Runnable settle =
+        () -> {
+          try {
+            new StoreLocation(config).settle(vertx, mongo, log);
+            done.complete(null);
+          } catch (IOException | RuntimeException | Error e) {
+            done.completeExceptionally(e);
+          }
+        };
+    Threads.daemon("mesohub-store-copy", settle).start();
+    return Future.fromCompletionStage(done, vertx.getOrCreateContext())
+        .onSuccess(settled -> watch(vertx));
+  }
+
+  private void watch(Vertx vertx) {
+    if (engine == null) {
+      mongo.probe().onComplete(probed -> vertx.setTimer(PROBE_PAUSE_MS, due -> watch(vertx)));
+    }
+  }
+
+  /** Fails, and names MongoDB, if an external one is down. */
+  Future<Void> ready() {
+    return engine == null ? mongo.probe() : Future.succeededFuture();
   }
 
   private static Future<Void> shrink(Vertx vertx, EmbeddedMongo engine) {

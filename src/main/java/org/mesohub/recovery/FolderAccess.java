@@ -15,8 +15,11 @@ import org.mesohub.Internal;
  */
 @Internal(shared = true)
 public final class FolderAccess {
+  /** The file that records where the store is. */
+  public static final String STORE_LOCATION = "store-location";
+
   private static final List<String> WRITTEN = List.of("raft", "mongo", "spill", CommitMark.FILE);
-  private static final List<String> READ = List.of(FolderOwner.FILE, "set-aside");
+  private static final List<String> READ = List.of(FolderOwner.FILE, STORE_LOCATION, "set-aside");
 
   private FolderAccess() {}
 

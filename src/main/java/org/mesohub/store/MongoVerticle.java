@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.connection.DriverFailure;
 import org.mesohub.store.connection.MongoConnector;
@@ -43,11 +44,12 @@ public final class MongoVerticle extends VerticleBase {
   private final @Nullable EmbeddedMongo engine;
   private final Supplier<Future<Void>> compactor;
   private final Duration startupTimeout;
+  private final TopologyMonitor monitor;
   private volatile @Nullable MongoClient client;
   private @Nullable WorkerExecutor verifiers;
   private volatile @Nullable MongoCommands database;
   private volatile @Nullable ChunkStore chunks;
-  private volatile @Nullable RejectStore rejects;
+  private volatile @Nullable MongoRejectStore rejects;
   private volatile @Nullable IdentityClaim identity;
 
   /** For a server that reclaims space by itself. */
@@ -80,6 +82,7 @@ public final class MongoVerticle extends VerticleBase {
     this.options = options;
     this.engine = engine;
     this.compactor = compactor;
+    this.monitor = new TopologyMonitor(engine == null);
   }
 
   @Override
@@ -110,7 +113,7 @@ public final class MongoVerticle extends VerticleBase {
   }
 
   private MongoCommands connect() {
-    var monitor = new TopologyMonitor(engine == null);
+
     MongoClient created;
     try {
       created = MongoConnector.connect(vertx, options, monitor);
@@ -143,6 +146,24 @@ public final class MongoVerticle extends VerticleBase {
   /** The rejected rows of this node; after deployment. */
   public RejectStore rejects() {
     return deployed(rejects);
+  }
+
+  /** Adds all rejected rows to another store; after deployment. */
+  @Internal(shared = true)
+  public Future<Void> copyRejectsTo(RejectStore target) {
+    return deployed(rejects).copyTo(target);
+  }
+
+  /** Why the database is down, as its driver or the last {@link #probe} found; does not block. */
+  @Internal(shared = true)
+  public Optional<String> problem() {
+    return monitor.problem();
+  }
+
+  /** Probes the database, and fails within seconds if it is down; after deployment. */
+  @Internal(shared = true)
+  public Future<Void> probe() {
+    return monitor.watch(chunks().probe());
   }
 
   /** The checkpoints of the catalogue; after deployment. */

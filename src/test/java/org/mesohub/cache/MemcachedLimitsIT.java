@@ -89,7 +89,7 @@ class MemcachedLimitsIT {
     byte[] large = value(0, LARGE);
     int refusals = 0;
     for (int i = 0; i < 1_000 && refusals < 10; i++) {
-      client.revive();
+      client.probe();
       long before = client.failures();
       client.put("large." + i, large);
       refusals = client.failures() > before && !client.isSilent() ? refusals + 1 : 0;
@@ -102,8 +102,8 @@ class MemcachedLimitsIT {
   private static byte[] roundTrip(
       MemcachedServer writer, MemcachedServer reader, String key, byte[] value) throws Exception {
     for (int i = 0; i < 1_000; i++) {
-      writer.revive();
-      reader.revive();
+      writer.probe();
+      reader.probe();
       long before = reader.failures();
       byte[] found = reader.get(key);
       if (found != null) {

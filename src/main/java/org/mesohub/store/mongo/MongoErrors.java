@@ -1,7 +1,10 @@
 package org.mesohub.store.mongo;
 
 import com.mongodb.MongoBulkWriteException;
+import com.mongodb.MongoConnectionPoolClearedException;
 import com.mongodb.MongoException;
+import com.mongodb.MongoNodeIsRecoveringException;
+import com.mongodb.MongoSocketException;
 import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
 import org.mesohub.store.connection.DriverFailure;
@@ -29,8 +32,12 @@ final class MongoErrors {
               + ". Free space on its disk or add a node.",
           cause);
     }
-    return new StoreException(
-        Reason.UNAVAILABLE, what + " failed: " + DriverFailure.explain(cause), cause);
+    boolean isOutage =
+        cause instanceof MongoSocketException
+            || cause instanceof MongoConnectionPoolClearedException
+            || cause instanceof MongoNodeIsRecoveringException;
+    String failed = what + " failed: " + (isOutage ? StoreException.OUTAGE : "");
+    return new StoreException(Reason.UNAVAILABLE, failed + DriverFailure.explain(cause), cause);
   }
 
   /** Whether all that went wrong with a batch of inserts is that documents were there already. */

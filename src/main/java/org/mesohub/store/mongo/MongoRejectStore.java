@@ -46,6 +46,14 @@ public final class MongoRejectStore implements RejectStore {
     return rejects.isEmpty() ? done : done.compose(ended -> trim());
   }
 
+  /** Adds all rows to another store, a batch at a time. */
+  public Future<Void> copyTo(RejectStore target) {
+    return database
+        .ids(COLLECTION, "", null, true, keptMax)
+        .map(ids -> Batching.of(ids, BATCH_MAX))
+        .compose(batches -> Futures.oneByOne(batches, ids -> read(ids).compose(target::add)));
+  }
+
   private Future<Void> trim() {
     return database
         .count(COLLECTION)

@@ -1,0 +1,196 @@
+package org.mesohub.recovery.offline;
+
+import io.vertx.core.Vertx;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.cluster.LogBootstrap;
+import org.mesohub.cluster.LogSalvage;
+import org.mesohub.cluster.RaftConfig;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.disk.DurableFile;
+import org.mesohub.recovery.Checkpoints;
+import org.mesohub.recovery.CommitMark;
+import org.mesohub.recovery.FolderAccess;
+import org.mesohub.recovery.FolderOwner;
+import org.mesohub.retrieval.CachedChunks;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.store.EmbeddedMongo;
+import org.mesohub.store.MongoOptions;
+import org.mesohub.store.MongoVerticle;
+import org.mesohub.store.StoreException;
+import org.mesohub.upkeep.References;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a node with its data when {@code mongo} changes. The data folder records where the store
+ * is. Another store takes its place only after a complete copy from it, on evidence that it is
+ * current, or by {@code mesohub recover}. Folders of release 0.3.0 have no record. Blocks.
+ */
+@Internal(shared = true)
+public final class StoreLocation {
+  private static final Logger LOG = LoggerFactory.getLogger(StoreLocation.class);
+
+  private static final String EMBEDDED = "the embedded store";
+
+  private final NodeConfig config;
+  private final Path file;
+  private final String configured;
+  private final @Nullable String recorded;
+
+  public StoreLocation(NodeConfig config) throws IOException {
+    this.config = config;
+    this.file = config.data().resolve(FolderAccess.STORE_LOCATION);
+    this.configured = name(config.mongoUri());
+    String text =
+        Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+    String name = text.lines().findFirst().orElse("");
+    boolean isRemoved = name.equals(EMBEDDED) && config.mongoUri() != null && !hasStoreFile();
+    this.recorded = text.equals(withChecksum(name)) && !isRemoved ? name : null;
+  }
+
+  /** Omits credentials and options, which may change while the store stays the same. */
+  private static String name(@Nullable String uri) {
+    return uri == null
+        ? EMBEDDED
+        : uri.replaceFirst("//(?:[^/?]*@)?([^/?]*).*", "//$1/") + MongoOptions.of(uri).database();
+  }
+
+  private static String withChecksum(String name) {
+    return name + "\n" + ChunkId.of(name.getBytes(StandardCharsets.UTF_8)).hex() + "\n";
+  }
+
+  private boolean hasStoreFile() {
+    return Files.exists(EmbeddedMongo.dataFile(OfflineStore.folder(config)));
+  }
+
+  private boolean copiesEmbedded() {
+    return config.mongoUri() != null
+        && (recorded == null || recorded.equals(EMBEDDED))
+        && hasStoreFile();
+  }
+
+  /**
+   * Makes the configured store the node's, before the log opens. Throws IllegalStateException if a
+   * copy fails or the data may be elsewhere.
+   */
+  public void settle(Vertx vertx, MongoVerticle target, RaftConfig log) throws IOException {
+    String from = config.mongoFrom();
+    if (configured.equals(recorded)) {
+      if (from != null) {
+        LOG.warn("'mongoFrom' is ignored, as the data is in {} already; remove the key", recorded);
+      }
+      return;
+    }
+    var copy = new StoreCopy(target, configured, new FolderOwner(log.clusterId(), config.nodeId()));
+    try (Closeable lock = LogBootstrap.lock(config.data())) {
+      Map<String, String> copied = new LinkedHashMap<>();
+      if (from != null && !name(from).equals(configured)) {
+        copy.from(
+            name(from), () -> new OfflineStore(vertx, null, from), name(from).equals(recorded));
+        copied.put(name(from), name(from) + " and the key 'mongoFrom'");
+      }
+      Path folder = OfflineStore.folder(config);
+      if (copiesEmbedded()) {
+        try {
+          copy.from(
+              EMBEDDED,
+              () -> OfflineStore.of(vertx, EmbeddedMongo.inspect(folder)),
+              recorded != null);
+          copied.put(EMBEDDED, folder.toString());
+        } catch (StoreException e) {
+          if (recorded != null) {
+            throw e;
+          }
+          LOG.warn("{} is not copied: {}", folder, e.getMessage()); // may be a leftover
+        }
+      }
+      boolean lacksSource = recorded != null && configured.equals(EMBEDDED) && from == null;
+      if (lacksSource
+          || !(copied.containsKey(recorded) || isCurrent(target, log, copy.corrupt()))) {
+        throw new IllegalStateException(
+            "%s lacks data of this node, which last used %s. Correct 'mongo', or set 'mongoFrom' to the URI of the former database to copy it. Only if that data is lost, run 'mesohub recover --config FILE'"
+                .formatted(configured, former()));
+      }
+      record();
+      copied
+          .values()
+          .forEach(
+              source -> LOG.info("the data is now in {}; you can delete {}", configured, source));
+    }
+  }
+
+  private String former() {
+    return Objects.requireNonNullElse(recorded, "a store that is not recorded");
+  }
+
+  /**
+   * A standalone node must have every chunk that its log names. A member need not, and a damaged
+   * log names others, so there the store's checkpoint must have the last commit.
+   */
+  private boolean isCurrent(MongoVerticle store, RaftConfig log, Set<ChunkId> corrupt)
+      throws IOException {
+    long commit = CommitMark.read(config.data()).map(CommitMark::commit).orElse(0L);
+    List<Checkpoints.Head> heads = new Checkpoints(store.checkpoints()).heads();
+    if (recorded != null && heads.isEmpty()) {
+      return false;
+    }
+    if (config.cluster().members() == null) {
+      CatalogueState state = LogSalvage.of(log.raftFolder(), log).furthest().state();
+      if (state.commit() >= commit) {
+        Set<ChunkId> named = new HashSet<>();
+        new References(new CachedChunks(store.chunks(), 0), one -> named.add(one.id()), lost -> {})
+            .all(state);
+        named.removeAll(corrupt);
+        return store.chunks().present(named).await().size() == named.size();
+      }
+    }
+    return recorded == null || heads.get(0).content().getCommit() >= commit;
+  }
+
+  /**
+   * What a recovery gives up by using the configured store; empty if that is the node's. Throws
+   * IllegalStateException if a start would copy into it.
+   */
+  Optional<String> abandoned(boolean lacksChunks) {
+    if (configured.equals(recorded)) {
+      return Optional.empty();
+    }
+    if (copiesEmbedded() || config.mongoFrom() != null) {
+      throw new IllegalStateException(
+          "the data is not yet copied to %s: start the node to copy it, or recover with the former 'mongo' setting. To give up the source, remove %s"
+              .formatted(
+                  configured, copiesEmbedded() ? OfflineStore.folder(config) : "'mongoFrom'"));
+    }
+    return recorded == null && !lacksChunks
+        ? Optional.empty()
+        : Optional.of(
+            "whatever is only in %s; if there is such a database, name it in 'mongo' or 'mongoFrom' instead"
+                .formatted(former()));
+  }
+
+  /** Records the configured store. Without an earlier record, a full disk only defers that. */
+  void record() throws IOException {
+    try {
+      DurableFile.write(file, StandardCharsets.UTF_8.encode(withChecksum(configured)));
+    } catch (IOException e) {
+      if (recorded != null) {
+        throw e;
+      }
+      LOG.warn("cannot write {} ({}); the next start tries again", file, e.toString());
+    }
+  }
+}
