@@ -367,6 +367,7 @@ public final class Node {
             ready ->
                 ports.open(
                     local,
+                    started(store),
                     cluster,
                     federation,
                     security().principals(),

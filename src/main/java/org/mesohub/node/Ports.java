@@ -17,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.ScopedNode;
@@ -123,6 +124,7 @@ final class Ports {
    */
   Future<?> open(
       LocalNode node,
+      NodeStore store,
       @Nullable ClusterModule cluster,
       FederationModule federation,
       Principals principals,
@@ -141,7 +143,10 @@ final class Ports {
     expectedNanos = node::expectedNanos;
     new NodeMetrics(registry).crowded(crowded);
 
-    var readiness = new Readiness(vertx, node::ready);
+    Supplier<List<String>> problems =
+        () -> Stream.concat(store.mongo().problem().stream(), results.problems().stream()).toList();
+    var readiness =
+        new Readiness(vertx, () -> Future.all(store.ready(), node.ready()).mapEmpty(), problems);
     fatal.thenAccept(readiness::failLiveness);
     var scoped = new ScopedNode(federation.clientApi(), federation.api());
     var networks = new NetworkDescriptions(federation::descriptions, federation.api()::announced);
@@ -157,7 +162,7 @@ final class Ports {
                 .mapTiles(new MapTiles(config.http().mapTiles(), config.http().mapAttribution()))
                 .networks(networks)
                 .build());
-    Supplier<List<String>> problems = List::of;
+
     if (cluster != null) {
       cluster.monitor().problemsFrom(problems);
     }
