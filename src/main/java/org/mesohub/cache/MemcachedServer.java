@@ -60,7 +60,7 @@ final class MemcachedServer {
   private static final int ITEM_BYTES_MIN = 1 << 10;
 
   private final String name;
-  private final InetSocketAddress address;
+  private volatile InetSocketAddress address;
   private final Breaker breaker = new Breaker(FAILURES_MAX, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
   private final LongAdder failures = new LongAdder();
   private final AtomicBoolean refusalLogged = new AtomicBoolean();
@@ -177,9 +177,17 @@ final class MemcachedServer {
         : Optional.empty();
   }
 
-  /** Checks that it responds; a silent one only after its pause. */
+  /**
+   * Checks that it responds; a silent one only after its pause, and at its name's current address.
+   */
   void probe() {
     if (breaker.tryCall(System.nanoTime())) {
+      var current =
+          isSilent() ? new InetSocketAddress(address.getHostString(), address.getPort()) : address;
+      if (!current.isUnresolved() && !current.equals(address)) {
+        address = current;
+        disconnect();
+      }
       answered(memcached -> memcached.get("mesohub", CALL_MS, RawBytesTranscoder.TRANSCODER));
     }
   }
@@ -242,6 +250,10 @@ final class MemcachedServer {
 
   synchronized void close() {
     closed = true;
+    disconnect();
+  }
+
+  private synchronized void disconnect() {
     try {
       if (client != null) {
         client.shutdown();
@@ -249,5 +261,6 @@ final class MemcachedServer {
     } catch (IOException e) {
       LOG.debug("memcached {} did not close cleanly", name, e);
     }
+    client = null;
   }
 }

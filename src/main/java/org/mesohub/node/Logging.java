@@ -104,6 +104,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     // The client logs every attempt to connect to a memcached that is down; the cache logs it once.
     context.getLogger("net.rubyeye.xmemcached").setLevel(Level.OFF);
     context.getLogger("com.google.code.yanf4j").setLevel(Level.OFF);
+    context.getLogger("remoting").setLevel(Level.OFF);
     // Caffeine logs a stack trace for every failed chunk load; the reader reports the cause.
     CACHE_LOADS.setLevel(java.util.logging.Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;

@@ -122,6 +122,13 @@ public final class Mongod implements AutoCloseable {
     }
   }
 
+  /** Sends it a signal, such as STOP or CONT. */
+  public void signal(String name) throws Exception {
+    new ProcessBuilder("kill", "-" + name, "" + Objects.requireNonNull(process).pid())
+        .start()
+        .waitFor();
+  }
+
   /** Shuts it down in order, as a service manager does. */
   public void stop() throws Exception {
     Process running = Objects.requireNonNull(process);

@@ -134,7 +134,7 @@ public final class StoreLocation {
   }
 
   private String former() {
-    return Objects.requireNonNullElse(recorded, "a store that is not recorded");
+    return Objects.requireNonNullElse(recorded, "an unknown store");
   }
 
   /**
