@@ -21,6 +21,9 @@ cluster:
   #   public               host:port for clients
   #   contact              false: clients and other clusters cannot reach it, so it is the leader only while no other member can be
   members: []
+  # Local address of the three ports between nodes; 0.0.0.0 is all interfaces. Empty: this member's host. If that is not an external
+  # address of this machine, as behind NAT: all interfaces, and for discoveryPort the one that leads to the other members.
+  bind:
   # Replication factor: the number of nodes that store each chunk, or all nodes if there are fewer.
   replication: 3
   # How long a node may be unreachable before its chunks are re-replicated: 1s to 7d.

@@ -21,15 +21,19 @@ import org.mesohub.tls.PeerTls;
 record ClusterReader(Path folder, String nodeId, int nodeNumber, boolean tokens) {
   private static final ValueSyntax<String> HOST =
       new ValueSyntax<>(
-          "a host name or an address that the other nodes can reach",
-          text ->
-              HostPort.parse(text.indexOf(':') < 0 ? text + ":1" : "[" + text + "]:1")
-                  .map(HostPort::host));
+          "a host name or an address that the other nodes can reach", ClusterReader::host);
+  private static final ValueSyntax<String> BIND =
+      new ValueSyntax<>(
+          "an address of this machine without a port, or 0.0.0.0", ClusterReader::host);
   private static final ValueSyntax<Integer> PORT = ValueSyntax.integer(1, 65_535);
   private static final ValueSyntax<HostPort> HOST_PORT =
       new ValueSyntax<>("host:port, such as node1.example.org:8080", HostPort::parse);
   private static final ValueSyntax<Duration> DEAD_AFTER =
       ValueSyntax.duration(Duration.ofSeconds(1), Duration.ofDays(7));
+
+  private static Optional<String> host(String text) {
+    return HostPort.parse(new HostPort(text, 1).toString()).map(HostPort::host);
+  }
 
   NodeConfig.Cluster read(Section cluster, Section tls, int numberMax) {
     String id = cluster.optional("id", ValueSyntax.ID);
@@ -39,9 +43,16 @@ record ClusterReader(Path folder, String nodeId, int nodeNumber, boolean tokens)
             "replication", NodeConfig.Cluster.REPLICATION, ValueSyntax.integer(1, Members.MAX));
     Duration deadAfter = cluster.value("deadAfter", NodeConfig.Cluster.DEAD_AFTER, DEAD_AFTER);
     PeerTls peerTls = tls(tls, members);
+    String bind = cluster.optional("bind", BIND);
+    if (bind != null
+        && members != null
+        && !tls.has("certificate")
+        && !new HostPort(bind, 0).isLoopback()) {
+      cluster.problem("bind", bind + " without tls.certificate; expected a loopback address");
+    }
     cluster.end();
     tls.end();
-    return new NodeConfig.Cluster(id, members, replication, deadAfter, peerTls);
+    return new NodeConfig.Cluster(id, members, replication, deadAfter, peerTls, bind);
   }
 
   /** Null when there are none, or something is wrong, which is reported. */

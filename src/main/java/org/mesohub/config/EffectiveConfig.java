@@ -188,6 +188,7 @@ public final class EffectiveConfig {
       out.append("  members:\n");
       members.all().forEach(member -> out.append("    - ").append(member(member)).append('\n'));
     }
+    line(out, 1, "bind", quotedOr(cluster.bind(), "# derived from the host of this member"));
     line(out, 1, "replication", cluster.replication());
     line(out, 1, "deadAfter", Units.formatDuration(cluster.deadAfter()));
     PeerTls tls = cluster.tls();

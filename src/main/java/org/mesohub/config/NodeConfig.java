@@ -421,15 +421,30 @@ public record NodeConfig(
    * @param deadAfter silence of a node after which its chunks are copied elsewhere
    * @param tls what the nodes prove themselves with; null: they do not, which is accepted on
    *     loopback only
+   * @param bind local address of the ports for other members; null: derived from the member's host
    */
   public record Cluster(
       @Nullable String id,
       @Nullable Members members,
       int replication,
       Duration deadAfter,
-      @Nullable PeerTls tls) {
+      @Nullable PeerTls tls,
+      @Internal(shared = true) @Nullable String bind) {
     public static final int REPLICATION = 3;
     public static final Duration DEAD_AFTER = Duration.ofMinutes(5);
+
+    @Internal(shared = true)
+    public Cluster {}
+
+    /** With the default bind address. */
+    public Cluster(
+        @Nullable String id,
+        @Nullable Members members,
+        int replication,
+        Duration deadAfter,
+        @Nullable PeerTls tls) {
+      this(id, members, replication, deadAfter, tls, null);
+    }
 
     /** A node alone. */
     public static Cluster alone(@Nullable String id) {

@@ -84,7 +84,8 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
                     : cluster.members(),
                 cluster.replication(),
                 cluster.deadAfter(),
-                next.cluster().tls()))
+                next.cluster().tls(),
+                cluster.bind()))
         .secure(next.secure())
         .tokens(next.tokens())
         .federation(withCredentials(old.federation(), next.federation().peers()))

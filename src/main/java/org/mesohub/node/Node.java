@@ -2,7 +2,6 @@ package org.mesohub.node;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.WorkerExecutor;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +30,7 @@ import org.mesohub.cluster.LogStop;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RaftVerticle;
 import org.mesohub.cluster.RosterFile;
+import org.mesohub.concurrent.NameResolution;
 import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.deletion.Deletion;
@@ -161,7 +161,7 @@ public final class Node {
             .following(() -> machine.state().registers());
     this.vertx =
         Vertx.vertx(
-            new VertxOptions()
+            NameResolution.vertxOptions()
                 .setEventLoopPoolSize(Math.max(2, Runtime.getRuntime().availableProcessors()))
                 .setMaxWorkerExecuteTime(WORKER_WARN_SECONDS)
                 .setMaxWorkerExecuteTimeUnit(TimeUnit.SECONDS));
@@ -242,7 +242,12 @@ public final class Node {
   private Future<?> startBus() {
     return membership == null
         ? Future.succeededFuture()
-        : ClusterBus.start(identity.clusterId(), membership, config.cluster().tls())
+        : Future.succeededFuture(membership.now())
+            .map(ports::memberBind)
+            .compose(
+                bind ->
+                    ClusterBus.start(
+                        identity.clusterId(), membership, bind, config.cluster().tls()))
             .map(opened -> bus = opened);
   }
 

@@ -24,6 +24,7 @@ import org.mesohub.access.ScopedNode;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.api.Alerts;
+import org.mesohub.bus.ClusteredBus;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
@@ -86,6 +87,7 @@ final class Ports {
   private final InfluxState influx = new InfluxState();
   private volatile @Nullable ConsoleListener consoles;
   private volatile @Nullable WarmupPort warmupPort;
+  private volatile ClusteredBus.@Nullable Bind memberBind;
 
   /** Completes with the reason when the node has stopped for good. */
   final CompletableFuture<String> fatal = new CompletableFuture<>();
@@ -282,11 +284,20 @@ final class Ports {
         : failure;
   }
 
+  /** The local addresses of the ports for other members. The first call may block. */
+  ClusteredBus.Bind memberBind(Members members) {
+    if (memberBind == null) {
+      memberBind =
+          BindAddress.choose(members, config.cluster().bind(), config.cluster().tls() != null);
+    }
+    return memberBind;
+  }
+
   private Future<?> openInternal(GrpcServices services, HttpVerticle http, ClusterModule cluster) {
-    Member self = Objects.requireNonNull(config.cluster().members()).self();
-    var options = new GrpcOptions(self.host(), self.internalPort(), GrpcOptions.DRAIN_MS);
+    Members members = Objects.requireNonNull(config.cluster().members());
+    var address = new HostPort(memberBind(members).host(), members.self().internalPort());
+    var options = new GrpcOptions(address.host(), address.port(), GrpcOptions.DRAIN_MS);
     PortGuard guard = guard();
-    var address = new HostPort(self.host(), self.internalPort());
     // Without certificates a browser can reach this port as well.
     var hosts = new HostGuard(config.cluster().tls() == null ? allowedHosts() : AllowedHosts.ANY);
     return vertx
@@ -390,8 +401,13 @@ final class Ports {
     if (members != null) {
       Member self = members.self();
       all.add(
-          "other nodes on %s:%d, %d, %d"
-              .formatted(self.host(), self.internalPort(), self.busPort(), self.discoveryPort()));
+          "other nodes on %s:%d, %d, discovery on %s:%d"
+              .formatted(
+                  memberBind(members).host(),
+                  self.internalPort(),
+                  self.busPort(),
+                  memberBind(members).discoveryHost(),
+                  self.discoveryPort()));
     }
     store.enginePort().ifPresent(port -> all.add("embedded MongoDB engine on 127.0.0.1:" + port));
     return List.copyOf(all);
