@@ -2,7 +2,6 @@ package org.mesohub.node;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +15,7 @@ import org.mesohub.bus.ClusteredBus;
 import org.mesohub.bus.EventBusRpcType;
 import org.mesohub.bus.Lifelines;
 import org.mesohub.cluster.RaftConfig;
+import org.mesohub.concurrent.NameResolution;
 import org.mesohub.config.HostPort;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
@@ -31,11 +31,13 @@ record ClusterBus(Vertx vertx, BusEndpoint endpoint, BusWatchdog watchdog, Lifel
   private static final int EVENT_LOOPS = 2;
   private static final int WORKERS = 4;
 
-  static Future<ClusterBus> start(String clusterId, Membership membership, @Nullable PeerTls tls) {
+  static Future<ClusterBus> start(
+      String clusterId, Membership membership, ClusteredBus.Bind bind, @Nullable PeerTls tls) {
     Members members = membership.now();
-    var options = new VertxOptions().setEventLoopPoolSize(EVENT_LOOPS).setWorkerPoolSize(WORKERS);
-    var address = new HostPort(members.self().host(), members.self().busPort());
-    return ClusteredBus.start(options, clusterId, membership, Optional.ofNullable(tls))
+    var options =
+        NameResolution.vertxOptions().setEventLoopPoolSize(EVENT_LOOPS).setWorkerPoolSize(WORKERS);
+    var address = new HostPort(bind.host(), members.self().busPort());
+    return ClusteredBus.start(options, clusterId, membership, bind, Optional.ofNullable(tls))
         .recover(failure -> Future.failedFuture(Ports.bindFailure(failure, address)))
         .compose(
             vertx -> {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.node.NodeFixture;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
@@ -78,9 +79,9 @@ class IdentityProbeIT {
     awaitUp(await(friend), "b");
   }
 
-  /** Hazelcast says so while its members find together again after a partition. */
+  /** A frozen Hazelcast cluster admits nobody, like one whose oldest member hangs. */
   @Test
-  void whoStartsWhileNobodyIsLetInComesLater() throws Exception {
+  void theBusWorksWhileHazelcastAdmitsNobodyAndHazelcastMergesLater() throws Exception {
     Member a = member("a");
     Member b = member("b");
     Node first = await(start("uni", a, b));
@@ -91,12 +92,11 @@ class IdentityProbeIT {
             .orElseThrow()
             .getCluster();
     freeze(hazelcast);
-    Future<Node> second = start("uni", b, a);
-    Thread.sleep(3_000);
-    assertThat(second.isComplete()).isFalse();
-    hazelcast.changeClusterState(ClusterState.ACTIVE);
-    awaitUp(await(second), "a");
+    awaitUp(await(start("uni", b, a)), "a");
     awaitUp(first, "b");
+    assertThat(hazelcast.getMembers()).hasSize(1);
+    hazelcast.changeClusterState(ClusterState.ACTIVE);
+    NodeFixture.eventually("a merge", () -> assertThat(hazelcast.getMembers()).hasSize(2));
   }
 
   /** Refused until its partitions are there, which it makes with the first entry of a map. */
@@ -121,7 +121,8 @@ class IdentityProbeIT {
   private Future<Node> start(String cluster, Member self, Member other) {
     var membership = new Membership(new Members(self.id(), List.of(self, other)));
     var options = new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(2);
-    return ClusteredBus.start(options, cluster, membership, Optional.of(tls))
+    return ClusteredBus.start(
+            options, cluster, membership, new ClusteredBus.Bind("127.0.0.1"), Optional.of(tls))
         .compose(
             vertx -> {
               var endpoint = new BusEndpoint(vertx, cluster, self.id(), List.of(other.id()));
