@@ -210,7 +210,7 @@ final class Ports {
             address,
             () -> new LeaderPuts(vertx, services, relay(cluster), guard()),
             services.metrics(),
-            services.principals().refusals(),
+            services.principals(),
             clockMicros);
     listener.configure(config.senders(), config.networks().aliases());
     consoles = listener;
