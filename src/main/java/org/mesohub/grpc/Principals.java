@@ -385,10 +385,16 @@ public final class Principals implements Authenticator {
         "this member lacks recent changes of tokens or peers; nothing was done: try again, or use another member");
   }
 
+  /** The client of a connection, given its {@code X-Forwarded-For} headers. */
+  @Internal(shared = true)
+  public String address(String connection, List<String> forwardedFor) {
+    return rules.proxies.client(connection, forwardedFor);
+  }
+
   @Override
   public String address(String connection, MultiMap headers) {
     return headers.contains(TrustedProxies.HEADER)
-        ? rules.proxies.client(connection, headers.getAll(TrustedProxies.HEADER))
+        ? address(connection, headers.getAll(TrustedProxies.HEADER))
         : connection;
   }
 

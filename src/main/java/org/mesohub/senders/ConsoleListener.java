@@ -15,7 +15,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.access.AddressLimiter;
-import org.mesohub.access.RefusalLog;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
@@ -27,6 +26,7 @@ import org.mesohub.format.ConsoleReport;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.LeaderPuts;
 import org.mesohub.grpc.Principal;
+import org.mesohub.grpc.Principals;
 import org.mesohub.observation.StationKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +53,7 @@ public final class ConsoleListener extends VerticleBase {
   private final HostPort configured;
   private final Supplier<LeaderPuts> newPuts;
   private final GrpcMetrics metrics;
-  private final RefusalLog refusals;
+  private final Principals principals;
   private final LongSupplier clockMicros;
   private final Shares connections = new Shares(CONNECTIONS_MAX);
   private final FailedKeys failedKeys = new FailedKeys();
@@ -69,12 +69,12 @@ public final class ConsoleListener extends VerticleBase {
       HostPort address,
       Supplier<LeaderPuts> newPuts,
       GrpcMetrics metrics,
-      RefusalLog refusals,
+      Principals principals,
       LongSupplier clockMicros) {
     this.configured = address;
     this.newPuts = newPuts;
     this.metrics = metrics;
-    this.refusals = refusals;
+    this.principals = principals;
     this.clockMicros = clockMicros;
   }
 
@@ -124,7 +124,7 @@ public final class ConsoleListener extends VerticleBase {
     new ConsoleConnection(
             vertx,
             socket,
-            request -> respond(request, address),
+            request -> respond(request, principals.address(address, request.forwardedFor())),
             reply -> {
               connections.give(client, 1);
               metrics.sender(reply.protocol(), reply.outcome());
@@ -160,7 +160,7 @@ public final class ConsoleListener extends VerticleBase {
     }
     if (station == null) {
       var wrong = new ApiException(ApiException.Reason.UNAUTHENTICATED, WRONG_KEY);
-      refusals.record(SOURCE, "(unknown)", address, Refusal.of(wrong));
+      principals.refusals().record(SOURCE, "(unknown)", address, Refusal.of(wrong));
       throw wrong;
     }
     var report = ConsoleReport.read(request.fieldsWithout(key), station, clockMicros.getAsLong());

@@ -15,8 +15,10 @@ import java.util.regex.Pattern;
  *
  * @param keys what may be its key: the end of its path, and its password
  * @param fields the other parameters, decoded
+ * @param forwardedFor the values of its {@code X-Forwarded-For} headers
  */
-record ConsoleRequest(Protocol protocol, List<String> keys, Map<String, String> fields) {
+record ConsoleRequest(
+    Protocol protocol, List<String> keys, Map<String, String> fields, List<String> forwardedFor) {
   private static final String REPORT_PATH = "data/report/";
 
   /** Those of Weather Underground and of WOW, in lower case. */
@@ -48,7 +50,7 @@ record ConsoleRequest(Protocol protocol, List<String> keys, Map<String, String> 
     }
   }
 
-  static ConsoleRequest of(String target, String body) {
+  static ConsoleRequest of(String target, String body, List<String> forwardedFor) {
     String url = target.replace("\r", "").replace("\n", "").strip();
     int cut = queryStart(url);
     List<String> keys = new ArrayList<>();
@@ -71,7 +73,7 @@ record ConsoleRequest(Protocol protocol, List<String> keys, Map<String, String> 
         fields.putIfAbsent(name, decoded(parts[1].replace('+', ' ')).strip());
       }
     }
-    return new ConsoleRequest(protocol(fields, hasPassword, body), keys, fields);
+    return new ConsoleRequest(protocol(fields, hasPassword, body), keys, fields, forwardedFor);
   }
 
   private static int queryStart(String url) {

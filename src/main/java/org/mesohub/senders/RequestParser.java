@@ -1,5 +1,6 @@
 package org.mesohub.senders;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ final class RequestParser {
       Pattern.compile("(?im)^content-length[ \\t]*+:[ \\t]*+([0-9]{1,9})[ \\t]*+$");
   private static final Pattern CHUNKED =
       Pattern.compile("(?im)^transfer-encoding[ \\t]*+:[ \\t]*+chunked");
+  private static final Pattern FORWARDED = Pattern.compile("(?imd)^x-forwarded-for:(.*)");
   private static final Pattern CHUNK = Pattern.compile("\\s*+(\\p{XDigit}{1,6})[^\\n]*+\\n");
 
   /** By this length the method has arrived. */
@@ -45,16 +47,12 @@ final class RequestParser {
     boolean isGet = method.group(1).equals("GET");
     Matcher headEnd = HEAD_END.matcher(text);
     if (!headEnd.find(version.end() - 1)) {
-      return isGet && isIdle ? ConsoleRequest.of(target, "") : null;
+      return isGet && isIdle ? ConsoleRequest.of(target, "", List.of()) : null;
     }
-    String body =
-        isGet
-            ? ""
-            : body(
-                text.substring(version.end(), headEnd.end()),
-                text.substring(headEnd.end()),
-                isIdle);
-    return body == null ? null : ConsoleRequest.of(target, body);
+    String headers = text.substring(version.end(), headEnd.end());
+    String body = isGet ? "" : body(headers, text.substring(headEnd.end()), isIdle);
+    List<String> hops = FORWARDED.matcher(headers).results().map(line -> line.group(1)).toList();
+    return body == null ? null : ConsoleRequest.of(target, body, hops);
   }
 
   private static @Nullable String body(String headers, String rest, boolean isIdle) {

@@ -2,6 +2,7 @@ package org.mesohub.senders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -50,7 +51,8 @@ class RequestParserTest {
 
   @Test
   void a_request_has_one_guess_at_a_password_and_keeps_no_copy_of_its_key() {
-    var request = ConsoleRequest.of("/?PASSWORD=12345678&password=b&PASSKEY=c&x=12345678&y=1", "");
+    var request =
+        ConsoleRequest.of("/?PASSWORD=12345678&password=b&PASSKEY=c&x=12345678&y=1", "", List.of());
     assertThat(request.keys()).containsExactly("12345678");
     assertThat(request.fieldsWithout("12345678")).containsOnlyKeys("PASSKEY", "y");
   }

@@ -64,7 +64,7 @@ final class BenchRun {
   }
 
   private void begin(long dueNanos) {
-    client.moveOn();
+    client.rotate();
     BenchMix.Op op = mix.pick(random);
     new BenchCall(client, dueNanos, patience)
         .run(operations, op)

@@ -20,16 +20,20 @@ import io.vertx.grpc.common.GrpcErrorException;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +41,9 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.config.HostPort;
 import org.mesohub.grpc.StatusText;
 import org.mesohub.http.PartialPolicy;
+import org.mesohub.proto.v1.ClusterServiceGrpcClient;
+import org.mesohub.proto.v1.ClusterStatusRequest;
+import org.mesohub.proto.v1.ClusterStatusResponse;
 import org.mesohub.tls.ClusterTrust;
 import org.mesohub.tls.TlsDiagnosis;
 
@@ -59,19 +66,30 @@ public final class NodeClient implements AutoCloseable {
 
   private static final int CONNECT_MILLIS_MAX = 5_000;
 
-  private final List<HostPort> nodes;
-  private final AtomicInteger current = new AtomicInteger();
+  private static final long LEARN_MILLIS = 5_000;
+
+  /** The failure of a learned member at none of whose addresses this client may call. */
+  private static final Throwable NO_ADDRESS = new ConnectException();
+
+  private final ContactPoints contacts;
   private final @Nullable String token;
   private final Duration silenceMax;
   private final boolean trusts;
   private final Vertx vertx;
 
-  /** Each has one connection to each node. */
-  private final List<GrpcClient> clients;
+  /** Each has one connection. A shared client would pool them by name, whatever the address. */
+  private final Map<Target, List<GrpcClient>> clients = new ConcurrentHashMap<>();
+
+  private final Supplier<List<GrpcClient>> newClients;
 
   private final AtomicInteger calls = new AtomicInteger();
   private volatile boolean fresh;
+  private volatile boolean closed;
   private volatile @Nullable String maxCopyAge;
+
+  private record Target(HostPort node, InetSocketAddress address) {}
+
+  private record Opened<Q, R>(Target target, GrpcClientRequest<Q, R> request) {}
 
   public NodeClient(HostPort node, @Nullable String token, Duration silenceMax) {
     this(List.of(node), token, null, silenceMax, 1);
@@ -94,7 +112,7 @@ public final class NodeClient implements AutoCloseable {
       @Nullable ClusterTrust trust,
       Duration silenceMax,
       int connections) {
-    this.nodes = List.copyOf(nodes);
+    this.contacts = new ContactPoints(nodes, token != null && trust == null, this::lookUp);
     this.token = token;
     this.silenceMax = silenceMax;
     this.trusts = trust != null;
@@ -122,20 +140,53 @@ public final class NodeClient implements AutoCloseable {
       trust.secure(http, null, true);
     }
     var grpc = new GrpcClientOptions().setMaxMessageSize(MESSAGE_BYTES_MAX);
-    this.clients =
-        IntStream.range(0, connections)
-            .mapToObj(i -> GrpcClient.client(vertx, grpc, http))
-            .toList();
+    this.newClients =
+        () ->
+            IntStream.range(0, connections)
+                .mapToObj(i -> GrpcClient.client(vertx, grpc, http))
+                .toList();
   }
 
   /** The node that is called now. */
   public HostPort node() {
-    return nodes.get(Math.floorMod(current.get(), nodes.size()));
+    return contacts.nodes().get(0);
   }
 
-  /** Calls the next node from now on, if there are several. */
+  /** After a failure, calls the next node from now on, or the next address of the only one. */
   public void moveOn() {
-    current.incrementAndGet();
+    contacts.leave(node());
+  }
+
+  /** Calls the next node from now on, to spread load. */
+  public void rotate() {
+    contacts.rotate();
+  }
+
+  /**
+   * Keeps learning the cluster's members, and fails over to them too. For commands that run long.
+   */
+  public void learnMembers(Consumer<String> warnings) {
+    connect(ClusterServiceGrpcClient.Status)
+        .compose(
+            call ->
+                status(call.request)
+                    .andThen(
+                        (status, failure) -> {
+                          if (failure == null) {
+                            contacts.learn(
+                                call.target.node, call.target.address.getAddress(), status);
+                          }
+                        }))
+        .onComplete(
+            done -> {
+              if (done.cause() instanceof CallException e
+                  && e.status().equals("PERMISSION_DENIED")) {
+                warnings.accept(
+                    "without the right read, only the nodes of --node are used for failover");
+              } else if (!closed) {
+                vertx.setTimer(LEARN_MILLIS, timer -> learnMembers(warnings));
+              }
+            });
   }
 
   /** Has answers made anew from now on, whatever the node keeps of earlier ones. */
@@ -159,19 +210,99 @@ public final class NodeClient implements AutoCloseable {
 
   /** Opens a call, at the first node that can be reached, and adds the credentials. */
   public <Q, R> Future<GrpcClientRequest<Q, R>> open(ServiceMethod<R, Q> method) {
-    return open(method, nodes.size(), Optional.empty());
+    return connect(method).map(Opened::request);
+  }
+
+  private <Q, R> Future<Opened<Q, R>> connect(ServiceMethod<R, Q> method) {
+    List<HostPort> nodes = contacts.nodes();
+    return firstOf(nodes, node -> connect(method, node, nodes.size() > 1))
+        .recover(
+            e ->
+                Future.failedFuture(
+                    e instanceof CallException ? e : unreachable(noneOf(nodes, e))));
+  }
+
+  private <Q, R> Future<Opened<Q, R>> connect(
+      ServiceMethod<R, Q> method, HostPort node, boolean hasOthers) {
+    return contacts
+        .resolve(node)
+        .compose(
+            all ->
+                firstOf(all, at -> dial(method, new Target(node, at), hasOthers || all.size() > 1)))
+        .recover(
+            e -> {
+              contacts.leave(node);
+              return Future.failedFuture(e);
+            });
   }
 
   /**
-   * @param tlsProblem of a node tried before; reported in preference to a node that is down
+   * The first attempt that succeeds. A diagnosed failure takes precedence over a node that is down.
    */
-  private <Q, R> Future<GrpcClientRequest<Q, R>> open(
-      ServiceMethod<R, Q> method, int attempts, Optional<String> tlsProblem) {
-    int now = current.get();
-    HostPort node = node();
-    return clients
-        .get(Math.floorMod(calls.getAndIncrement(), clients.size()))
-        .<Q, R>request(SocketAddress.inetSocketAddress(node.port(), node.host()), method)
+  private static <T, R> Future<R> firstOf(List<T> candidates, Function<T, Future<R>> attempt) {
+    Future<R> result = Future.failedFuture(NO_ADDRESS);
+    for (T candidate : candidates) {
+      result =
+          result.recover(
+              earlier ->
+                  attempt
+                      .apply(candidate)
+                      .recover(
+                          e ->
+                              Future.failedFuture(earlier instanceof CallException ? earlier : e)));
+    }
+    return result;
+  }
+
+  private Future<List<InetAddress>> lookUp(String host) {
+    return vertx.executeBlocking(() -> List.of(InetAddress.getAllByName(host)), false);
+  }
+
+  private <Q, R> Future<Opened<Q, R>> dial(
+      ServiceMethod<R, Q> method, Target target, boolean hasOthers) {
+    contacts.dialling(target.node, target.address);
+    Future<GrpcClientRequest<Q, R>> request =
+        verify(target).compose(member -> request(method, target));
+    // A node that hangs still accepts connections.
+    return (hasOthers ? request.timeout(2 * CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS) : request)
+        .map(open -> new Opened<>(target, open))
+        .recover(e -> diagnose(target, e).compose(Future::failedFuture));
+  }
+
+  /** Precedes every call to a learned address, which another cluster may have taken over. */
+  private Future<?> verify(Target target) {
+    return contacts.isGiven(target.node)
+        ? Future.succeededFuture()
+        : request(ClusterServiceGrpcClient.Status, target)
+            .compose(
+                request ->
+                    status(request)
+                        .transform(
+                            status ->
+                                status.succeeded()
+                                        && contacts.isMember(target.node, status.result())
+                                    ? Future.succeededFuture()
+                                    : Future.failedFuture(
+                                        unreachable(
+                                            target.node
+                                                + " does not respond as a member of this cluster, and no other node can be reached"))));
+  }
+
+  private Future<ClusterStatusResponse> status(
+      GrpcClientRequest<ClusterStatusRequest, ClusterStatusResponse> request) {
+    Future<ClusterStatusResponse> status = answer(request);
+    request.end(ClusterStatusRequest.getDefaultInstance());
+    return status
+        .timeout(CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .onFailure(e -> request.cancel());
+  }
+
+  /** TLS verifies the name from which the address was resolved. */
+  private <Q, R> Future<GrpcClientRequest<Q, R>> request(
+      ServiceMethod<R, Q> method, Target target) {
+    List<GrpcClient> pool = clients.computeIfAbsent(target, key -> newClients.get());
+    return pool.get(Math.floorMod(calls.getAndIncrement(), pool.size()))
+        .<Q, R>request(SocketAddress.inetSocketAddress(target.address), method)
         .map(
             request -> {
               if (token != null) {
@@ -184,28 +315,14 @@ public final class NodeClient implements AutoCloseable {
                 request.headers().set("cache-control", "no-cache");
               }
               return request;
-            })
-        .recover(
-            e -> {
-              current.compareAndSet(now, now + 1);
-              return diagnose(node, e)
-                  .map(found -> found.or(() -> tlsProblem))
-                  .compose(
-                      problem ->
-                          attempts > 1
-                              ? open(method, attempts - 1, problem)
-                              : Future.failedFuture(
-                                  new CallException(
-                                      CallException.Kind.UNREACHABLE,
-                                      "UNREACHABLE",
-                                      problem.orElseGet(() -> unreachable(node, e)))));
             });
   }
 
-  private Future<Optional<String>> diagnose(HostPort node, Throwable failure) {
+  private Future<Throwable> diagnose(Target target, Throwable failure) {
+    String prefix = "cannot connect to " + target.node + ": ";
     return TlsDiagnosis.CLI
-        .diagnose(vertx, SocketAddress.inetSocketAddress(node.port(), node.host()), trusts, failure)
-        .map(problem -> problem.map(text -> "cannot connect to " + node + ": " + text));
+        .diagnose(vertx, SocketAddress.inetSocketAddress(target.address), trusts, failure)
+        .map(problem -> problem.isEmpty() ? failure : unreachable(prefix + problem.get()));
   }
 
   /** A call with one request and one answer. */
@@ -295,9 +412,13 @@ public final class NodeClient implements AutoCloseable {
             + ")");
   }
 
-  private String unreachable(HostPort node, Throwable e) {
+  private static CallException unreachable(String message) {
+    return new CallException(CallException.Kind.UNREACHABLE, "UNREACHABLE", message);
+  }
+
+  private String noneOf(List<HostPort> nodes, Throwable e) {
     return "cannot reach a node at "
-        + (nodes.size() == 1 ? node : nodes.stream().map(HostPort::toString).collect(joining(", ")))
+        + nodes.stream().map(HostPort::toString).collect(joining(", "))
         + ": "
         + why(e, trusts)
         + "; check --node or MESOHUB_NODE";
@@ -308,7 +429,7 @@ public final class NodeClient implements AutoCloseable {
     if (failure instanceof UnknownHostException) {
       return "no such host";
     }
-    if (failure instanceof ConnectTimeoutException) { // a ConnectException, too
+    if (failure instanceof ConnectTimeoutException || failure instanceof TimeoutException) {
       return "connection timed out (the host may be down or behind a firewall)";
     }
     return failure instanceof ConnectException
@@ -357,6 +478,7 @@ public final class NodeClient implements AutoCloseable {
   /** Closes the connection; whatever is under way is cancelled. */
   @Override
   public void close() {
+    closed = true;
     vertx.close();
   }
 }

@@ -3,15 +3,17 @@ package org.mesohub.cli.option;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.ClientPreload;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.Units;
+import org.mesohub.feed.fetch.WebAddress;
 import org.mesohub.tls.ClusterTrust;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -23,7 +25,7 @@ public final class ConnectionOptions {
       names = "--node",
       paramLabel = "HOST:PORT[,...]",
       description =
-          "Node to connect to, or several nodes of one cluster for failover (default:"
+          "Address or URL of a node, or of several nodes of one cluster for failover (default:"
               + " MESOHUB_NODE or 127.0.0.1:8080).")
   public @Nullable String node;
 
@@ -38,7 +40,7 @@ public final class ConnectionOptions {
       paramLabel = "FILE",
       description =
           "Use TLS and trust this CA (PEM file); 'system': the system trust store; 'none':"
-              + " plaintext (default: MESOHUB_CA, else plaintext).")
+              + " plaintext (default: MESOHUB_CA, else plaintext, or system for an https URL).")
   public @Nullable String authority;
 
   @Option(
@@ -64,23 +66,35 @@ public final class ConnectionOptions {
    */
   public NodeClient connect(Console console, int connections) {
     ClientPreload.await();
-    String named = node != null ? node : variable(console, "MESOHUB_NODE");
-    String address = named != null ? named : "127.0.0.1:8080";
-    List<HostPort> nodes =
-        Arrays.stream(address.split(",", -1)).map(ConnectionOptions::node).toList();
+    List<HostPort> nodes = addresses(console).map(ConnectionOptions::node).toList();
     var maxCopyAge = command == null ? null : command.findOption(ScopeOption.MAX_COPY_AGE);
     return new NodeClient(nodes, secret(console), trust(console), silence(), connections)
         .acceptingCopies(maxCopyAge == null ? null : maxCopyAge.getValue());
   }
 
-  /** Connects to one node, whatever the options say of others. */
+  /** Connects to a member at the address that the cluster reports for it. */
   public NodeClient connectTo(HostPort address, Console console) {
+    if (address.isLoopback() && addresses(console).noneMatch(one -> node(one).isLoopback())) {
+      throw CallException.lost(address + " is a loopback address: run the command on that machine");
+    }
     return new NodeClient(List.of(address), secret(console), trust(console), silence(), 1);
   }
 
+  private Stream<String> addresses(Console console) {
+    String named = node != null ? node : variable(console, "MESOHUB_NODE");
+    return Stream.of((named != null ? named : "127.0.0.1:8080").split(",", -1)).map(String::strip);
+  }
+
   private @Nullable ClusterTrust trust(Console console) {
-    String file = authority != null ? authority : variable(console, "MESOHUB_CA");
-    if (file == null || file.equals("none")) {
+    boolean https = addresses(console).anyMatch(one -> one.matches("(?i)https://.*"));
+    String named = authority != null ? authority : variable(console, "MESOHUB_CA");
+    String file = named != null ? named : https ? "system" : "none";
+    boolean plaintext = file.equals("none");
+    if (plaintext ? https : addresses(console).anyMatch(one -> one.matches("(?i)http://.*"))) {
+      throw CliException.usage(
+          "--node and --ca (or MESOHUB_CA) disagree on TLS: use only https:// with a CA, or only http:// with --ca none");
+    }
+    if (plaintext) {
       return null;
     }
     if (file.equals("system")) {
@@ -120,8 +134,26 @@ public final class ConnectionOptions {
   }
 
   private static HostPort node(String address) {
-    return HostPort.parse(address.strip())
+    return HostPort.parse(WebAddress.isUrl(address) ? hostPort(address) : address)
         .filter(a -> a.port() > 0)
-        .orElseThrow(() -> CliException.usage("--node '" + address + "': expected host:port"));
+        .orElseThrow(
+            () -> CliException.usage("--node '" + address + "': expected host:port or a URL"));
+  }
+
+  private static String hostPort(String text) {
+    WebAddress url =
+        WebAddress.tryParse(text)
+            .filter(one -> one.userInfo().isEmpty())
+            .orElseThrow(
+                () ->
+                    CliException.usage(
+                        "--node: expected http[s]://host[:port]; pass a token with MESOHUB_TOKEN"));
+    if (!text.matches("\\w+://[^/?#]*/?")) {
+      throw CliException.usage(
+          "--node '"
+              + url
+              + "': a path cannot be used, because gRPC is served at the server's root; omit it");
+    }
+    return url.host() + ":" + url.port();
   }
 }

@@ -38,6 +38,7 @@ import org.mesohub.query.Channels;
 import org.mesohub.query.HistoryColumns;
 import org.mesohub.query.Quality;
 import org.mesohub.station.RecordHistory;
+import org.mesohub.web.table.GenericWriter;
 import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.OutputFormat.Trait;
 

@@ -23,6 +23,7 @@ import org.mesohub.web.table.OutputFormat.Trait;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
+import org.mesohub.web.table.TypedTable;
 
 /** Renders a list in any output format. JSON has an object for each row; an empty cell is null. */
 public final class ListOutput {

@@ -48,6 +48,7 @@ record FollowRun(
       }
     }
     Path folder = state != null ? state : defaultState(client, paths);
+    client.learnMembers(console::message);
     try (var stop = new StopSignal();
         CheckpointFolder store = CheckpointFolder.open(folder)) {
       var receipts =

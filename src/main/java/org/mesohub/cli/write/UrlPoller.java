@@ -98,6 +98,7 @@ record UrlPoller(
           if (e.isCallerRefused()) {
             throw e;
           }
+          client.moveOn();
           console.message(address + ": " + e.getMessage() + "; polling goes on");
         } finally {
           turns.release();

@@ -70,35 +70,35 @@ final class Explanation {
 
   Pages addToRows(Pages pages) {
     return new Explained(
-        pages, QueryResponse.getDefaultInstance(), QueryResponse.BATCH_FIELD_NUMBER, "");
+        pages, QueryResponse.getDefaultInstance(), QueryResponse.HEADER_FIELD_NUMBER, "");
   }
 
   Pages addToStatistics(Pages pages) {
     return new Explained(
         pages,
         StatsResponse.getDefaultInstance(),
-        StatsResponse.ROWS_FIELD_NUMBER,
+        StatsResponse.HEADER_FIELD_NUMBER,
         "rows match, but no period has enough values");
   }
 
   /**
-   * Rewrites the end of a response without rows. Each message has one field, and the end has its
-   * own page.
+   * Rewrites the end of a response without rows. The first field of a message gives its kind, and
+   * the end has its own page.
    */
   private final class Explained implements Pages {
     private final Pages pages;
     private final Message response;
     private final FieldDescriptor endField;
-    private final int rowsField;
+    private final int headerField;
     private final String fallback;
     private boolean hasRows;
     private boolean ended;
 
-    Explained(Pages pages, Message response, int rowsField, String fallback) {
+    Explained(Pages pages, Message response, int headerField, String fallback) {
       this.pages = pages;
       this.response = response;
       this.endField = response.getDescriptorForType().findFieldByName("end");
-      this.rowsField = rowsField;
+      this.headerField = headerField;
       this.fallback = fallback;
     }
 
@@ -113,21 +113,19 @@ final class Explanation {
       }
       Buffer message = page.messages().get(0);
       int field = WireFormat.getTagFieldNumber(message.getByte(0));
-      hasRows |= field == rowsField;
+      hasRows |= field != headerField && field != endField.getNumber();
       if (hasRows || field != endField.getNumber()) {
         return Future.succeededFuture(page);
       }
       ended = true;
-      var end =
-          (QueryEnd)
-              Messages.parse(response.getParserForType(), MessageBytes.of(message))
-                  .getField(endField);
+      Message last = Messages.parse(response.getParserForType(), MessageBytes.of(message));
+      var end = (QueryEnd) last.getField(endField);
       // The read releases its query slot before the explanation waits for another.
       return pages
           .next()
           .andThen(none -> pages.close())
           .compose(none -> addTo(end, ResultSummary.empty(fallback)))
-          .map(full -> response.toBuilder().setField(endField, full).build().toByteArray())
+          .map(full -> last.toBuilder().setField(endField, full).build().toByteArray())
           .map(bytes -> new Page(List.of(Buffer.buffer(bytes)), 0));
     }
 

@@ -20,6 +20,7 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.StationSearch;
+import org.mesohub.cache.Form;
 import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.catalog.DayEntry;
@@ -93,6 +94,9 @@ public final class ObservationReads {
   }
 
   void query(Call call, QueryRequest request) {
+    if (request.getArrow() && request.getCountOnly()) {
+      throw invalid("arrow: count_only returns no rows; omit one of the two");
+    }
     var requested = RequestCodec.inUnits(RequestCodec.query(request));
     NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
     boolean derive = request.getDerive();
@@ -107,7 +111,8 @@ public final class ObservationReads {
       DerivedReads.count(node, requested, DerivedReads.derived(requested, derive))
           .onComplete(counted -> counted(call, counted, why), call::fail);
     } else {
-      respond(call, DerivedReads.prepareNamed(node, requested, false, derive), why);
+      Form.Kind form = QueryResponseEncoder.kind(request.getArrow(), request.getHistory());
+      respond(call, DerivedReads.prepareNamed(node, requested, false, derive), form, why);
     }
   }
 
@@ -131,6 +136,7 @@ public final class ObservationReads {
         call,
         LatestRange.limit(node, requested, System.currentTimeMillis() * 1_000)
             .compose(limited -> DerivedReads.prepareNamed(node, limited, true, derive)),
+        QueryResponseEncoder.kind(request.getArrow(), false),
         why);
   }
 
@@ -161,14 +167,12 @@ public final class ObservationReads {
     }
   }
 
-  private void respond(Call call, Future<PreparedRead> preparing, @Nullable Explanation why) {
+  private void respond(
+      Call call, Future<PreparedRead> preparing, Form.Kind form, @Nullable Explanation why) {
     preparing.onComplete(
         read -> {
           Pages pages =
-              new QueryResponseStream(
-                  call,
-                  read.commit(),
-                  ReadCalls.of(call, results, read, QueryResponseEncoder.KIND));
+              new QueryResponseStream(call, read.commit(), ReadCalls.of(call, results, read, form));
           Outbound.pump(call, why == null ? pages : why.addToRows(pages), call::fail);
         },
         call::fail);

@@ -1,31 +1,76 @@
 package org.mesohub.grpc.service;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.cache.Form;
+import org.mesohub.format.BatchWriter;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormulaGuard;
+import org.mesohub.format.RowStyle;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.call.PeerFailures;
 import org.mesohub.grpc.wire.ResponseCodec;
+import org.mesohub.observation.Provenance;
+import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.HistoryColumns;
+import org.mesohub.web.table.GenericWriter;
+import org.mesohub.web.table.OutputFormat;
 
 /** Encodes a result as {@code mesohub.v1.QueryResponse} messages: a header, batches, an end. */
 final class QueryResponseEncoder implements Form {
-  static final Form.Kind KIND = new Form.Kind("mesohub.v1", QueryResponseEncoder::new);
+  private final boolean asArrow;
+  private final boolean history;
 
-  private QueryResponseEncoder() {}
+  /** Null for column batches, and until the header has given the columns. */
+  private @Nullable BatchWriter arrow;
+
+  private QueryResponseEncoder(boolean asArrow, boolean history) {
+    this.asArrow = asArrow;
+    this.history = history;
+  }
+
+  static Form.Kind kind(boolean asArrow, boolean history) {
+    return new Form.Kind(
+        asArrow ? "mesohub.v1.arrow" : "mesohub.v1",
+        () -> new QueryResponseEncoder(asArrow, history));
+  }
+
+  /** The bytes that a writer appends. */
+  static ByteString written(Consumer<ByteBuilder> writer) {
+    var bytes = new ByteBuilder(1_024);
+    writer.accept(bytes);
+    return UnsafeByteOperations.unsafeWrap(bytes.array(), 0, bytes.size());
+  }
 
   @Override
   public Future<List<Buffer>> head(AnswerStream result) {
     var header = ResponseCodec.header(result.header()).toBuilder();
     header.getHeaderBuilder().addAllPeers(PeerFailures.among(result.peers()));
+    if (asArrow) {
+      var columns = new ArrayList<>(history ? Provenance.COLUMNS : List.of());
+      columns.addAll(result.header().columns());
+      arrow = new GenericWriter(OutputFormat.arrow, columns, FormulaGuard.OFF, RowStyle.DEFAULT);
+      header.setArrow(written(arrow::head));
+    }
     return Future.succeededFuture(List.of(Buffer.buffer(header.build().toByteArray())));
   }
 
   @Override
   public List<Buffer> rows(AnswerBatch batch) {
-    return List.of(Buffer.buffer(BatchCodec.queryResponse(batch)));
+    BatchWriter writer = arrow;
+    if (writer == null) {
+      return List.of(Buffer.buffer(BatchCodec.queryResponse(batch)));
+    }
+    ByteString rows = written(out -> writer.rows(HistoryColumns.with(batch), out));
+    return List.of(Buffer.buffer(QueryResponse.newBuilder().setArrow(rows).build().toByteArray()));
   }
 
   @Override
@@ -35,6 +80,10 @@ final class QueryResponseEncoder implements Form {
 
   @Override
   public Buffer end(AnswerStream result) {
-    return Buffer.buffer(ResponseCodec.end(result).toByteArray());
+    var end = ResponseCodec.end(result).toBuilder();
+    if (arrow != null) {
+      end.setArrow(written(arrow::tail));
+    }
+    return Buffer.buffer(end.build().toByteArray());
   }
 }

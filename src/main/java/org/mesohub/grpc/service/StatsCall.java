@@ -36,21 +36,24 @@ record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
                       : null;
               return query
                   .prepare()
-                  .compose(read -> pages(call, query, read))
+                  .compose(read -> pages(call, query, read, message.getArrow()))
                   .map(pages -> why == null ? pages : why.addToStatistics(pages));
             })
         .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
   }
 
-  private Future<Pages> pages(Call call, StatisticsQuery query, PreparedRead read) {
+  private Future<Pages> pages(
+      Call call, StatisticsQuery query, PreparedRead read, boolean asArrow) {
     String caller = call.caller().name();
     Supplier<Pages> make =
         () ->
             new StatsPages(
                 query.open(vertx, read, () -> guard.workspace(caller)),
                 query.columns(),
-                query.request().query().asOfCommit());
-    return cached(call, results, read, "mesohub.v1.Stats", make);
+                query.request().query().asOfCommit(),
+                asArrow);
+    return cached(
+        call, results, read, asArrow ? "mesohub.v1.Stats.arrow" : "mesohub.v1.Stats", make);
   }
 
   /**

@@ -1,21 +1,27 @@
 package org.mesohub.grpc.service;
 
+import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.StatisticsQuery;
 import org.mesohub.cache.Page;
 import org.mesohub.cache.Pages;
+import org.mesohub.format.ByteBuilder;
 import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.grpc.call.PeerFailures;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.v1.StatsResponse;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.web.statistics.StatisticsTable;
+import org.mesohub.web.table.ArrowWriter;
 
 /**
  * The messages of a {@code Stats} response, one to a page. An empty page comes first, by which a
@@ -29,10 +35,16 @@ final class StatsPages implements Pages {
   private final List<Statistic> columns;
   private final long asOfCommit;
   private final Deque<Page> ready = new ArrayDeque<>(List.of(new Page(List.of(), 0)));
+
+  /** The layout of Arrow's rows; null for {@code StatsRows}. */
+  private final @Nullable StatisticsTable table;
+
   private boolean begun;
   private boolean ended;
 
-  StatsPages(StatisticsQuery.Result stream, List<Statistic> columns, long asOfCommit) {
+  StatsPages(
+      StatisticsQuery.Result stream, List<Statistic> columns, long asOfCommit, boolean asArrow) {
+    this.table = asArrow ? StatisticsTable.of(columns, stream.indexColumns()) : null;
     this.asOfCommit = asOfCommit;
     this.stream = stream;
     this.columns = columns;
@@ -50,6 +62,34 @@ final class StatsPages implements Pages {
       begun = true;
       addHeader();
     }
+    StatisticsTable layout = table;
+    if (rows.isEmpty()) {
+      ended = true;
+      add(
+          StatsResponse.newBuilder()
+              .setEnd(ResponseCodec.end(stream.sources(), stream.peers()).getEnd())
+              .setArrow(arrow((writer, out) -> writer.tail(out, Map.of()))));
+    } else if (layout == null) {
+      addRows(rows);
+    } else {
+      ByteString batch = arrow((writer, out) -> writer.rows(layout.rows(rows), out));
+      for (int from = 0; from < batch.size(); from += MESSAGE_BYTES) {
+        int to = Math.min(batch.size(), from + MESSAGE_BYTES);
+        add(StatsResponse.newBuilder().setArrow(batch.substring(from, to)));
+      }
+    }
+    return ready.remove();
+  }
+
+  /** A part of the Arrow stream; empty if none was requested. */
+  private ByteString arrow(BiConsumer<ArrowWriter, ByteBuilder> part) {
+    StatisticsTable layout = table;
+    return layout == null
+        ? ByteString.EMPTY
+        : QueryResponseEncoder.written(out -> part.accept(new ArrowWriter(layout.columns()), out));
+  }
+
+  private void addRows(List<StatisticsRow> rows) {
     for (Iterator<StatisticsRow> remaining = rows.iterator(); remaining.hasNext(); ) {
       var response = StatsResponse.newBuilder();
       for (int bytes = 0; remaining.hasNext() && bytes < MESSAGE_BYTES; ) {
@@ -59,17 +99,10 @@ final class StatsPages implements Pages {
       }
       add(response);
     }
-    if (rows.isEmpty()) {
-      ended = true;
-      add(
-          StatsResponse.newBuilder()
-              .setEnd(ResponseCodec.end(stream.sources(), stream.peers()).getEnd()));
-    }
-    return ready.remove();
   }
 
   private void addHeader() {
-    var response = StatsResponse.newBuilder();
+    var response = StatsResponse.newBuilder().setArrow(arrow(ArrowWriter::head));
     var header = response.getHeaderBuilder().addAllPeers(PeerFailures.among(stream.peers()));
     header
         .setRemovedValues(stream.removedValues())

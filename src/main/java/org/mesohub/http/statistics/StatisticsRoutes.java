@@ -59,11 +59,7 @@ public final class StatisticsRoutes {
 
   private static Future<Content> content(
       Exchange exchange, StatisticsQuery query, String format, FormulaGuard guard) {
-    var table =
-        query.indexColumns().isEmpty()
-            ? new StatisticsTable(
-                query.columns().stream().map(StatisticsTable.Heading::of).toList())
-            : StatisticsTable.ofIndices(query.indexColumns());
+    var table = StatisticsTable.of(query.columns(), query.indexColumns());
     return Content.of(
         PreparedReads.of(query::prepare),
         (reads, encoder) -> {

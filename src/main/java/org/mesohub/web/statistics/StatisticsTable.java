@@ -34,6 +34,14 @@ public final class StatisticsTable {
     text("period", StatisticsRow::period);
   }
 
+  /** The table of the indices if there are any, else of the statistics. */
+  @Internal(shared = true)
+  public static StatisticsTable of(List<Statistic> statistics, List<IndexColumn> indices) {
+    return indices.isEmpty()
+        ? new StatisticsTable(statistics.stream().map(Heading::of).toList())
+        : ofIndices(indices);
+  }
+
   /** The table of indices, which has a column for each. */
   @Internal(shared = true)
   public static StatisticsTable ofIndices(List<IndexColumn> indices) {

@@ -1,4 +1,4 @@
-package org.mesohub.cli.terminal;
+package org.mesohub.web.table;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -6,17 +6,16 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.format.RowStyle;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.InvalidQueryException;
-import org.mesohub.web.table.Cells;
-import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.OutputFormat.Trait;
-import org.mesohub.web.table.TableColumn;
 
-/** Builds the columns and cells that the writers of {@code web.table} take. */
+/** Builds the columns and cells that a {@link TableWriter} takes. */
+@Internal(shared = true)
 public final class TypedTable {
   private static final int DIGITS_MAX = 18;
 

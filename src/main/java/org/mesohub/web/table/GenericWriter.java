@@ -1,4 +1,4 @@
-package org.mesohub.cli.read;
+package org.mesohub.web.table;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.mesohub.cli.terminal.TypedTable;
+import org.mesohub.Internal;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
@@ -16,20 +16,17 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.web.table.Cells;
-import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.OutputFormat.Trait;
-import org.mesohub.web.table.Rows;
-import org.mesohub.web.table.TableColumn;
-import org.mesohub.web.table.TableWriter;
 
 /** Writes rows in any registered format, with the columns of their CSV. */
-final class GenericWriter implements BatchWriter {
+@Internal(shared = true)
+public final class GenericWriter implements BatchWriter {
   private final List<Column> columns;
   private final TypedTable table;
   private final TableWriter writer;
 
-  GenericWriter(OutputFormat format, List<Column> columns, FormulaGuard guard, RowStyle style) {
+  public GenericWriter(
+      OutputFormat format, List<Column> columns, FormulaGuard guard, RowStyle style) {
     this.columns = columns.stream().distinct().toList();
     this.table = new TypedTable(format, style);
 
@@ -84,6 +81,9 @@ final class GenericWriter implements BatchWriter {
     if (vector instanceof ColumnVector.Floats floats) {
       return TypedTable.numbers(
           batch.rows(), row -> floats.isPresent(row) ? Float.toString(floats.values()[row]) : null);
+    }
+    if (column.kind() != ValueKind.TEXT) {
+      return TypedTable.numbers(batch.rows(), row -> null);
     }
     var codes = new int[batch.rows()];
     if (vector instanceof ColumnVector.Texts texts) {
