@@ -2,7 +2,7 @@
 # The checks of CI that deploy/test.sh leaves out: Error Prone and NullAway, deploy/lint.sh, the packages, the compilation of fuzz
 # targets and benchmarks, and the tests tagged `long` (browsers, third-party clients, a real MongoDB, long scenarios).
 # Installs what is missing: h2load, lintian, nginx, Chromium, Prometheus, mosquitto, rtl_433, the InfluxDB client, aiosmtpd, the JavaScript
-# clients and the linters; with micromamba also MongoDB, the Python clients, the Parquet readers and grpcurl. Arguments go to Maven.
+# clients and the linters; with micromamba also MongoDB, the Python clients, the Parquet readers, k6 and grpcurl. Arguments go to Maven.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/phases.sh
@@ -20,6 +20,7 @@ install_and_lint() {
   install_mongod
   install_erddapy
   install_parquet_readers
+  install_grpc_clients
   install_js_clients
   install_forged grpcurl bin/grpcurl MESOHUB_GRPCURL grpcurl=1.9
   install_prometheus

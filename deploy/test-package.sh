@@ -84,7 +84,7 @@ test_install() {
   expect "command completion" "$(completions resto)" restore
   expect "option completion" "$(completions get --wher)" --where
   ls /usr/share/mesohub/{mesohub.cdx.json,monitoring/{alerts.yml,dashboard.json}} /lib/systemd/system/mesohub-backup.timer \
-    /usr/share/doc/mesohub/{copyright,NOTICE,licenses/README.txt,conf/node.yaml,docs/operations/README.md} >/dev/null
+    /usr/share/doc/mesohub/{copyright,NOTICE,licenses/README.txt,conf/{node.yaml,nginx.conf,nginx-location.conf},docs/operations/README.md} >/dev/null
   expect "manual page" "$(zgrep -c '^\.SS mesohub get$' /usr/share/man/man1/mesohub.1.gz)" 1
   expect "broken links in the manual" "$(broken_links)" ""
 }

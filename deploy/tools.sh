@@ -153,6 +153,11 @@ install_parquet_readers() {
   install_forged parquet bin/python MESOHUB_PARQUET_PYTHON python=3.12 polars pyarrow python-duckdb fsspec aiohttp requests
 }
 
+# What the examples of docs/api/grpc.md use.
+install_grpc_clients() {
+  install_forged grpc-clients bin/k6 '' python=3.12 grpcio-tools pyarrow-core pandas k6
+}
+
 # The JavaScript clients of src/test/clients, in the versions of its lock file.
 install_js_clients() {
   local home="$PWD/target/tools/js-clients"

@@ -8,6 +8,7 @@ import io.vertx.core.net.HostAndPort;
 import io.vertx.grpc.common.GrpcStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.web.JsonResponse;
@@ -102,6 +103,10 @@ public final class HostGuard {
   }
 
   private static void reject(HttpServerRequest request, String message) {
+    if (GrpcHandler.isGrpc(request) && !request.headers().contains(HttpHeaders.ORIGIN)) {
+      RawStatus.end(request, GrpcStatus.PERMISSION_DENIED, message, Map.of());
+      return;
+    }
     HttpServerResponse response =
         request.response().setStatusCode(403).putHeader("content-type", "application/json");
     String type = request.getHeader(HttpHeaders.CONTENT_TYPE);

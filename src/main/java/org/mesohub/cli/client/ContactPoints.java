@@ -1,5 +1,6 @@
 package org.mesohub.cli.client;
 
+import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,7 +41,7 @@ final class ContactPoints {
 
   private final Map<HostPort, String> memberIds = new HashMap<>();
   private String cluster = "";
-  private boolean givenIsLocal;
+  private boolean sourceIsLocal;
 
   /**
    * @param plaintextToken whether calls carry a token without TLS
@@ -84,7 +85,7 @@ final class ContactPoints {
    * must not leave it unencrypted.
    */
   private boolean mayLearn(InetAddress ip) {
-    return isLocal(ip) ? givenIsLocal : !(givenIsLocal && plaintextToken);
+    return isLocal(ip) ? sourceIsLocal : !(sourceIsLocal && plaintextToken);
   }
 
   private static boolean isLocal(InetAddress ip) {
@@ -120,11 +121,9 @@ final class ContactPoints {
   }
 
   /** Replaces the learned members with those that a node has reported from an address. */
-  synchronized void learn(HostPort source, InetAddress ip, ClusterStatusResponse status) {
-    if (isGiven(source)) {
-      cluster = status.getCluster();
-      givenIsLocal = isLocal(ip);
-    }
+  synchronized void learn(String sourceIp, ClusterStatusResponse status) {
+    cluster = status.getCluster();
+    sourceIsLocal = isLocal(NetUtil.createInetAddressFromIpAddressString(sourceIp));
     memberIds.clear();
     for (var member : status.getMembersList()) {
       HostPort.parse(member.getPublicAddress())

@@ -68,9 +68,6 @@ public final class NodeClient implements AutoCloseable {
 
   private static final long LEARN_MILLIS = 5_000;
 
-  /** The failure of a learned member at none of whose addresses this client may call. */
-  private static final Throwable NO_ADDRESS = new ConnectException();
-
   private final ContactPoints contacts;
   private final @Nullable String token;
   private final Duration silenceMax;
@@ -88,8 +85,6 @@ public final class NodeClient implements AutoCloseable {
   private volatile @Nullable String maxCopyAge;
 
   private record Target(HostPort node, InetSocketAddress address) {}
-
-  private record Opened<Q, R>(Target target, GrpcClientRequest<Q, R> request) {}
 
   public NodeClient(HostPort node, @Nullable String token, Duration silenceMax) {
     this(List.of(node), token, null, silenceMax, 1);
@@ -166,17 +161,8 @@ public final class NodeClient implements AutoCloseable {
    * Keeps learning the cluster's members, and fails over to them too. For commands that run long.
    */
   public void learnMembers(Consumer<String> warnings) {
-    connect(ClusterServiceGrpcClient.Status)
-        .compose(
-            call ->
-                status(call.request)
-                    .andThen(
-                        (status, failure) -> {
-                          if (failure == null) {
-                            contacts.learn(
-                                call.target.node, call.target.address.getAddress(), status);
-                          }
-                        }))
+    open(ClusterServiceGrpcClient.Status)
+        .compose(this::learn)
         .onComplete(
             done -> {
               if (done.cause() instanceof CallException e
@@ -187,6 +173,11 @@ public final class NodeClient implements AutoCloseable {
                 vertx.setTimer(LEARN_MILLIS, timer -> learnMembers(warnings));
               }
             });
+  }
+
+  private Future<?> learn(GrpcClientRequest<ClusterStatusRequest, ClusterStatusResponse> request) {
+    String source = request.connection().remoteAddress().hostAddress();
+    return status(request).onSuccess(status -> contacts.learn(source, status));
   }
 
   /** Has answers made anew from now on, whatever the node keeps of earlier ones. */
@@ -210,19 +201,13 @@ public final class NodeClient implements AutoCloseable {
 
   /** Opens a call, at the first node that can be reached, and adds the credentials. */
   public <Q, R> Future<GrpcClientRequest<Q, R>> open(ServiceMethod<R, Q> method) {
-    return connect(method).map(Opened::request);
-  }
 
-  private <Q, R> Future<Opened<Q, R>> connect(ServiceMethod<R, Q> method) {
     List<HostPort> nodes = contacts.nodes();
     return firstOf(nodes, node -> connect(method, node, nodes.size() > 1))
-        .recover(
-            e ->
-                Future.failedFuture(
-                    e instanceof CallException ? e : unreachable(noneOf(nodes, e))));
+        .recover(e -> Future.failedFuture(e instanceof CallException ? e : noneOf(nodes, e)));
   }
 
-  private <Q, R> Future<Opened<Q, R>> connect(
+  private <Q, R> Future<GrpcClientRequest<Q, R>> connect(
       ServiceMethod<R, Q> method, HostPort node, boolean hasOthers) {
     return contacts
         .resolve(node)
@@ -240,52 +225,45 @@ public final class NodeClient implements AutoCloseable {
    * The first attempt that succeeds. A diagnosed failure takes precedence over a node that is down.
    */
   private static <T, R> Future<R> firstOf(List<T> candidates, Function<T, Future<R>> attempt) {
-    Future<R> result = Future.failedFuture(NO_ADDRESS);
-    for (T candidate : candidates) {
-      result =
-          result.recover(
-              earlier ->
-                  attempt
-                      .apply(candidate)
-                      .recover(
-                          e ->
-                              Future.failedFuture(earlier instanceof CallException ? earlier : e)));
+    if (candidates.isEmpty()) {
+      return Future.failedFuture("no usable address");
     }
-    return result;
+    return attempt
+        .apply(candidates.get(0))
+        .recover(
+            e ->
+                firstOf(candidates.subList(1, candidates.size()), attempt)
+                    .recover(
+                        later -> Future.failedFuture(later instanceof CallException ? later : e)));
   }
 
   private Future<List<InetAddress>> lookUp(String host) {
     return vertx.executeBlocking(() -> List.of(InetAddress.getAllByName(host)), false);
   }
 
-  private <Q, R> Future<Opened<Q, R>> dial(
+  private <Q, R> Future<GrpcClientRequest<Q, R>> dial(
       ServiceMethod<R, Q> method, Target target, boolean hasOthers) {
     contacts.dialling(target.node, target.address);
     Future<GrpcClientRequest<Q, R>> request =
         verify(target).compose(member -> request(method, target));
     // A node that hangs still accepts connections.
     return (hasOthers ? request.timeout(2 * CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS) : request)
-        .map(open -> new Opened<>(target, open))
         .recover(e -> diagnose(target, e).compose(Future::failedFuture));
   }
 
   /** Precedes every call to a learned address, which another cluster may have taken over. */
   private Future<?> verify(Target target) {
-    return contacts.isGiven(target.node)
-        ? Future.succeededFuture()
-        : request(ClusterServiceGrpcClient.Status, target)
-            .compose(
-                request ->
-                    status(request)
-                        .transform(
-                            status ->
-                                status.succeeded()
-                                        && contacts.isMember(target.node, status.result())
-                                    ? Future.succeededFuture()
-                                    : Future.failedFuture(
-                                        unreachable(
-                                            target.node
-                                                + " does not respond as a member of this cluster, and no other node can be reached"))));
+    if (contacts.isGiven(target.node)) {
+      return Future.succeededFuture();
+    }
+    return request(ClusterServiceGrpcClient.Status, target)
+        // A refusal may be another cluster's, so it must not end the command.
+        .compose(request -> status(request).otherwise(ClusterStatusResponse.getDefaultInstance()))
+        .compose(
+            status ->
+                contacts.isMember(target.node, status)
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(target.node + " does not respond as a member"));
   }
 
   private Future<ClusterStatusResponse> status(
@@ -404,11 +382,15 @@ public final class NodeClient implements AutoCloseable {
       return CallException.of(
           stated.status(), "the node reset the call (" + stated.status().name() + ")");
     }
+    String cause =
+        String.valueOf(e.getMessage()).contains("content-type")
+            ? "the response is not gRPC: a proxy must pass gRPC to a running node"
+            : e.getMessage();
     return CallException.lost(
         "the connection to "
             + node()
             + " was lost ("
-            + TlsDiagnosis.CLI.explain(e).orElse(e.getMessage())
+            + TlsDiagnosis.CLI.explain(e).orElse(cause)
             + ")");
   }
 
@@ -416,12 +398,13 @@ public final class NodeClient implements AutoCloseable {
     return new CallException(CallException.Kind.UNREACHABLE, "UNREACHABLE", message);
   }
 
-  private String noneOf(List<HostPort> nodes, Throwable e) {
-    return "cannot reach a node at "
-        + nodes.stream().map(HostPort::toString).collect(joining(", "))
-        + ": "
-        + why(e, trusts)
-        + "; check --node or MESOHUB_NODE";
+  private CallException noneOf(List<HostPort> nodes, Throwable e) {
+    return unreachable(
+        "cannot reach a node at "
+            + nodes.stream().map(HostPort::toString).collect(joining(", "))
+            + ": "
+            + why(e, trusts)
+            + "; check --node or MESOHUB_NODE");
   }
 
   /** Why there is no connection, as far as that is known. */

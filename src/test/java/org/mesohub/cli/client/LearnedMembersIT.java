@@ -1,0 +1,86 @@
+package org.mesohub.cli.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.grpc.server.GrpcServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.mesohub.config.HostPort;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.ClusterServiceGrpcClient;
+import org.mesohub.proto.v1.ClusterServiceGrpcService;
+import org.mesohub.proto.v1.ClusterStatusResponse;
+import org.mesohub.proto.v1.NodeChange;
+import org.mesohub.proto.v1.RemoveNodeRequest;
+
+class LearnedMembersIT {
+  private final Vertx vertx = Vertx.vertx();
+  private final ClusterStatusResponse.Builder status =
+      ClusterStatusResponse.newBuilder().setCluster("west");
+  private final List<String> written = new CopyOnWriteArrayList<>();
+
+  @AfterEach
+  void close() {
+    vertx.close().await();
+  }
+
+  @Test
+  void a_learned_address_is_used_only_while_its_member_responds_there() throws Exception {
+    HttpServer given = member("n1");
+    member("n2");
+    try (var client =
+        new NodeClient(
+            new HostPort("localhost", given.actualPort()), null, Duration.ofMinutes(1))) {
+      client.learnMembers(warning -> {});
+      NodeFixture.eventually(
+          "members are learned",
+          () -> {
+            client.rotate();
+            return assertThat(client.node().host()).isEqualTo("127.0.0.1");
+          });
+      given.close().await();
+      write(client);
+      synchronized (status) {
+        status.setCluster("east");
+      }
+      assertThatThrownBy(() -> write(client)).hasMessageContaining("does not respond as a member");
+      assertThat(written).containsExactly("n2");
+    }
+  }
+
+  private static void write(NodeClient client) {
+    client.call(ClusterServiceGrpcClient.RemoveNode, RemoveNodeRequest.getDefaultInstance());
+  }
+
+  private HttpServer member(String id) {
+    GrpcServer grpc =
+        GrpcServer.server(vertx)
+            .callHandler(
+                ClusterServiceGrpcService.Status,
+                call -> {
+                  synchronized (status) {
+                    call.response().end(status.setNode(id).build());
+                  }
+                })
+            .callHandler(
+                ClusterServiceGrpcService.RemoveNode,
+                call -> {
+                  written.add(id);
+                  call.response().end(NodeChange.getDefaultInstance());
+                });
+    HttpServer server =
+        vertx.createHttpServer().requestHandler(grpc).listen(0, "127.0.0.1").await();
+    status
+        .addMembersBuilder()
+        .setId(id)
+        .setContact(id.equals("n2"))
+        .setPublicAddress("127.0.0.1:" + server.actualPort());
+    return server;
+  }
+}
