@@ -595,7 +595,7 @@ http { access_log off; %s
 
   private void assertOtherCallsAreNotPublished(int port) {
     var http = vertx.createHttpClient(new HttpClientOptions().setSsl(true).setTrustAll(true));
-    int status =
+    String status =
         http.request(HttpMethod.POST, port, "127.0.0.1", "/mesohub.v1.FederationService/Peers")
             .compose(
                 request ->
@@ -603,8 +603,8 @@ http { access_log off; %s
                         .putHeader("content-type", "application/grpc")
                         .send(Buffer.buffer(new byte[5])))
             .await()
-            .statusCode();
+            .getHeader("grpc-status");
     http.close();
-    assertThat(status).isEqualTo(404);
+    assertThat(status).as("PERMISSION_DENIED").isEqualTo("7");
   }
 }
