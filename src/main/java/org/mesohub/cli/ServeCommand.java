@@ -17,6 +17,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigSource;
 import org.mesohub.config.EffectiveConfig;
+import org.mesohub.config.MemberFolder;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.IdleMemory;
 import org.mesohub.node.Logging;
@@ -102,8 +103,18 @@ final class ServeCommand implements Callable<Integer> {
     }
   }
 
+  /** An invited member has no such problem: it issues its certificate at each start. */
+  private static Optional<String> certificateProblem(NodeConfig settings) {
+    var members = settings.cluster().members();
+    var tls = settings.cluster().tls();
+    return members == null || tls == null || tls.equals(new MemberFolder(settings.data()).tls())
+        ? Optional.empty()
+        : tls.nameProblem(members.self().host());
+  }
+
   private int check(NodeConfig settings) {
     console.print(EffectiveConfig.render(settings));
+    certificateProblem(settings).ifPresent(text -> console.message("warning: " + text));
     Node.startupProblem(settings)
         .ifPresent(why -> console.message("warning: the node will not start: " + why));
     settings.alerts().warning().ifPresent(text -> console.message("warning: " + text));
@@ -167,6 +178,7 @@ final class ServeCommand implements Callable<Integer> {
     }
     Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
     OutOfMemoryExit.install(System.err);
+    certificateProblem(supervisor.config()).ifPresent(LOG::error);
     ReloadSignal.install(() -> reload(supervisor, source));
     // From the beginning: a node can lead before it lets clients in.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(supervisor), "shutdown"));

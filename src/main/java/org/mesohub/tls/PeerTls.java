@@ -1,5 +1,6 @@
 package org.mesohub.tls;
 
+import io.netty.util.NetUtil;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientOptions;
@@ -11,11 +12,17 @@ import io.vertx.core.net.OpenSSLEngineOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.SSLEngineOptions;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
 
 /**
  * What a node needs for mutual TLS with the others: files in PEM.
@@ -70,6 +77,29 @@ public record PeerTls(Path certificate, Path key, Path authority) {
   /** Throws IllegalStateException with what is wrong unless the key is the certificate's. */
   public void check() {
     KeyPairs.load(certificate, key);
+  }
+
+  /** Why other members will reject this certificate at a host; empty if it names the host. */
+  @Internal(shared = true)
+  public Optional<String> nameProblem(String host) {
+    X509Certificate own = KeyPairs.load(certificate, key).chain().get(0);
+    InetAddress ip = NetUtil.createInetAddressFromIpAddressString(host);
+    String exact = ip == null ? host : ip.getHostAddress();
+    String wildcard = host.replaceFirst("^[^.]+", "*");
+    try {
+      List<String> names =
+          Stream.ofNullable(own.getSubjectAlternativeNames())
+              .flatMap(Collection::stream)
+              .map(name -> String.valueOf(name.get(1)))
+              .toList();
+      return names.stream().anyMatch(n -> n.equalsIgnoreCase(exact) || n.equalsIgnoreCase(wildcard))
+          ? Optional.empty()
+          : Optional.of(
+              "the TLS certificate %s names %s, not this member's host %s, so other members cannot send it chunks: reissue it with 'mesohub cert'"
+                  .formatted(certificate, names, host));
+    } catch (CertificateException e) {
+      return Optional.of(certificate + " has invalid names: " + e.getMessage());
+    }
   }
 
   /** What this node shows on the event bus, whose options must be of Vert.x' own kinds. */

@@ -31,14 +31,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "node",
     description = "Add a node to a running cluster, or remove one.",
-    synopsisSubcommandLabel = "(invite | add | remove)")
+    subcommands = RenumberCommand.class,
+    synopsisSubcommandLabel = "(invite | add | remove | renumber)")
 public final class NodeCommand implements Runnable {
   private static final long PAUSE_MS = 1_000;
 
   /** Failures in a row, each followed by a pause, after which it is given up. */
   private static final int FAILURES_MAX = 60;
 
-  private final Console console;
+  final Console console;
 
   public NodeCommand(Console console) {
     this.console = console;
