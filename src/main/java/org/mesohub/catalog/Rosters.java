@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.mesohub.Internal;
 import org.mesohub.catalog.Catalogue.Transition;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Roster;
@@ -30,6 +31,32 @@ public final class Rosters {
   /** A state with other members, for a recovery, which no log entry could make. */
   public static CatalogueState replace(CatalogueState state, Roster roster) {
     return state.withRoster(roster);
+  }
+
+  /**
+   * Applies changes of address, in order. Their unset fields stay as they are, except that a public
+   * address on the member's host follows that host.
+   */
+  @Internal(shared = true)
+  public static Roster moved(Roster roster, List<ListedMember> changes) {
+    List<ListedMember> all = new ArrayList<>(toProto(roster));
+    for (ListedMember change : changes) {
+      all.replaceAll(one -> one.getId().equals(change.getId()) ? moved(one, change) : one);
+    }
+    return of(roster.epoch(), all);
+  }
+
+  private static ListedMember moved(ListedMember member, ListedMember change) {
+    String address = member.getPublicAddress();
+    String prefix = addressPrefix(member.getHost());
+    if (address.startsWith(prefix)) {
+      address = addressPrefix(change.getHost()) + address.substring(prefix.length());
+    }
+    return member.toBuilder().setPublicAddress(address).mergeFrom(change).build();
+  }
+
+  private static String addressPrefix(String host) {
+    return (host.contains(":") ? "[" + host + "]" : host) + ":";
   }
 
   static Transition change(CatalogueState state, ChangeMembers command) {

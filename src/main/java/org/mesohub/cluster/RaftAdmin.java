@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -59,6 +60,7 @@ public final class RaftAdmin {
   private final ClientId clientId = ClientId.randomId();
   private final AtomicLong callIds = new AtomicLong();
   private final AtomicInteger transfers = new AtomicInteger();
+  private volatile Predicate<String> admission = id -> true;
   private volatile Supplier<CompletableFuture<?>> drainCommits =
       () -> CompletableFuture.completedFuture(null);
 
@@ -297,6 +299,18 @@ public final class RaftAdmin {
    */
   public void prepareBy(Function<String, CompletableFuture<?>> work) {
     prepareTarget = work;
+  }
+
+  /** Sets the check of a node that requests to become a voter; it must not block. */
+  @Internal(shared = true)
+  public void admitBy(Predicate<String> check) {
+    admission = check;
+  }
+
+  /** Whether a node may become a voter now. */
+  @Internal
+  public boolean admits(String nodeId) {
+    return admission.test(nodeId);
   }
 
   /**

@@ -3,6 +3,9 @@ package org.mesohub.cluster;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -43,6 +46,7 @@ public final class RaftVerticle extends VerticleBase {
   private @Nullable RatisLog log;
   private volatile @Nullable JoinHandshake handshake;
   private volatile boolean abandoned;
+  private volatile Closeable waiting = () -> {};
   private volatile @Nullable String fenceReason;
 
   /**
@@ -122,6 +126,8 @@ public final class RaftVerticle extends VerticleBase {
               if (reason != null) {
                 current.retire(reason);
               }
+              // Offline commands must also refuse the folder of a node that waits for others.
+              waiting = LogBootstrap.lock(config.folder());
               return current;
             })
         .compose(
@@ -132,9 +138,18 @@ public final class RaftVerticle extends VerticleBase {
               }
               return mayOpen;
             })
+        .andThen(done -> unlock())
         .compose(this::open)
         .onFailure(failure -> withHandshake(JoinHandshake::close))
         .onSuccess(opened -> withHandshake(current -> current.onLogOpened(log())));
+  }
+
+  private void unlock() {
+    try {
+      waiting.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private Future<?> open(boolean joins) {

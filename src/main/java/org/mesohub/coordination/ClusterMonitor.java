@@ -103,6 +103,7 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
   private final long startedNanos = System.nanoTime();
   private final long timer;
+  private final MemberCheck checks;
   private volatile boolean storeFailed;
   private volatile @Nullable Answer ownAnswer;
   private volatile Supplier<List<String>> problems = List::of;
@@ -148,7 +149,14 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     this.keeper = keeper;
     this.underReplicated = underReplicated;
     this.clockMicros = clockMicros;
+    this.checks = new MemberCheck(vertx);
     this.timer = vertx.setPeriodic(0, PERIOD_MS, turn -> look());
+    log.admin()
+        .admitBy(
+            id -> {
+              ProbeResponse found = check(id).result();
+              return found != null && found.getObstacle().isEmpty() && keeper.promotes(id);
+            });
   }
 
   private void look() {
@@ -356,6 +364,10 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   }
 
   private Future<Boolean> clear(String id, PeerNode peer, long runsEpoch) {
+    if (!log.admin().hasVoter(id)
+        && current(id).filter(node -> node.getAppliedIndex() <= 0).isPresent()) {
+      return Future.succeededFuture(true); // it waits to join, and has no catalogue to read
+    }
     return peer.clearBefore(runsEpoch).otherwise(failure -> silentMs(id) > GIVEN_UP_MS);
   }
 
@@ -452,7 +464,28 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
 
   @Override
   public Future<Change> addNode(Member node) {
-    return ApiErrors.translated(vertx.executeBlocking(() -> keeper.add(node), false));
+    return ApiErrors.translated(vertx.executeBlocking(() -> keeper.add(node), false))
+        .compose(
+            change ->
+                check(node.id())
+                    .map(
+                        found ->
+                            keeper.explain(node, change, found.getObstacle(), warning(found))));
+  }
+
+  /** A public port opens only after the warm-up, so a refusal soon after a start means nothing. */
+  private String warning(ProbeResponse found) {
+    boolean starting = !justStarted().isEmpty() || !failures.isEmpty();
+    return starting && found.getWarning().contains("Connection refused") ? "" : found.getWarning();
+  }
+
+  private Future<ProbeResponse> check(String id) {
+    Map<String, PeerNode> nodes = peers.all();
+    PeerNode member = nodes.getOrDefault(id, this);
+    nodes.keySet().removeIf(other -> !log.admin().hasVoter(other) || current(other).isEmpty());
+    nodes.put(identity.nodeId(), this);
+    nodes.remove(id);
+    return checks.of(id, membership.epoch(), member, nodes);
   }
 
   @Override

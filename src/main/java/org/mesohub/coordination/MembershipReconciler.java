@@ -3,8 +3,10 @@ package org.mesohub.coordination;
 import static org.mesohub.api.ApiException.invalid;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -32,9 +34,9 @@ import org.slf4j.LoggerFactory;
  * Makes the Raft voters match the committed member list ({@code Roster}). Whichever node leads does
  * so, one step at a time. Methods block.
  *
- * <p>A new member is listed, completes the join handshake, catches up and then votes. A leaving one
- * is marked, has its chunks replicated to others, stops voting and is then unlisted. So all members
- * know of a node for as long as it can vote.
+ * <p>A new member is listed, completes the join handshake, passes the {@link MemberCheck}, catches
+ * up and then votes. A leaving one is marked, has its chunks replicated to others, stops voting and
+ * is then unlisted. So all members know of a node for as long as it can vote.
  */
 public final class MembershipReconciler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
@@ -58,6 +60,9 @@ public final class MembershipReconciler implements AutoCloseable {
   private final boolean plaintext;
   private volatile long handedOverNanos = System.nanoTime() - HAND_OVER_PAUSE_NANOS;
   private final ScheduledExecutorService thread = Threads.scheduler("mesohub-members");
+
+  /** The term in which this leader listed each new member that it has not begun to promote. */
+  private final Map<String, Long> unpromoted = new ConcurrentHashMap<>();
 
   /**
    * @param lacking why the chunks of members that leave are not all on others yet, as the leader's
@@ -104,6 +109,7 @@ public final class MembershipReconciler implements AutoCloseable {
       begin();
       return;
     }
+    roster = agreed();
     for (String voter : log.status().voters()) {
       Optional<Member> member = roster.member(voter);
       boolean stays = member.isPresent() && !roster.leaving().contains(voter);
@@ -175,6 +181,9 @@ public final class MembershipReconciler implements AutoCloseable {
     }
     Member listed = roster.member(node.id()).orElse(null);
     if (!node.equals(listed) || roster.leaving().contains(node.id())) {
+      if (listed == null) {
+        unpromoted.put(node.id(), log.reign());
+      }
       become(changed(() -> roster.with(node)));
       LOG.info("node {} is a member", node);
     }
@@ -183,12 +192,31 @@ public final class MembershipReconciler implements AutoCloseable {
           false,
           "node "
               + node.id()
-              + " is listed; it becomes a voter when it is running and has caught up (commit"
-              + " index "
-              + log.status().commitIndex()
-              + ")");
+              + " is listed; it becomes a voter when it is reachable and has caught up");
     }
     return new ClusterApi.Change(true, "node " + node.id() + " is a voting member");
+  }
+
+  /** Adds the findings of a member's check to the result of {@link #add}. */
+  ClusterApi.Change explain(
+      Member node, ClusterApi.Change change, String obstacle, String warning) {
+    String finding = obstacle.isEmpty() && change.done() ? warning : obstacle;
+    String text = change.text();
+    if (!finding.isEmpty()) {
+      text += (change.done() ? "; warning: " : ". Now ") + finding;
+    }
+    if (!change.done() && Roster.generation(membership.epoch()) > 0) {
+      text +=
+          ". If the folder of %s predates 'mesohub recover' and addresses have changed, it dials the old ones: stop it and run 'mesohub node renumber' there"
+              .formatted(node.id());
+    }
+    return new ClusterApi.Change(change.done(), text);
+  }
+
+  /** Records that a member's promotion begins; false if it is being removed. Does not block. */
+  boolean promotes(String id) {
+    unpromoted.remove(id);
+    return membership.now().staying().stream().anyMatch(member -> member.id().equals(id));
   }
 
   ClusterApi.Change remove(String id, boolean force) {
@@ -206,6 +234,10 @@ public final class MembershipReconciler implements AutoCloseable {
       LOG.info("node {} is marked for removal", id);
     }
     boolean votes = log.admin().hasVoter(id);
+    if (unpromoted.remove(id, log.reign()) && !votes) { // so it was never sent a chunk
+      become(catalogue.state().roster().without(id));
+      return new ClusterApi.Change(true, "node " + id + " is no longer a member; it never voted");
+    }
     Optional<String> why = votes ? whyStays(id, force) : lacking.get().filter(chunks -> !force);
     if (why.isPresent()) {
       return new ClusterApi.Change(false, why.get());
@@ -220,6 +252,7 @@ public final class MembershipReconciler implements AutoCloseable {
         votes ? "a change of voters is in progress" : "node " + id + " is no longer a voter");
   }
 
+  /** Returns the committed roster, after committing an offline change of addresses. */
   private Roster agreed() {
     Roster roster = catalogue.state().roster();
     if (roster.isNone()) {
@@ -227,7 +260,12 @@ public final class MembershipReconciler implements AutoCloseable {
           "the member list is not committed yet: all members must run this release and have"
               + " responded once; see status, then try again");
     }
-    return roster;
+    Roster moved = membership.moved(roster);
+    if (!moved.equals(roster)) {
+      become(new Roster(roster.epoch() + 1, moved.all(), moved.leaving()));
+      LOG.info("the members' new addresses are committed");
+    }
+    return catalogue.state().roster();
   }
 
   private static Roster changed(Supplier<Roster> change) {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.mesohub.Internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +21,7 @@ public final class Membership {
   private final FeatureLevels levels = new FeatureLevels();
   private volatile Members now;
   private volatile long epoch;
+  private volatile UnaryOperator<Roster> moves = UnaryOperator.identity();
 
   /**
    * @param configured what the configuration of this node says
@@ -43,9 +46,22 @@ public final class Membership {
     return epoch;
   }
 
+  /** Sets the changes of address that were made offline and are not committed yet. */
+  @Internal(shared = true)
+  public void moveBy(UnaryOperator<Roster> pending) {
+    moves = pending;
+  }
+
+  /** Returns a roster with the uncommitted changes of address. */
+  @Internal(shared = true)
+  public Roster moved(Roster roster) {
+    return moves.apply(roster);
+  }
+
   /** What the cluster has agreed on; an older roster than the present one is left alone. */
-  public synchronized void agreed(Roster roster) {
-    if (roster.epoch() > epoch) {
+  public synchronized void agreed(Roster committed) {
+    Roster roster = moved(committed);
+    if (!roster.isNone() && roster.epoch() >= epoch) {
       Member listed = roster.member(self.id()).orElse(null);
       if (listed != null && !listed.equals(self)) {
         LOG.warn(
@@ -64,7 +80,9 @@ public final class Membership {
    * leads is not a stranger before this node has caught up.
    */
   public synchronized void heardOf(Roster roster) {
-    agreed(roster);
+    if (roster.epoch() > epoch) {
+      agreed(roster);
+    }
   }
 
   /**

@@ -15,11 +15,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.cluster.LogBootstrap;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
 import org.mesohub.placement.Member;
@@ -91,10 +93,7 @@ class MembersIT {
     return running.values().iterator().next();
   }
 
-  /** Adds a node that is starting, or starts then. */
-  private void add(int n, int... others) throws InterruptedException {
-    CompletableFuture<NodeFixture> begun = starting(n, others);
-    Member node = member(n);
+  private NodeChange list(Member node) {
     var request =
         AddNodeRequest.newBuilder()
             .setNode(
@@ -108,12 +107,16 @@ class MembersIT {
                     .setPublicAddress(node.publicAddress())
                     .setContact(true))
             .build();
+    return NodeFixture.await(any().call(ClusterServiceGrpcClient.AddNode, List.of(request))).get(0);
+  }
+
+  /** Adds a node that is starting, or starts then. */
+  private void add(int n, int... others) throws InterruptedException {
+    CompletableFuture<NodeFixture> begun = starting(n, others);
     eventually(
         "node " + n + " votes",
         () -> {
-          NodeChange change =
-              NodeFixture.await(any().call(ClusterServiceGrpcClient.AddNode, List.of(request)))
-                  .get(0);
+          NodeChange change = list(member(n));
           assertThat(change.getDone()).as(change.getText()).isTrue();
           return change;
         });
@@ -296,5 +299,94 @@ class MembersIT {
     for (NodeFixture node : running.values()) {
       assertThat(rowsOf("B", node)).isEqualTo(35_000);
     }
+  }
+
+  private void startClusterOfOne() {
+    try (var alone = new NodeFixture(NodeFixture.config(folder.resolve("node1"), "trio"))) {
+      alone.put(large("A"));
+    }
+    start(1);
+  }
+
+  private static Member moved(Member m, String host, int internalPort) {
+    return new Member(
+        m.id(),
+        m.number(),
+        host,
+        m.discoveryPort(),
+        m.busPort(),
+        internalPort,
+        m.publicAddress(),
+        true);
+  }
+
+  private void statusShows(String text) throws InterruptedException {
+    eventually(text, () -> assertThat(RecoveryRig.run(any(), "status").out()).contains(text));
+  }
+
+  @Test
+  void a_member_with_a_closed_port_does_not_vote_and_is_removed_at_once() throws Exception {
+    startClusterOfOne();
+    Member blocked = moved(member(2), "127.0.0.1", FreePorts.some(1).get(0));
+    eventually("a listing", () -> list(blocked));
+    start(2, 1);
+
+    assertThat(list(blocked).getText())
+        .contains(
+            "node1 cannot reach node2 at 127.0.0.1:" + blocked.internalPort() + " (internal port)");
+    statusShows("node2: unreachable at");
+    assertThat(seenBy(any())).extracting(MemberStatus::getVoter).containsExactly(true, false);
+    any().put(large("B"));
+    assertThat(RecoveryRig.run(any(), "node", "remove", "--no-wait", "node2").out())
+        .contains("never voted");
+    assertThat(seenBy(any())).hasSize(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_stopped_cluster_is_renumbered_and_a_forgotten_member_follows() throws Exception {
+    startClusterOfOne();
+    add(2, 1);
+    statusShows("add a third");
+    add(3, 1);
+    statusShows("survives 1 failure now");
+    NodeFixture cli = any();
+    IntFunction<String[]> renumber =
+        n ->
+            new String[] {
+              "node",
+              "renumber",
+              "--data",
+              folder.resolve("node" + n).toString(),
+              "node1=127.0.0.2",
+              "node2=127.0.0.3",
+              "node3=127.0.0.4"
+            };
+    assertThat(RecoveryRig.run(cli, renumber.apply(1)).err()).contains("in use");
+    close();
+    running.clear();
+    members.replaceAll((n, m) -> moved(m, "127.0.0." + (n + 1), m.internalPort()));
+    long epoch = LogBootstrap.roster(folder.resolve("node1")).epoch();
+
+    RecoveryRig.run(cli, renumber.apply(1)).succeeded();
+    RecoveryRig.run(cli, renumber.apply(2)).succeeded();
+    CompletableFuture<NodeFixture> first = starting(1);
+    start(2);
+    running.put(1, first.join());
+    statusShows("survives 0 failures now (2 of 3");
+    eventually("a put", () -> any().put(large("B")));
+    RecoveryRig.run(any(), renumber.apply(3)).succeeded();
+    start(3);
+
+    statusShows("survives 1 failure now");
+    for (int n : running.keySet()) {
+      assertThat(rowsOf("A", running.get(n)) + rowsOf("B", running.get(n))).isEqualTo(70_000);
+      assertThat(LogBootstrap.roster(folder.resolve("node" + n)).epoch()).isEqualTo(epoch + 1);
+      assertThat(folder.resolve("node" + n + "/raft/moves")).doesNotExist();
+    }
+    String leader = any().status().getLeader();
+    running.remove(Integer.parseInt(leader.substring(4))).close();
+    statusShows(leader + ": unreachable at");
+    assertThat(seenBy(any())).extracting(MemberStatus::getRole).containsOnlyOnce("LEADER");
   }
 }

@@ -47,6 +47,9 @@ final class JoinHandler {
   private final Supplier<@Nullable RatisLog> log;
   private final AtomicBoolean changing = new AtomicBoolean();
 
+  /** Whether this node has started the services that check a joining member. */
+  volatile boolean started;
+
   /**
    * @param log null while it is not open
    */
@@ -250,6 +253,9 @@ final class JoinHandler {
       return Verdict.GONE;
     }
     incarnations.put(node, incarnation, generation);
+    if (!started || !openLog.admin().admits(node)) {
+      return Verdict.UNDER_WAY;
+    }
     var voter = new Voter(node, member.get().contact());
     return startChange("adding node " + node, () -> openLog.admin().add(voter));
   }

@@ -384,6 +384,7 @@ public final class JoinHandshake {
    * services that other members need are running.
    */
   public void startPeriodicRounds() {
+    handler.started = true;
     periodicRound();
   }
 
