@@ -59,6 +59,12 @@ public record MemberFolder(Path data) {
   public static MemberRecord withMembers(MemberRecord record, long epoch, List<Member> members) {
     MemberRecord.Builder next = record.toBuilder().setEpoch(epoch).clearMembers();
     members.forEach(member -> next.addMembers(Rosters.toProto(member, false)));
+    HostPort listen = HostPort.parse(record.getListen()).orElse(null);
+    if (listen != null
+        && record.getMembersCount() > 0
+        && listen.host().equals(members(record).self().host())) { // it follows a renumbered host
+      next.setListen(new HostPort(members(next.build()).self().host(), listen.port()).toString());
+    }
     return next.build();
   }
 
