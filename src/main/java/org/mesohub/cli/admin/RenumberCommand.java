@@ -10,11 +10,11 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.Rosters;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.option.ConfigOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cluster.RosterFile;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.config.MemberFolder;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Roster;
@@ -22,7 +22,7 @@ import org.mesohub.proto.internal.v1.ListedMember;
 import org.mesohub.recovery.FolderAccess;
 import org.mesohub.recovery.OwnerGuard;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
@@ -34,11 +34,7 @@ import picocli.CommandLine.ParentCommand;
 final class RenumberCommand implements Callable<Integer> {
   @ParentCommand @Nullable NodeCommand parent;
 
-  @Option(names = "--config", paramLabel = "FILE", description = "The member's configuration.")
-  @Nullable Path config;
-
-  @Option(names = "--data", paramLabel = "DIR", description = "Its data folder (default: ./data).")
-  @Nullable Path data;
+  @Mixin ConfigOptions config = new ConfigOptions();
 
   @Parameters(paramLabel = "ID=HOST", description = "New hosts (default: from cluster.members).")
   Map<String, String> hosts = new LinkedHashMap<>();
@@ -46,10 +42,8 @@ final class RenumberCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     try {
-      renumber(config == null ? ConfigFile.defaults() : ConfigFile.read(config));
+      renumber(config.read());
       return ExitCode.OK;
-    } catch (ConfigException e) {
-      throw CliException.of(e);
     } catch (IllegalArgumentException e) {
       throw CliException.usage("cannot renumber: " + e.getMessage());
     } catch (IllegalStateException e) {
@@ -60,8 +54,9 @@ final class RenumberCommand implements Callable<Integer> {
   @SuppressWarnings("try")
   private void renumber(NodeConfig settings) throws IOException {
     Console console = Objects.requireNonNull(parent).console;
-    Path folder = data == null ? settings.data() : data;
-    List<ListedMember> changes = changes(settings.cluster().members());
+    Path folder = settings.data();
+    boolean invited = new MemberFolder(folder).read() != null;
+    List<ListedMember> changes = changes(invited ? null : settings.cluster().members());
     FolderAccess.problem(folder)
         .ifPresent(
             denied -> {
