@@ -48,6 +48,9 @@ class ServiceOutageIT {
               .redirectOutput(log.toFile())
               .start();
       try (var node = new NodeFixture(port)) {
+        while (process.isAlive() && !Files.readString(log).contains("gRPC and HTTP")) {
+          Thread.sleep(100);
+        }
         await(node, 200);
         cache.freeze();
         await(node, 200, "memcached");

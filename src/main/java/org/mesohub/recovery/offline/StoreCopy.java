@@ -104,18 +104,15 @@ final class StoreCopy {
       // A read verifies the chunk's hash.
       Future.all(chunks.stream().map(chunk -> target.chunks().get(chunk.id())).toList()).await();
       chunks.forEach(chunk -> missing.remove(chunk.id()));
-      missing.forEach(
-          id ->
-              LOG.warn(
-                  "chunk {} is corrupt and is not copied; keep the source until 'mesohub status' shows no damage",
-                  id));
+      missing.forEach(id -> LOG.warn("chunk {} is corrupt and is not copied", id));
       corrupt.addAll(missing);
       done += ids.size() - missing.size();
       written += chunks.size();
+      total = Math.max(total, done); // a MongoDB that was killed counts too few
       ids = source.list(ids.get(ids.size() - 1), BATCH).await();
       if (ids.isEmpty() || System.nanoTime() - loggedNanos >= PROGRESS_NANOS) {
         loggedNanos = System.nanoTime();
-        LOG.info("{} of {} chunks verified, {} of them copied now", done, total, written);
+        LOG.info("{} of about {} chunks verified, {} copied now", done, total, written);
       }
     }
   }

@@ -129,7 +129,11 @@ public final class StoreLocation {
       copied
           .values()
           .forEach(
-              source -> LOG.info("the data is now in {}; you can delete {}", configured, source));
+              source ->
+                  LOG.info(
+                      "the data is now in {}; if 'mesohub status' shows no damage, you can delete {}",
+                      configured,
+                      source));
     }
   }
 
