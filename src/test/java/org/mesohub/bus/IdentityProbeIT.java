@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.ClusterState;
 import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -97,6 +100,34 @@ class IdentityProbeIT {
     assertThat(hazelcast.getMembers()).hasSize(1);
     hazelcast.changeClusterState(ClusterState.ACTIVE);
     NodeFixture.eventually("a merge", () -> assertThat(hazelcast.getMembers()).hasSize(2));
+  }
+
+  @Test
+  @Tag("slow")
+  void membersCloseWhileHazelcastMerges() throws Exception {
+    Member a = member("a");
+    Member b = member("b");
+    await(Future.all(start("closing", a, b), start("closing", b, a)));
+    List<HazelcastInstance> both =
+        Hazelcast.getAllHazelcastInstances().stream()
+            .filter(one -> one.getName().contains("closing"))
+            .toList();
+    var merging = new CompletableFuture<Void>();
+    for (HazelcastInstance one : both) {
+      one.getLifecycleService()
+          .addLifecycleListener(
+              event -> {
+                if (event.getState() == LifecycleState.MERGING) {
+                  merging.complete(null);
+                }
+              });
+    }
+    merging.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+
+    close();
+    nodes.clear();
+
+    assertThat(both).hasSize(2).noneMatch(one -> one.getLifecycleService().isRunning());
   }
 
   /** Refused until its partitions are there, which it makes with the first entry of a map. */
