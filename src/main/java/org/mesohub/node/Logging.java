@@ -102,6 +102,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger("io.vertx.mqtt.impl.MqttClientImpl").setLevel(Level.OFF);
     // Hazelcast logs every operation in flight to a leaving member; the member list logs it once.
     context.getLogger("com.hazelcast.spi.impl.operationservice").setLevel(Level.ERROR);
+    // Hazelcast warns of the merge that follows every start; the watchdog logs lost members.
+    context.getLogger("com.hazelcast.internal.cluster").setLevel(Level.ERROR);
     // Hazelcast warns of DNS spoofing for every host name; members are authenticated on the bus.
     context.getLogger("com.hazelcast.instance.AddressPicker").setLevel(Level.ERROR);
     // The client logs every attempt to connect to a memcached that is down; the cache logs it once.

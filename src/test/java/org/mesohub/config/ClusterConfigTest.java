@@ -113,6 +113,8 @@ class ClusterConfigTest {
         "id: utah | id:  | cluster.id: absent; a cluster of several nodes needs a name",
         "id: b, number: 2 | id: a, number: 2 | id a is used by both a and a; expected"
             + " distinct values",
+        "id: utah | 'id: utah\n  bind: 0.0.0.0' | cluster.bind: 0.0.0.0 without tls.certificate",
+        "id: utah | 'id: utah\n  bind: host:7201' | expected an address of this machine without a port",
         "id: b, number: 2 | id: b, number: 1 | number 1 is used by both a and b",
         "discoveryPort: 1 | discoveryPort: 3 | address 127.0.0.1:3 is used by both a and a",
         "public: \"h:8\" | public: \"h:4\" | address h:4 is used by both a and b",
