@@ -97,7 +97,6 @@ public final class MemcachedParts implements PartStore {
   }
 
   private <T> Future<@Nullable T> later(ThreadPoolExecutor threads, Supplier<@Nullable T> call) {
-
     Promise<@Nullable T> promise =
         Vertx.currentContext() instanceof ContextInternal own ? own.promise() : Promise.promise();
     try {

@@ -218,8 +218,7 @@ public final class HttpRoutes {
               }
               List<String> problems = readiness.problems.get();
               if (!problems.isEmpty()) {
-                // Anyone may call this route, so the addresses and causes after the colon are
-                // omitted.
+                // This route is public: omit the addresses and causes after the colon.
                 body.put("problems", problems.stream().map(line -> line.split(":", 2)[0]).toList());
               }
               json(rc, result.ready() ? 200 : 503, body);

@@ -113,7 +113,6 @@ public final class MongoVerticle extends VerticleBase {
   }
 
   private MongoCommands connect() {
-
     MongoClient created;
     try {
       created = MongoConnector.connect(vertx, options, monitor);
@@ -131,6 +130,7 @@ public final class MongoVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
+    monitor.close();
     MongoClient opened = client;
     Future<Void> closed =
         opened == null ? Future.succeededFuture() : MongoConnector.close(vertx, opened);

@@ -30,7 +30,7 @@ public final class TopologyMonitor implements ClusterListener {
   /** Shorter than the timeout of the readiness check, which would not name MongoDB. */
   private static final long PROBE_SECONDS = 4;
 
-  private final boolean logsOutages;
+  private volatile boolean logsOutages;
   private volatile @Nullable String problem;
   private volatile @Nullable String probeFailure;
   private boolean outageLogged;
@@ -69,6 +69,11 @@ public final class TopologyMonitor implements ClusterListener {
     return Future.failedFuture(StoreException.OUTAGE + "'mesohub status' shows the cause");
   }
 
+  /** Stops logging: a probe that fails because its client closes is no outage. */
+  public void close() {
+    logsOutages = false;
+  }
+
   private void logOutage() {
     if (logsOutages && !outageLogged) {
       outageLogged = true;
@@ -83,7 +88,6 @@ public final class TopologyMonitor implements ClusterListener {
     // isPrimary() is also true of a standalone server and of mongos.
     if (servers.stream().anyMatch(ServerDescription::isPrimary)) {
       problem = null;
-
       return;
     }
     problem = StoreException.OUTAGE + describe(cluster);
