@@ -86,7 +86,7 @@ class ArchitectureTest {
       alerts: proto routing hash concurrent observation station catalog query overview cluster api analysis config;
       mqtt: heap hash concurrent observation format api config;
       http: heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
-      grpc: heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report;
+      grpc: heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;
       senders: hash observation format api admission access config grpc;
       forward: disk config feed settings heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc;
