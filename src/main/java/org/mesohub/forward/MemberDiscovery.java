@@ -39,7 +39,7 @@ final class MemberDiscovery {
   private final Peer peer;
   private final LinkRoute route;
   private final PeerClient client;
-  private final Backoff probeBackoff = new Backoff(1, 60);
+  private final Backoff probeBackoff = new Backoff(1, 10);
   private long pollsUntilProbe;
   private Future<?> poll = Future.succeededFuture();
 
