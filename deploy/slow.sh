@@ -22,7 +22,10 @@ mvn -B -ntp test -Pall -Dmesohub.thorough=true "$@"
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/chaos.sh --minutes 5
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/members.sh
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/federation.sh
-if [ "$(id -u)" -eq 0 ]; then MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/organisations.sh; fi
+if [ "$(id -u)" -eq 0 ]; then
+  MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/organisations.sh
+  MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/grow.sh
+fi
 test-cluster/rotate.sh
 test-cluster/addresses.sh
 exec mvn -B -ntp test -Pfuzz

@@ -31,7 +31,7 @@ setting() { sed -n "s/^$2=//p" "/lib/systemd/system/$1.service"; } # unit key
 # Replaces the shell with a command of a unit, run as the unit's user and with its environment.
 exec_unit() { # unit key
   local variables
-  mapfile -t variables < <(setting "$1" Environment)
+  mapfile -t variables < <(setting "$1" Environment; grep ^MESOHUB_ /etc/mesohub/environment)
   exec setpriv --reuid "$(setting "$1" User)" --regid "$(setting "$1" Group)" --init-groups \
     env "${variables[@]}" MAINPID="${node:-}" sh -c "exec $(setting "$1" "$2")"
 }
@@ -121,6 +121,21 @@ test_archive() {
   expect_row ./launcher
 }
 
+# The service's folder moves to another process, whose cluster the service then joins.
+test_join() {
+  local first invitation
+  stop_node
+  mv /var/lib/mesohub/{data,first}
+  setpriv --reuid mesohub --regid mesohub --init-groups mesohub serve --data /var/lib/mesohub/first --listen 127.0.0.1:8124 2>>node.log &
+  first=$!
+  curl -fs --retry 180 --retry-delay 1 --retry-all-errors -o /dev/null http://127.0.0.1:8124/health/ready
+  invitation=$(mesohub node invite --node 127.0.0.1:8124)
+  echo "MESOHUB_JOIN=$invitation" >>/etc/mesohub/environment
+  start_node
+  expect_row mesohub
+  kill "$first"
+}
+
 stored_files() { find /var/lib/mesohub/data /var/backups/mesohub -type f -user mesohub -exec cksum {} + | sort; }
 
 test_purge() {
@@ -140,7 +155,7 @@ case ${1:-} in
     [ $$ = 1 ] || fail "--inside is internal: run this script without arguments"
     version=$2 deb=mesohub_$2_all.deb
     cd /tmp
-    for step in install service upgrade archive purge; do
+    for step in install service upgrade archive join purge; do
       echo "package: $step"
       "test_$step"
     done

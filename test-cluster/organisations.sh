@@ -8,6 +8,8 @@ run=${MESOHUB_TEST_RUN:-$here/run}/organisations
 jar=${MESOHUB_JAR:-$here/../target/mesohub.jar}
 # shellcheck source=test-cluster/nat.sh
 . "$here/nat.sh"
+# shellcheck source=test-cluster/expect.sh
+. "$here/expect.sh"
 [ -f "$jar" ] || { echo "organisations.sh: no $jar; mvn -q -Pfast package -DskipTests makes it" >&2; exit 1; }
 can_private || { echo "organisations.sh: it needs root, ip and iptables" >&2; exit 1; }
 java=(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -jar "$jar")
@@ -37,29 +39,6 @@ visit() { ip netns exec "${space[$1]}" curl --noproxy '*' -gsi -m 60 "http://${a
 
 # The same as the operator.
 fetch() { visit "$@" -H "Authorization: Bearer ${token[$1]}"; }
-
-# Whether the output of a command, as one line, matches a Perl expression.
-matches() {
-  "${@:2}" >"$run/output" 2>&1 || true
-  tr '\r\n' '  ' <"$run/output" | grep -aqP -- "$1"
-}
-
-# within SECONDS WHAT PATTERN COMMAND...
-within() {
-  local deadline=$((SECONDS + $1))
-  until matches "${@:3}"; do
-    if [ $SECONDS -ge $deadline ]; then
-      echo "FAILED: $2: expected $3 from ${*:4}; see the logs in $run" >&2
-      head -c 3000 "$run/output" >&2
-      exit 1
-    fi
-    sleep 0.25
-  done
-  echo "ok: $2"
-}
-
-check() { within 0 "$@"; }
-eventually() { within 120 "$@"; }
 
 # put CLUSTER NETWORK STATION LATITUDE CELSIUS: hourly rows of the last three hours, and of those two days earlier.
 put() {
