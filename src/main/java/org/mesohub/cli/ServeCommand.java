@@ -145,7 +145,7 @@ final class ServeCommand implements Callable<Integer> {
       List<String> overridden = source.overridden();
       if (!overridden.isEmpty()) {
         LOG.warn(
-            "the settings inherited from the first member take precedence over {} in {}",
+            "{} in {} are ignored: this member inherits them, so set them on the first member",
             overridden,
             source);
       }

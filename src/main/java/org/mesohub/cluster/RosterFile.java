@@ -107,7 +107,8 @@ public final class RosterFile {
   }
 
   /** Returns the stored roster, or {@link Roster#NONE} if the file is missing or damaged. */
-  Roster read() {
+  @Internal(shared = true)
+  public Roster read() {
     try {
       return Files.exists(file) ? Rosters.of(load(file)) : Roster.NONE;
     } catch (IllegalArgumentException e) {

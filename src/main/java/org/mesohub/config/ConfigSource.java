@@ -1,6 +1,7 @@
 package org.mesohub.config;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,7 +85,8 @@ public record ConfigSource(@Nullable Path file, Map<String, String> options) {
     String name = toString();
     try {
       MemberRecord record = listsMembers(tree) ? null : folder.read();
-      Node inherited = ConfigFile.compose(folder.shared());
+      SharedConfiguration copy = folder.shared();
+      Node inherited = ConfigFile.compose(copy.getYaml());
       Node local = YamlTrees.of(Map.of());
       if (record != null) {
         if (starting) {
@@ -94,6 +96,9 @@ public record ConfigSource(@Nullable Path file, Map<String, String> options) {
       }
       if (inherited != null) {
         name += " with " + folder.file(MemberFolder.SHARED);
+        for (String key : SharedKeys.ALL) { // the first member's defaults are inherited too
+          tree = YamlTrees.without(tree, key);
+        }
         tree =
             YamlTrees.merge(
                 tree, SharedKeys.replaceFiles(inherited, folder.file(""), Path::toString));
@@ -106,9 +111,17 @@ public record ConfigSource(@Nullable Path file, Map<String, String> options) {
               new ConfigReader(base)::read);
       return new Loaded(
           config,
-          config.cluster().members() == null
+          // Without TLS, any local process could request the secrets.
+          config.cluster().members() == null || config.cluster().tls() == null
               ? SharedConfiguration.getDefaultInstance()
-              : SharedKeys.export(tree, base));
+              : SharedKeys.export(tree, base)
+                  .setOriginal(inherited == null)
+                  .setChangedMs(
+                      inherited == null ? System.currentTimeMillis() : copy.getChangedMs())
+                  .build());
+    } catch (UncheckedIOException e) {
+      throw new ConfigException(
+          name, List.of(new ConfigProblem(0, "", String.valueOf(e.getMessage()))));
     } catch (IOException | YAMLException e) {
       throw ConfigFile.problem(
           folder.file(""),
@@ -171,13 +184,12 @@ public record ConfigSource(@Nullable Path file, Map<String, String> options) {
             : first.port() + CONSOLE_PORT_STEP * (self.discoveryPort() - DISCOVERY_PORT));
   }
 
-  /** The keys of the file that inherited ones override, wholly or in part. */
+  /** The keys of the file that are ignored, because the node inherits them. */
   public List<String> overridden() throws ConfigException, IOException {
     Node own = ownTree();
-    Node inherited = ConfigFile.compose(member(own).shared());
-    return SharedKeys.ALL.stream()
-        .filter(key -> YamlTrees.get(own, key) != null && YamlTrees.get(inherited, key) != null)
-        .toList();
+    return member(own).shared().getYaml().isEmpty()
+        ? List.of()
+        : SharedKeys.ALL.stream().filter(key -> YamlTrees.get(own, key) != null).toList();
   }
 
   private Node ownTree() throws ConfigException {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.Rosters;
-import org.mesohub.cluster.LogBootstrap;
+import org.mesohub.cluster.RosterFile;
 import org.mesohub.disk.DurableFile;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
@@ -50,7 +51,7 @@ public record MemberFolder(Path data) {
     if (stored.getMembersList().stream().noneMatch(one -> one.getId().equals(stored.getNode()))) {
       throw new IOException(file(RECORD) + " is damaged");
     }
-    Roster roster = LogBootstrap.roster(data);
+    Roster roster = new RosterFile(data).read();
     return roster.epoch() >= stored.getEpoch() && roster.member(stored.getNode()).isPresent()
         ? withMembers(stored, roster.epoch(), roster.all())
         : stored;
@@ -59,7 +60,8 @@ public record MemberFolder(Path data) {
   public static MemberRecord withMembers(MemberRecord record, long epoch, List<Member> members) {
     MemberRecord.Builder next = record.toBuilder().setEpoch(epoch).clearMembers();
     members.forEach(member -> next.addMembers(Rosters.toProto(member, false)));
-    HostPort listen = HostPort.parse(record.getListen()).orElse(null);
+    HostPort listen =
+        HostPort.parse(record.getListen()).filter(at -> !at.isLoopback()).orElse(null);
     if (listen != null
         && record.getMembersCount() > 0
         && listen.host().equals(members(record).self().host())) { // it follows a renumbered host
@@ -101,9 +103,15 @@ public record MemberFolder(Path data) {
     return new PeerTls(file("node.pem"), file("node-key.pem"), file("authority.pem"));
   }
 
-  /** The inherited keys as YAML; empty on the node that has founded the cluster. */
-  public String shared() throws IOException {
-    return Files.exists(file(SHARED)) ? Files.readString(file(SHARED)) : "";
+  /** The inherited keys, without their files; empty on the node that has founded the cluster. */
+  public SharedConfiguration shared() throws IOException {
+    var shared = SharedConfiguration.newBuilder();
+    if (Files.exists(file(SHARED))) {
+      shared
+          .setChangedMs(Files.getLastModifiedTime(file(SHARED)).toMillis())
+          .setYaml(Files.readString(file(SHARED)));
+    }
+    return shared.build();
   }
 
   public void writeShared(SharedConfiguration shared) throws IOException {
@@ -114,6 +122,7 @@ public record MemberFolder(Path data) {
       write(named.getKey(), named.getValue());
     }
     write(SHARED, shared.getYamlBytes());
+    Files.setLastModifiedTime(file(SHARED), FileTime.fromMillis(shared.getChangedMs()));
   }
 
   /** Replaces a file durably. */

@@ -55,7 +55,7 @@ final class SharedKeys {
   private SharedKeys() {}
 
   /** The shared keys of a configuration, with the files that they name relative to a folder. */
-  static SharedConfiguration export(Node root, Path folder) {
+  static SharedConfiguration.Builder export(Node root, Path folder) {
     Node shared = YamlTrees.of(Map.of());
     for (String key : ALL) {
       Node value = YamlTrees.get(root, key);
@@ -65,7 +65,7 @@ final class SharedKeys {
     }
     var result = SharedConfiguration.newBuilder();
     Node bundled = replaceFiles(shared, folder, file -> bundle(file, result));
-    return result.setYaml(YamlTrees.write(bundled)).build();
+    return result.setYaml(YamlTrees.write(bundled));
   }
 
   /**

@@ -66,6 +66,23 @@ final class YamlTrees {
     return mapping(merged, upper);
   }
 
+  /** A copy without the value at a dotted path. */
+  static Node without(Node root, String path) {
+    if (!(root instanceof MappingNode mapping)) {
+      return root;
+    }
+    String[] keys = path.split("\\.", 2);
+    List<NodeTuple> pairs = new ArrayList<>();
+    for (NodeTuple pair : mapping.getValue()) {
+      if (!text(pair.getKeyNode()).equals(keys[0])) {
+        pairs.add(pair);
+      } else if (keys.length > 1) {
+        pairs.add(new NodeTuple(pair.getKeyNode(), without(pair.getValueNode(), keys[1])));
+      }
+    }
+    return mapping(pairs, root);
+  }
+
   /** A copy in which a function has replaced the scalars whose dotted paths match a pattern. */
   static Node replace(Node node, String path, Pattern paths, UnaryOperator<String> change) {
     if (node instanceof MappingNode mapping) {

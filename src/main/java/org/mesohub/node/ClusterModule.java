@@ -92,6 +92,9 @@ final class ClusterModule implements AutoCloseable {
   /** What other members inherit from this one; empty while it starts. */
   volatile SharedConfiguration shared = SharedConfiguration.getDefaultInstance();
 
+  /** Why this member does not have the inherited configuration; supplies "" if it has. */
+  volatile Supplier<String> sharedProblem = () -> "";
+
   /**
    * @param localStore this node's own chunk store
    * @param machine the catalogue as this node has applied it
@@ -328,7 +331,12 @@ final class ClusterModule implements AutoCloseable {
     return List.of(
         ChunkService.of(vertx, local, store::heal),
         NodeService.configuration(
-            vertx, metrics, known -> known.getYaml().equals(shared.getYaml()) ? known : shared),
+            vertx,
+            metrics,
+            known ->
+                known.getYaml().equals(shared.getYaml())
+                    ? shared.toBuilder().clearFiles().build()
+                    : shared),
         NodeService.of(vertx, metrics, monitor));
   }
 

@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
 final class ManagedMember implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ManagedMember.class);
   private static final long POLL_MS = 1_000;
+  private static final Duration RETRY = Duration.ofMinutes(1);
   private static final long REQUEST_MS = 5_000;
   private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(45);
   private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(200 * 365);
@@ -59,6 +60,9 @@ final class ManagedMember implements AutoCloseable {
   /** The inherited YAML with which this node cannot run. */
   private volatile String rejected = "";
 
+  /** When the rejected YAML is tried again. */
+  private volatile Instant retry = Instant.MIN;
+
   /** Why this member does not have the configuration of the first; empty if it has. */
   private volatile String problem = "";
 
@@ -71,7 +75,12 @@ final class ManagedMember implements AutoCloseable {
   /** Called with the supervisor's lock whenever a node has started. */
   void attach(Node node) {
     node.links().enableMembers(host -> become(node, host));
-    if (node.cluster() != null && !polling) {
+    ClusterModule cluster = node.cluster();
+    if (cluster == null) {
+      return;
+    }
+    cluster.sharedProblem = () -> problem;
+    if (!polling) {
       polling = true;
       var unused =
           thread.scheduleWithFixedDelay(
@@ -159,7 +168,7 @@ final class ManagedMember implements AutoCloseable {
                 });
     try {
       supervisor.restartWith(source.readForStart(), undo);
-    } catch (ConfigException e) {
+    } catch (ConfigException | RuntimeException e) {
       undo.run();
       throw e;
     }
@@ -199,49 +208,79 @@ final class ManagedMember implements AutoCloseable {
     }
   }
 
-  /** Applies the shared keys of the first member, by a reload if possible. */
+  /**
+   * The shared keys of the first member's own file, or else the latest copy that any member has.
+   */
+  private static SharedConfiguration latest(
+      ClusterModule cluster, Members members, SharedConfiguration current) {
+    SharedConfiguration latest = current;
+    for (Member other : members.others()) {
+      SharedConfiguration offered = request(cluster, other, current);
+      if (offered.getOriginal() && other.equals(members.all().get(0))) {
+        return offered;
+      }
+      if (!offered.getOriginal() && offered.getChangedMs() > latest.getChangedMs()) {
+        latest = offered;
+      }
+    }
+    return latest;
+  }
+
+  /** Applies the latest shared keys, by a reload if possible. */
   private void inherit(Node node, ClusterModule cluster) throws IOException {
     Members members = cluster.membership().now();
-    Member first = members.all().get(0);
-    var current = SharedConfiguration.newBuilder().setYaml(folder.shared()).build();
-    if (first.equals(members.self()) || members.leaving().contains(members.selfId())) {
-      problem = "";
+    SharedConfiguration current = folder.shared();
+    if (current.getYaml().isEmpty() || members.leaving().contains(members.selfId())) {
       return;
     }
-    SharedConfiguration next = request(cluster, first, current);
-    if (next.equals(current)) {
+    SharedConfiguration next = latest(cluster, members, current);
+    if (next.getYaml().equals(current.getYaml())) {
+      if (next.getChangedMs() > current.getChangedMs()) { // it supersedes any version in between
+        folder.writeShared(next);
+        cluster.shared = cluster.shared.toBuilder().setChangedMs(next.getChangedMs()).build();
+      }
+
       problem = "";
       rejected = "";
-    }
-    if (next.getYaml().isEmpty() || next.equals(current) || next.getYaml().equals(rejected)) {
+      awaited = null;
       return;
     }
-    Consumer<String> reject =
-        cause -> {
+    if (next.getYaml().equals(rejected) && Instant.now().isBefore(retry)) {
+      return;
+    }
+    boolean isWaiting = next.equals(awaited);
+    boolean mayRestart = mayRestart(cluster, members, next);
+    if (isWaiting && !mayRestart) {
+      return;
+    }
+    Consumer<Instant> rejectUntil =
+        until -> {
+          retry = until;
           rejected = next.getYaml();
+          // Only the log gets the cause, which may quote the configuration.
           problem =
-              "it cannot apply the configuration of %s (%s): correct that, then restart it"
-                  .formatted(first.id(), cause);
+              "it cannot apply the inherited configuration: correct the error in its log, then restart it";
           LOG.error("{}: {}", members.selfId(), problem);
           attempt(() -> folder.writeShared(current));
         };
-    folder.writeShared(next);
     try {
+      folder.writeShared(next);
       ConfigSource.Loaded loaded = source.read();
       problem = "";
       if (!needsRestart(node, loaded.config())) {
         if (!supervisor.reload(source)) {
-          reject.accept("see its log");
+          rejectUntil.accept(Instant.now().plus(RETRY));
         }
-      } else if (mayRestart(cluster, members, next)) {
-        LOG.info("restarting to apply the configuration of {}", first.id());
-        supervisor.restartWith(loaded, () -> reject.accept("see its log"));
+      } else if (mayRestart) {
+        LOG.info("restarting to apply the inherited configuration");
+        supervisor.restartWith(loaded, () -> rejectUntil.accept(Instant.MAX)); // no restart loop
       } else {
-        problem = "it is waiting to restart with the configuration of " + first.id();
+        problem = "it is waiting to restart with the inherited configuration";
         folder.writeShared(current);
       }
-    } catch (ConfigException e) {
-      reject.accept(String.valueOf(e.getMessage()));
+    } catch (ConfigException | IOException | RuntimeException e) {
+      LOG.error("the inherited configuration was not applied: {}", e.toString());
+      rejectUntil.accept(Instant.now().plus(RETRY));
     }
   }
 
@@ -265,8 +304,8 @@ final class ManagedMember implements AutoCloseable {
       awaitedNanos = System.nanoTime();
     }
     int position = members.all().indexOf(members.self());
-    return System.nanoTime() - awaitedNanos > (position - 1) * RESTART_NANOS
-        || request(cluster, members.all().get(position - 1), next).equals(next);
+    return System.nanoTime() - awaitedNanos >= position * RESTART_NANOS
+        || request(cluster, members.all().get(position - 1), next).getYaml().equals(next.getYaml());
   }
 
   /** Empty if the member does not respond. */
@@ -276,8 +315,9 @@ final class ManagedMember implements AutoCloseable {
         cluster
             .nodes()
             .configuration(member, known)
+            .timeout(REQUEST_MS, TimeUnit.MILLISECONDS)
             .otherwise(SharedConfiguration.getDefaultInstance()),
-        REQUEST_MS,
+        2 * REQUEST_MS,
         member.id());
   }
 

@@ -146,7 +146,14 @@ final class Ports {
     new NodeMetrics(registry).crowded(crowded);
 
     Supplier<List<String>> problems =
-        () -> Stream.concat(store.mongo().problem().stream(), results.problems().stream()).toList();
+        () ->
+            Stream.of(
+                    store.mongo().problem().stream(),
+                    results.problems().stream(),
+                    Stream.ofNullable(cluster).map(member -> member.sharedProblem.get()))
+                .flatMap(all -> all)
+                .filter(text -> !text.isEmpty())
+                .toList();
     var readiness =
         new Readiness(vertx, () -> Future.all(store.ready(), node.ready()).mapEmpty(), problems);
     fatal.thenAccept(readiness::failLiveness);

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
 import org.mesohub.cluster.LogStop;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigSource;
@@ -183,7 +184,11 @@ public final class Supervisor {
   synchronized void restartWith(ConfigSource.Loaded next, Runnable undo) {
     Node running = node;
     if (running == null || closed) {
-      return;
+      throw ApiException.unavailable("the node is restarting; try again");
+    }
+    if (!next.config().data().equals(config.data())) {
+      throw ApiException.invalid(
+          "the key data has changed since the node started: undo that, or restart the node");
     }
     node = null;
     var former = new ConfigSource.Loaded(config, shared);

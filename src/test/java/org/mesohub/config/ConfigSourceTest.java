@@ -101,7 +101,8 @@ class ConfigSourceTest {
     ConfigSource second = member("b", "");
     second.member().writeShared(shared);
 
-    assertThat(second.readForStart().shared()).isEqualTo(shared);
+    assertThat(second.readForStart().shared())
+        .isEqualTo(shared.toBuilder().clearOriginal().build());
     assertThat(second.read().config().listen()).hasToString("0.0.0.0:8081");
     assertThat(first("another-secret").shared().getYaml()).isNotEqualTo(shared.getYaml());
   }
@@ -136,5 +137,45 @@ class ConfigSourceTest {
     assertThatThrownBy(source::read)
         .hasMessageContaining("member")
         .isInstanceOf(ConfigException.class);
+  }
+
+  @Test
+  void a_member_also_inherits_the_defaults_of_the_first() throws Exception {
+    SharedConfiguration shared = member("a", "").readForStart().shared();
+    ConfigSource second =
+        member("b", "retention: 30d\nsecurity: {anonymous: [read]}\ncluster: {replication: 1}");
+    second.member().writeShared(shared);
+
+    ConfigSource.Loaded loaded = second.readForStart();
+
+    assertThat(loaded.config().retention()).isNull();
+    assertThat(loaded.config().access().anonymousRead()).isFalse();
+    assertThat(loaded.shared()).isEqualTo(shared.toBuilder().clearOriginal().build());
+    assertThat(second.overridden()).containsOnly("retention", "security", "cluster.replication");
+  }
+
+  @Test
+  void a_plaintext_cluster_shares_nothing() throws Exception {
+    String yaml =
+        """
+        tls: {plaintext: true}
+        retention: 400d
+        cluster:
+          id: west
+          members:
+            - {id: node1, number: 1, host: 127.0.0.1, discoveryPort: 1, busPort: 2, internalPort: 3, public: "127.0.0.1:8080"}
+        """;
+    assertThat(member("a", yaml).read().shared().getYaml()).isEmpty();
+  }
+
+  @Test
+  void listen_follows_a_renumbered_host() {
+    var record = MemberRecord.newBuilder().setNode("a").setListen("192.0.2.1:8080").build();
+    for (String host : List.of("192.0.2.1", "192.0.2.2")) {
+      record =
+          MemberFolder.withMembers(
+              record, 1, List.of(new Member("a", 1, host, 5701, 7201, 7301, host + ":8080", true)));
+    }
+    assertThat(record.getListen()).isEqualTo("192.0.2.2:8080");
   }
 }

@@ -93,6 +93,11 @@ class JoinIT {
         "the inherited policy",
         () -> assertThat(get("c", null)).contains("open,ROOF,4.2").doesNotContain("MAST"));
     assertThat(get("b", OPS)).contains("secret,MAST,4.2");
+
+    Path copy = folder.resolve("c/member/shared.yaml");
+    Files.writeString(copy, Files.readString(copy).replace(OPS, "edited-without-the-founder"));
+    assertThat(nodes.get("c").reload(source("c", ""))).isTrue();
+    eventually("the latest copy", () -> assertThat(get("b", OPS)).startsWith("401"));
   }
 
   @Test
