@@ -57,6 +57,7 @@ import org.mesohub.retrieval.StationDirectory;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.RejectStore;
 import org.mesohub.store.RejectStore.Rejected;
+import org.mesohub.store.StoreException;
 import org.mesohub.upkeep.Inventory;
 import org.mesohub.upkeep.Upkeep;
 import org.mesohub.upkeep.damage.DamageMonitor;
@@ -398,6 +399,20 @@ public final class LocalNode implements NodeApi {
         parts.retrieval.pinned(state -> parts.stations.networksListedAs(state, names)));
   }
 
+  /** Null if a manifest cannot be read because MongoDB is down. */
+  private @Nullable Inventory inventory(CatalogueState state, boolean failsOnLoss) {
+    try {
+      return failsOnLoss
+          ? Inventory.ofRows(state, parts.chunks)
+          : Inventory.readableRows(state, parts.chunks);
+    } catch (StoreException e) {
+      if (!String.valueOf(e.getMessage()).contains(StoreException.OUTAGE)) {
+        throw e;
+      }
+      return null;
+    }
+  }
+
   private static Set<String> networksOf(CatalogueState state) {
     var networks = new HashSet<String>();
     state.days().values().forEach(day -> networks.addAll(day.networks()));
@@ -527,10 +542,7 @@ public final class LocalNode implements NodeApi {
               boolean led = !log.leaderId().isEmpty();
               Damage damage = current ? parts.damage.recent() : parts.damage.latest();
               // A member that is catching up names chunks that were collected: it says so.
-              Inventory inventory =
-                  led && !current && damage.isEmpty()
-                      ? Inventory.ofRows(state, parts.chunks)
-                      : Inventory.readableRows(state, parts.chunks);
+              Inventory inventory = inventory(state, led && !current && damage.isEmpty());
               Set<String> networks = networksOf(state);
               return new NodeStatus(
                   NameRegisters.cluster(state.registers(), self.identity.clusterId()),
@@ -546,8 +558,8 @@ public final class LocalNode implements NodeApi {
                   state.floor(),
                   state.days().size(),
                   state.rows(),
-                  inventory.chunkBytes().size(),
-                  inventory.bytes(),
+                  inventory == null ? -1 : inventory.chunkBytes().size(),
+                  inventory == null ? -1 : inventory.bytes(),
                   parts.diskBytes.get(),
                   self.version,
                   (System.nanoTime() - startedNanos) / 1_000_000_000,

@@ -70,7 +70,8 @@ public final class MongoVerticle extends VerticleBase {
    */
   public MongoVerticle(
       MongoOptions options, @Nullable EmbeddedMongo engine, Supplier<Future<Void>> compactor) {
-    this(options, engine, compactor, Duration.ZERO);
+    // On a busy machine, loading the driver can outlast the first probe.
+    this(options, engine, compactor, Duration.ofSeconds(engine == null ? 0 : 30));
   }
 
   private MongoVerticle(
@@ -211,6 +212,18 @@ public final class MongoVerticle extends VerticleBase {
   /** Makes it a node's whatever it says, or fails to say; for recovery. After deployment. */
   public Future<Void> reclaim(Identity owner) {
     return deployed(identity).overwrite(owner);
+  }
+
+  /** The name under which its node last used this database; empty if it never did. */
+  @Internal(shared = true)
+  public Future<String> location() {
+    return deployed(identity).location();
+  }
+
+  /** Sets {@link #location}; after deployment. */
+  @Internal(shared = true)
+  public Future<Void> setLocation(String name) {
+    return deployed(identity).setLocation(name);
   }
 
   /** What the database takes on its server's disk, and what that has left; after deployment. */

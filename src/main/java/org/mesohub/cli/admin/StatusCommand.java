@@ -156,7 +156,9 @@ public final class StatusCommand extends ClientCommand {
         "rows", Numbers.grouped(s.getRows()) + " on " + Numbers.grouped(s.getDays()) + " days");
     table.row(
         "chunks",
-        Numbers.grouped(s.getChunks()) + ", " + Numbers.bytes(s.getChunkBytes()) + perRow(s));
+        s.getChunks() < 0
+            ? "unknown"
+            : Numbers.grouped(s.getChunks()) + ", " + Numbers.bytes(s.getChunkBytes()) + perRow(s));
     if (s.hasDamage()) {
       table.row("damage", DamageText.summary(s.getDamage()));
     }

@@ -74,7 +74,8 @@ final class Inspection {
       CatalogueChoice choice = choose(log, salvage);
       Optional<CatalogueImage> replacement = planLog(log, salvage, choice);
       ChunkSurvey chunks = survey(store, choice.image());
-      Optional<String> abandoned = new StoreLocation(config).abandoned(chunks.lost() > 0);
+      Optional<String> abandoned =
+          new StoreLocation(config).abandoned(storeAction == StoreAction.NONE ? store : null);
       if (abandoned.isPresent()) {
         actions.add("use the configured store from now on");
         losses.add(abandoned.get());

@@ -2,13 +2,12 @@ package org.mesohub.recovery.offline;
 
 import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.recovery.Checkpoints;
 import org.mesohub.recovery.FolderOwner;
 import org.mesohub.segment.ChunkId;
@@ -33,26 +32,22 @@ final class StoreCopy {
   private final MongoVerticle target;
   private final String targetName;
   private final FolderOwner owner;
-  private final Set<ChunkId> corrupt = new HashSet<>();
+  private final @Nullable String recorded;
 
-  StoreCopy(MongoVerticle target, String targetName, FolderOwner owner) {
+  StoreCopy(MongoVerticle target, String targetName, FolderOwner owner, @Nullable String recorded) {
     this.target = target;
     this.targetName = targetName;
     this.owner = owner;
-  }
-
-  /** The chunks that were skipped because their source is corrupt. */
-  Set<ChunkId> corrupt() {
-    return corrupt;
+    this.recorded = recorded;
   }
 
   /**
    * Throws StoreException if the source does not open or is not this node's, and
    * IllegalStateException if the copy fails.
    *
-   * @param isCurrent whether the node used the source last, so that its checkpoint prevails
+   * @return whether the node used the source last, so that its checkpoint prevails
    */
-  void from(String name, Supplier<OfflineStore> open, boolean isCurrent) {
+  boolean from(String name, Supplier<OfflineStore> open) {
     LOG.info("copying {} to {}; the node serves when that is done", name, targetName);
     try (OfflineStore source = open.get()) {
       if (!source.owner().equals(Optional.of(owner))) {
@@ -63,12 +58,15 @@ final class StoreCopy {
       }
       try {
         checkDistinct(source, name);
+        boolean isCurrent =
+            name.equals(recorded) || source.database.location().await().equals(recorded);
         copyChunks(source.chunks());
         source.database.copyRejectsTo(target.rejects()).await();
         var checkpoints = new Checkpoints(target.checkpoints());
         if (isCurrent || checkpoints.heads().isEmpty()) {
           source.checkpoints().readNewest().ifPresent(checkpoints::write);
         }
+        return isCurrent;
       } catch (StoreException e) {
         throw new IllegalStateException(
             "the copy of %s to %s stopped; start again to resume it, or restore the former 'mongo' setting. Cause: %s"
@@ -105,7 +103,6 @@ final class StoreCopy {
       Future.all(chunks.stream().map(chunk -> target.chunks().get(chunk.id())).toList()).await();
       chunks.forEach(chunk -> missing.remove(chunk.id()));
       missing.forEach(id -> LOG.warn("chunk {} is corrupt and is not copied", id));
-      corrupt.addAll(missing);
       done += ids.size() - missing.size();
       written += chunks.size();
       total = Math.max(total, done); // a MongoDB that was killed counts too few

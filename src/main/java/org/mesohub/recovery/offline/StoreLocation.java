@@ -6,18 +6,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.LogBootstrap;
-import org.mesohub.cluster.LogSalvage;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.disk.DurableFile;
@@ -25,20 +20,19 @@ import org.mesohub.recovery.Checkpoints;
 import org.mesohub.recovery.CommitMark;
 import org.mesohub.recovery.FolderAccess;
 import org.mesohub.recovery.FolderOwner;
-import org.mesohub.retrieval.CachedChunks;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.EmbeddedMongo;
 import org.mesohub.store.MongoOptions;
 import org.mesohub.store.MongoVerticle;
 import org.mesohub.store.StoreException;
-import org.mesohub.upkeep.References;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a node with its data when {@code mongo} changes. The data folder records where the store
- * is. Another store takes its place only after a complete copy from it, on evidence that it is
- * current, or by {@code mesohub recover}. Folders of release 0.3.0 have no record. Blocks.
+ * is. A database holds the same name, by which it is recognized at another address. Another store
+ * takes its place only after a complete copy from it, or by {@code mesohub recover}. Folders of
+ * release 0.3.0 have no record. Blocks.
  */
 @Internal(shared = true)
 public final class StoreLocation {
@@ -89,51 +83,67 @@ public final class StoreLocation {
    */
   public void settle(Vertx vertx, MongoVerticle target, RaftConfig log) throws IOException {
     String from = config.mongoFrom();
-    if (configured.equals(recorded)) {
-      if (from != null) {
-        LOG.warn("'mongoFrom' is ignored, as the data is in {} already; remove the key", recorded);
-      }
-      return;
-    }
-    var copy = new StoreCopy(target, configured, new FolderOwner(log.clusterId(), config.nodeId()));
-    try (Closeable lock = LogBootstrap.lock(config.data())) {
-      Map<String, String> copied = new LinkedHashMap<>();
-      if (from != null && !name(from).equals(configured)) {
-        copy.from(
-            name(from), () -> new OfflineStore(vertx, null, from), name(from).equals(recorded));
-        copied.put(name(from), name(from) + " and the key 'mongoFrom'");
-      }
-      Path folder = OfflineStore.folder(config);
-      if (copiesEmbedded()) {
-        try {
-          copy.from(
-              EMBEDDED,
-              () -> OfflineStore.of(vertx, EmbeddedMongo.inspect(folder)),
-              recorded != null);
-          copied.put(EMBEDDED, folder.toString());
-        } catch (StoreException e) {
-          if (recorded != null) {
-            throw e;
-          }
-          LOG.warn("{} is not copied: {}", folder, e.getMessage()); // may be a leftover
+    if (!configured.equals(recorded)) {
+      try (Closeable lock = LogBootstrap.lock(config.data())) {
+        // A restored dump has the recorded name too, but may be older than an explicit source.
+        boolean hasSource = from != null && name(from).equals(recorded);
+        if (recorded != null && !hasSource && target.location().await().equals(recorded)) {
+          record();
+        } else {
+          move(vertx, target, new FolderOwner(log.clusterId(), config.nodeId()));
         }
       }
-      boolean lacksSource = recorded != null && configured.equals(EMBEDDED) && from == null;
-      if (lacksSource
-          || !(copied.containsKey(recorded) || isCurrent(target, log, copy.corrupt()))) {
-        throw new IllegalStateException(
-            "%s lacks data of this node, which last used %s. Correct 'mongo', or set 'mongoFrom' to the URI of the former database to copy it. Only if that data is lost, run 'mesohub recover --config FILE'"
-                .formatted(configured, former()));
+    } else if (from != null) {
+      LOG.warn("'mongoFrom' is ignored, as the node uses {} already; remove the key", recorded);
+    }
+    if (config.mongoUri() != null) {
+      try {
+        target.setLocation(configured).await();
+      } catch (StoreException e) {
+        LOG.warn("cannot label {}; the next start tries again: {}", configured, e.getMessage());
       }
-      record();
-      copied
-          .values()
-          .forEach(
-              source ->
-                  LOG.info(
-                      "the data is now in {}; if 'mesohub status' shows no damage, you can delete {}",
-                      configured,
-                      source));
+    }
+  }
+
+  private void move(Vertx vertx, MongoVerticle target, FolderOwner owner) throws IOException {
+    var copy = new StoreCopy(target, configured, owner, recorded);
+    List<String> copied = new ArrayList<>();
+    boolean isComplete = false;
+    String from = config.mongoFrom();
+    if (from != null && !name(from).equals(configured)) {
+      isComplete = copy.from(name(from), () -> new OfflineStore(vertx, null, from));
+      copied.add(name(from) + " and the key 'mongoFrom'");
+    }
+    if (copiesEmbedded()) {
+      Path folder = OfflineStore.folder(config);
+      long commit = lastCommit();
+      boolean isLeftover =
+          recorded == null
+              && new Checkpoints(target.checkpoints())
+                  .heads().stream().anyMatch(head -> head.content().getCommit() >= commit);
+      try {
+        isComplete |=
+            copy.from(EMBEDDED, () -> OfflineStore.of(vertx, EmbeddedMongo.inspect(folder)));
+        copied.add(folder.toString());
+      } catch (StoreException | IllegalStateException e) {
+        boolean isUnusable = recorded == null && e instanceof StoreException;
+        if (!isLeftover && !isUnusable) {
+          throw e;
+        }
+        LOG.warn("{} is not copied: {}", folder, e.getMessage());
+      }
+    }
+    if (recorded == null ? isUnused(target) : !isComplete) {
+      throw new IllegalStateException(
+          "%s lacks data of this node, which last used %s. Correct 'mongo', or set 'mongoFrom' to the URI of the former database to copy it. Only if that data is lost, run 'mesohub recover --config FILE'"
+              .formatted(configured, former()));
+    }
+    record();
+    for (String source : copied) {
+      LOG.info(
+          "the data is now in {}; if 'mesohub status' shows no damage, you can delete {}",
+          configured,
+          source);
     }
   }
 
@@ -142,34 +152,24 @@ public final class StoreLocation {
   }
 
   /**
-   * A standalone node must have every chunk that its log names. A member need not, and a damaged
-   * log names others, so there the store's checkpoint must have the last commit.
+   * Whether a standalone node has commits but never ran with a store, where it would have left a
+   * checkpoint. A member refills such a store.
    */
-  private boolean isCurrent(MongoVerticle store, RaftConfig log, Set<ChunkId> corrupt)
-      throws IOException {
-    long commit = CommitMark.read(config.data()).map(CommitMark::commit).orElse(0L);
-    List<Checkpoints.Head> heads = new Checkpoints(store.checkpoints()).heads();
-    if (recorded != null && heads.isEmpty()) {
-      return false;
-    }
-    if (config.cluster().members() == null) {
-      CatalogueState state = LogSalvage.of(log.raftFolder(), log).furthest().state();
-      if (state.commit() >= commit) {
-        Set<ChunkId> named = new HashSet<>();
-        new References(new CachedChunks(store.chunks(), 0), one -> named.add(one.id()), lost -> {})
-            .all(state);
-        named.removeAll(corrupt);
-        return store.chunks().present(named).await().size() == named.size();
-      }
-    }
-    return recorded == null || heads.get(0).content().getCommit() >= commit;
+  private boolean isUnused(MongoVerticle store) throws IOException {
+    return config.cluster().members() == null
+        && lastCommit() > 0
+        && OfflineStore.await(store.checkpoints().names()).isEmpty();
+  }
+
+  private long lastCommit() throws IOException {
+    return CommitMark.read(config.data()).map(CommitMark::commit).orElse(0L);
   }
 
   /**
    * What a recovery gives up by using the configured store; empty if that is the node's. Throws
    * IllegalStateException if a start would copy into it.
    */
-  Optional<String> abandoned(boolean lacksChunks) {
+  Optional<String> abandoned(@Nullable OfflineStore intact) throws IOException {
     if (configured.equals(recorded)) {
       return Optional.empty();
     }
@@ -179,7 +179,7 @@ public final class StoreLocation {
               .formatted(
                   configured, copiesEmbedded() ? OfflineStore.folder(config) : "'mongoFrom'"));
     }
-    return recorded == null && !lacksChunks
+    return recorded == null && (intact == null || !isUnused(intact.database))
         ? Optional.empty()
         : Optional.of(
             "whatever is only in %s; if there is such a database, name it in 'mongo' or 'mongoFrom' instead"

@@ -12,6 +12,7 @@ import org.mesohub.store.StoreException.Reason;
 public final class IdentityClaim {
   static final String COLLECTION = "meta";
   static final String ID = "identity";
+  private static final String LOCATION = "location";
 
   private final MongoCommands database;
 
@@ -32,6 +33,18 @@ public final class IdentityClaim {
     return database
         .find(COLLECTION, ID)
         .map(found -> Optional.ofNullable(found).map(IdentityClaim::identity));
+  }
+
+  /** The name under which its node last used this database; empty if it never did. */
+  public Future<String> location() {
+    return database
+        .find(COLLECTION, LOCATION)
+        .map(found -> found != null && found.getValue("name") instanceof String name ? name : "");
+  }
+
+  public Future<Void> setLocation(String name) {
+    return database.replace(
+        COLLECTION, new JsonObject().put(MongoCommands.ID, LOCATION).put("name", name));
   }
 
   public Future<Void> overwrite(Identity owner) {

@@ -126,8 +126,6 @@ class StoreMoveIT {
     }
     Files.delete(record());
 
-    assertThat(RecoveryRig.refusal(config(""))).contains("mongoFrom");
-    assertThat(RecoveryRig.refusal(config(mongo("btoh")))).contains("mongoFrom");
     checkAndPut(mongo("both"));
 
     Files.delete(record());
@@ -198,6 +196,20 @@ class StoreMoveIT {
     } finally {
       NodeFixture.closeAll(nodes);
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void a_lost_chunk_stops_neither_an_upgrade_nor_a_change_of_address() throws Exception {
+    checkAndPut(mongo("holed"));
+    server.run("holed", "{'delete': 'chunks', 'deletes': [{'q': {}, 'limit': 1}]}");
+    server.run("holed", "{'delete': 'meta', 'deletes': [{'q': {'_id': 'location'}, 'limit': 1}]}");
+    Files.delete(record());
+
+    assertThat(RecoveryRig.refusal(config(""))).contains("mongoFrom");
+    assertThat(RecoveryRig.refusal(config(mongo("hoeld")))).contains("mongoFrom");
+    assertDamaged(mongo("holed"));
+    assertDamaged(mongo("holed").replace("127.0.0.1", "localhost"));
   }
 
   private static long chunks(String database) throws Exception {
