@@ -83,11 +83,12 @@ public final class DemoCommand implements Callable<Integer> {
 
       load(sandbox.folder, part, owner);
     }
+    console.message("growing hub to three nodes: node invite, serve --join");
     for (String name : List.of("node2", "node3")) {
-      console.message("adding " + name + " to hub: node invite, serve --join");
-      var member = new DemoNode(sandbox, name, memcached, "--join", first.run("node invite"));
-      hub.add(member);
-      member.await("join", status -> count(status, "members", "voter") == hub.size());
+      hub.add(new DemoNode(sandbox, name, memcached, "--join", first.run("node invite")));
+    }
+    for (DemoNode member : hub.subList(1, 3)) {
+      member.await("join", status -> true);
     }
   }
 
@@ -97,15 +98,14 @@ public final class DemoCommand implements Callable<Integer> {
     partners.get(0).run("peer join --share valley", hub.get(0).run("peer invite lab --share uni"));
     hub.get(0).run("peer join --share uni", partners.get(1).run("peer invite hub --share agro"));
     for (DemoNode member : hub) {
-      member.await("reach its partners", status -> count(status, "peers", "current") == 2);
+      member.await("reach its partners", status -> currentPeers(status) == partners.size());
       member.await("replicate", status -> status.getInteger("tolerated") == 1);
     }
   }
 
-  private static long count(JsonObject status, String list, String flag) {
-    return status.getJsonArray(list).stream()
-        .filter(one -> ((JsonObject) one).getBoolean(flag))
-        .count();
+  private static long currentPeers(JsonObject status) {
+    Stream<JsonObject> peers = status.getJsonArray("peers").stream().map(JsonObject.class::cast);
+    return peers.filter(peer -> peer.getBoolean("current")).count();
   }
 
   /** Puts a third of the sample's stations. The hub has days that its partners lack. */

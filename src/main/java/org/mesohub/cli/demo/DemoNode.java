@@ -35,7 +35,7 @@ final class DemoNode {
 
   /** Five nodes have to start quickly on two cores, and fit into 3 GB. */
   private static final String JVM_OPTIONS =
-      "-Xms32m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData";
+      "-Xms128m -Xmx384m -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData";
 
   private static final Duration WAIT_MAX = Duration.ofMinutes(5);
   private static final int TIMEOUT_MS = 2_000;

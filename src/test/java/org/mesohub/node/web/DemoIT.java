@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.node.ClientPrograms;
 
 /** Runs {@code mesohub demo} and its printed commands. Its screenshot "demo" is the README's. */
 @Tag("slow")
@@ -71,6 +73,14 @@ class DemoIT {
     return output;
   }
 
+  private static String memcachedStats(String tour) throws IOException {
+    String port = tour.replaceFirst("(?s).*memcached.*? at 127.0.0.1:(\\d+).*", "$1");
+    try (var socket = new Socket("127.0.0.1", Integer.parseInt(port))) {
+      socket.getOutputStream().write("stats\r\nquit\r\n".getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+  }
+
   private void assertEndsEverything(String command, int exitCode) throws Exception {
     List<ProcessHandle> children = demo.descendants().toList();
     paste(command);
@@ -105,6 +115,11 @@ class DemoIT {
       assertThat(browser.awaitText("#request-log", "A query kept at home")).doesNotContain("cache");
       assertThat(paste(steps.get(2))).isEqualTo(rows);
       browser.awaitText("#request-log", "A query served from the cache");
+
+      if (ClientPrograms.onPath("memcached").isPresent()) {
+        browser.eventually(
+            () -> assertThat(memcachedStats(tour)).containsPattern("curr_items [1-9]"));
+      }
 
       paste(steps.get(3));
       browser.awaitText("#change-log", "is down", "is now the leader");
