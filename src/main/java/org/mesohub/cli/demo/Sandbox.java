@@ -16,7 +16,7 @@ import org.mesohub.node.TrainingRun;
 final class Sandbox implements AutoCloseable {
   private static final String IGNORE_SIGNALS = "trap '' INT TERM HUP; ";
   private static final String RUN =
-      "trap '' INT; exec 3<&0; (" + IGNORE_SIGNALS + "read _ <&3; kill -9 $$) & exec \"$@\"";
+      "trap '' INT; exec 3<&0; (" + IGNORE_SIGNALS + "read _ <&3; kill -9 $$ 2>&-) & exec \"$@\"";
   private static final String DELETE = IGNORE_SIGNALS + "read _; sleep 1; rm -rf -- \"$0\"";
 
   private final List<Process> children = new ArrayList<>();
