@@ -82,6 +82,7 @@ public final class ClusteredBus {
    * @param tls if present, only members with a certificate of the cluster's authority may connect;
    *     Hazelcast itself has no TLS and must be on a private interface
    */
+  @Internal(shared = true)
   public static Future<Vertx> start(
       VertxOptions base,
       String clusterId,
@@ -99,6 +100,12 @@ public final class ClusteredBus {
             vertx ->
                 membership.onChange(
                     members -> discovery.setMembers(discoveryAddresses(members, bind))));
+  }
+
+  /** Starts Vert.x with the bus and Hazelcast bound to this member's host. */
+  public static Future<Vertx> start(
+      VertxOptions base, String clusterId, Membership membership, Optional<PeerTls> tls) {
+    return start(base, clusterId, membership, new Bind(membership.now().self().host()), tls);
   }
 
   /** Members with this member's host are dialed locally, since NAT may not route back to it. */

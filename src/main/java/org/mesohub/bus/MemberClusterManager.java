@@ -50,6 +50,13 @@ final class MemberClusterManager extends HazelcastClusterManager {
     promise.succeed();
   }
 
+  /** Never null: Hazelcast publishes it when a member leaves, even before the bus has opened. */
+  @Override
+  public NodeInfo getNodeInfo() {
+    Member self = membership.now().self();
+    return new NodeInfo(self.host(), self.busPort(), null);
+  }
+
   @Override
   public void getNodeInfo(String nodeId, Completable<NodeInfo> promise) {
     if (IdentityProbe.isProbeAddress(nodeId)) {

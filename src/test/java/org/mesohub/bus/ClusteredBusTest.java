@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
+import io.vertx.core.spi.cluster.NodeInfo;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
+import org.mesohub.placement.Membership;
 
 /** How nodes find each other: by what is configured, and by nothing else. */
 class ClusteredBusTest {
@@ -38,5 +40,11 @@ class ClusteredBusTest {
     assertThat(config.getNetworkConfig().isPortAutoIncrement()).isFalse();
     assertThat(config.getProperty("hazelcast.socket.bind.any")).isEqualTo("false");
     assertThat(config.getProperty("hazelcast.phone.home.enabled")).isEqualTo("false");
+  }
+
+  @Test
+  void theNodeInfoIsKnownBeforeTheBusOpens() {
+    var manager = new MemberClusterManager(new Config(), "uni", new Membership(MEMBERS));
+    assertThat(manager.getNodeInfo()).isEqualTo(new NodeInfo("127.0.0.2", 15702, null));
   }
 }

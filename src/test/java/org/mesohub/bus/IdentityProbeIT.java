@@ -152,8 +152,7 @@ class IdentityProbeIT {
   private Future<Node> start(String cluster, Member self, Member other) {
     var membership = new Membership(new Members(self.id(), List.of(self, other)));
     var options = new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(2);
-    return ClusteredBus.start(
-            options, cluster, membership, new ClusteredBus.Bind("127.0.0.1"), Optional.of(tls))
+    return ClusteredBus.start(options, cluster, membership, Optional.of(tls))
         .compose(
             vertx -> {
               var endpoint = new BusEndpoint(vertx, cluster, self.id(), List.of(other.id()));

@@ -42,11 +42,7 @@ final class LogNode {
     Membership membership = new Membership(all);
     Vertx vertx =
         ClusteredBus.start(
-                new VertxOptions().setEventLoopPoolSize(2),
-                "uni",
-                membership,
-                new ClusteredBus.Bind("127.0.0.1"),
-                Optional.empty())
+                new VertxOptions().setEventLoopPoolSize(2), "uni", membership, Optional.empty())
             .await(2, TimeUnit.MINUTES);
     BusEndpoint endpoint =
         new BusEndpoint(vertx, "uni", all.selfId(), all.others().stream().map(Member::id).toList());

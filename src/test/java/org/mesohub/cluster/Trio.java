@@ -99,13 +99,8 @@ public final class Trio implements AutoCloseable {
       vertx =
           local != null
               ? local
-              : await(
-                  ClusteredBus.start(
-                      options(),
-                      "uni",
-                      membership,
-                      new ClusteredBus.Bind("127.0.0.1"),
-                      Optional.of(tls)));
+              : await(ClusteredBus.start(options(), "uni", membership, Optional.of(tls)));
+
       List<String> peers = ids.stream().filter(p -> !p.equals(id)).toList();
       endpoint =
           patient
