@@ -205,6 +205,9 @@ public final class MembershipReconciler implements AutoCloseable {
     if (!finding.isEmpty()) {
       text += (change.done() ? "; warning: " : ". Now ") + finding;
     }
+    if (!change.done() && obstacle.contains("(internal port): Connection refused")) {
+      text += ". A new member opens that port once it has reached the voters' bus ports";
+    }
     if (!change.done() && Roster.generation(membership.epoch()) > 0) {
       text +=
           ". If the folder of %s predates 'mesohub recover' and addresses have changed, it dials the old ones: stop it and run 'mesohub node renumber' there"

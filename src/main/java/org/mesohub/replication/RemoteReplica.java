@@ -170,13 +170,13 @@ final class RemoteReplica implements Replica {
         vertx.setTimer(
             limits.callMs(),
             id -> {
+              String reason =
+                  "no response to " + method.methodName() + " in " + limits.callMs() + " ms";
+              result.tryFail(unreachable(reason));
               GrpcClientRequest<Q, R> request = sent.get();
               if (request != null) {
                 request.cancel();
               }
-              String reason =
-                  "no response to " + method.methodName() + " in " + limits.callMs() + " ms";
-              result.tryFail(unreachable(reason));
               onNoResponse(startNanos, reason);
             });
     result.future().onComplete(done -> vertx.cancelTimer(timer));
