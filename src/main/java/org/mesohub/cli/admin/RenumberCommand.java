@@ -13,14 +13,12 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.option.ConfigOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cluster.RosterFile;
 import org.mesohub.config.MemberFolder;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Roster;
 import org.mesohub.proto.internal.v1.ListedMember;
-import org.mesohub.recovery.FolderAccess;
-import org.mesohub.recovery.OwnerGuard;
+import org.mesohub.recovery.offline.Renumbering;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -51,25 +49,17 @@ final class RenumberCommand implements Callable<Integer> {
     }
   }
 
-  @SuppressWarnings("try")
   private void renumber(NodeConfig settings) throws IOException {
     Console console = Objects.requireNonNull(parent).console;
     Path folder = settings.data();
     boolean invited = new MemberFolder(folder).read() != null;
     List<ListedMember> changes = changes(invited ? null : settings.cluster().members());
-    FolderAccess.problem(folder)
-        .ifPresent(
-            denied -> {
-              throw new IllegalStateException(denied);
-            });
-    try (var owner = OwnerGuard.of(folder, FolderAccess.entries())) {
-      Roster roster = new RosterFile(folder).renumber(changes);
-      roster.all().forEach(m -> console.line(m.id() + " " + m.host() + " " + m.publicAddress()));
-      changes.stream()
-          .map(ListedMember::getId)
-          .filter(id -> roster.member(id).isEmpty())
-          .forEach(id -> console.message("warning: this folder knows no member " + id));
-    }
+    Roster roster = Renumbering.apply(folder, changes);
+    roster.all().forEach(m -> console.line(m.id() + " " + m.host() + " " + m.publicAddress()));
+    changes.stream()
+        .map(ListedMember::getId)
+        .filter(id -> roster.member(id).isEmpty())
+        .forEach(id -> console.message("warning: this folder knows no member " + id));
     console.message(
         "repeat this on every member, then start them. Where cluster.members, listen or certificates were set up by hand, they need the new hosts too");
   }
