@@ -70,12 +70,12 @@ public record LinkRoute(
         .toList();
   }
 
-  /** Whether a URL that the inviter lists is valid. A remote inviter must not list loopback. */
+  /** Rejects malformed URLs, wildcards and a remote inviter's loopback. Resolves no names. */
   boolean mayProbe(String url) {
     boolean local = addresses().stream().anyMatch(HostPort::isLoopback);
     return WebAddress.tryParse(url)
         .flatMap(at -> HostPort.parse(authority(at)))
-        .filter(at -> local || !at.isLoopback())
+        .filter(at -> !at.isWildcard() && (local || !at.isLoopback()))
         .isPresent();
   }
 

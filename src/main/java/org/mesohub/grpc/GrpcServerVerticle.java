@@ -229,6 +229,14 @@ public final class GrpcServerVerticle extends VerticleBase {
       CallTranscoder web,
       UploadTranscoder uploads,
       InfluxTranscoder influx) {
+    if (request.headers().contains("mesohub-require-tokens")
+        && !services.principals().requiresTokens()) {
+      guard.connections().requested(request);
+      HostGuard.reject(
+          request,
+          "this proxy publishes only nodes with tokens: run 'mesohub token create' at the node, or configure security.tokens");
+      return;
+    }
     var hosts =
         new HostGuard(services.principals().requiresTokens() ? AllowedHosts.ANY : options.hosts());
     boolean isUpload = UploadTranscoder.handles(request);

@@ -102,7 +102,7 @@ public final class HostGuard {
     return hosts;
   }
 
-  private static void reject(HttpServerRequest request, String message) {
+  static void reject(HttpServerRequest request, String message) {
     if (GrpcHandler.isGrpc(request) && !request.headers().contains(HttpHeaders.ORIGIN)) {
       RawStatus.end(request, GrpcStatus.PERMISSION_DENIED, message, Map.of());
       return;

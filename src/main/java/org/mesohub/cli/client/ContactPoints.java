@@ -61,6 +61,10 @@ final class ContactPoints {
     return List.copyOf(nodes);
   }
 
+  synchronized boolean hasSeveralMembers() {
+    return memberIds.size() > 1;
+  }
+
   boolean isGiven(HostPort node) {
     return given.contains(node);
   }
@@ -127,7 +131,6 @@ final class ContactPoints {
     memberIds.clear();
     for (var member : status.getMembersList()) {
       HostPort.parse(member.getPublicAddress())
-          .filter(address -> member.getContact())
           .ifPresent(address -> memberIds.put(address, member.getId()));
     }
     nodes.removeIf(node -> !isGiven(node) && !memberIds.containsKey(node));

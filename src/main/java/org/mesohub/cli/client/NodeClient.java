@@ -68,6 +68,9 @@ public final class NodeClient implements AutoCloseable {
 
   private static final long LEARN_MILLIS = 5_000;
 
+  /** A node that takes longer to open a call or to list the members is taken to hang. */
+  private static final long HANG_MILLIS = 10_000;
+
   private final ContactPoints contacts;
   private final @Nullable String token;
   private final Duration silenceMax;
@@ -76,6 +79,12 @@ public final class NodeClient implements AutoCloseable {
 
   /** Each has one connection. A shared client would pool them by name, whatever the address. */
   private final Map<Target, List<GrpcClient>> clients = new ConcurrentHashMap<>();
+
+  /** Connections for {@code Contacts}, which must not queue behind an upload on a slow link. */
+  private final Map<Target, List<GrpcClient>> probes = new ConcurrentHashMap<>();
+
+  /** The unanswered calls that another member could serve. */
+  private final Map<Promise<?>, GrpcClientRequest<?, ?>> pending = new ConcurrentHashMap<>();
 
   private final Supplier<List<GrpcClient>> newClients;
 
@@ -160,17 +169,13 @@ public final class NodeClient implements AutoCloseable {
   /**
    * Keeps learning the cluster's members, and fails over to them too. For commands that run long.
    */
-  public void learnMembers(Consumer<String> warnings) {
-    open(ClusterServiceGrpcClient.Status)
+  public void learnMembers() {
+    open(ClusterServiceGrpcClient.Contacts)
         .compose(this::learn)
         .onComplete(
             done -> {
-              if (done.cause() instanceof CallException e
-                  && e.status().equals("PERMISSION_DENIED")) {
-                warnings.accept(
-                    "without the right read, only the nodes of --node are used for failover");
-              } else if (!closed) {
-                vertx.setTimer(LEARN_MILLIS, timer -> learnMembers(warnings));
+              if (!closed) {
+                vertx.setTimer(LEARN_MILLIS, timer -> learnMembers());
               }
             });
   }
@@ -247,7 +252,8 @@ public final class NodeClient implements AutoCloseable {
     Future<GrpcClientRequest<Q, R>> request =
         verify(target).compose(member -> request(method, target));
     // A node that hangs still accepts connections.
-    return (hasOthers ? request.timeout(2 * CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS) : request)
+    return (hasOthers ? request.timeout(HANG_MILLIS, TimeUnit.MILLISECONDS) : request)
+        .onFailure(e -> abandonIfHung(SocketAddress.inetSocketAddress(target.address), e))
         .recover(e -> diagnose(target, e).compose(Future::failedFuture));
   }
 
@@ -256,7 +262,7 @@ public final class NodeClient implements AutoCloseable {
     if (contacts.isGiven(target.node)) {
       return Future.succeededFuture();
     }
-    return request(ClusterServiceGrpcClient.Status, target)
+    return request(ClusterServiceGrpcClient.Contacts, target)
         // A refusal may be another cluster's, so it must not end the command.
         .compose(request -> status(request).otherwise(ClusterStatusResponse.getDefaultInstance()))
         .compose(
@@ -271,14 +277,30 @@ public final class NodeClient implements AutoCloseable {
     Future<ClusterStatusResponse> status = answer(request);
     request.end(ClusterStatusRequest.getDefaultInstance());
     return status
-        .timeout(CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .timeout(HANG_MILLIS, TimeUnit.MILLISECONDS)
+        .onFailure(e -> abandonIfHung(request.connection().remoteAddress(), e))
         .onFailure(e -> request.cancel());
+  }
+
+  /** After a timeout, fails the pending calls to an address, so that their senders fail over. */
+  private void abandonIfHung(SocketAddress member, Throwable failure) {
+    if (failure instanceof TimeoutException || failure instanceof ConnectTimeoutException) {
+      pending.forEach(
+          (answer, request) -> {
+            SocketAddress at = request.connection().remoteAddress();
+            if (at.port() == member.port() && at.hostAddress().equals(member.hostAddress())) {
+              answer.tryFail(CallException.lost("the member at " + at + " does not respond"));
+              request.cancel();
+            }
+          });
+    }
   }
 
   /** TLS verifies the name from which the address was resolved. */
   private <Q, R> Future<GrpcClientRequest<Q, R>> request(
       ServiceMethod<R, Q> method, Target target) {
-    List<GrpcClient> pool = clients.computeIfAbsent(target, key -> newClients.get());
+    var pools = ClusterServiceGrpcClient.Contacts.equals(method) ? probes : clients;
+    List<GrpcClient> pool = pools.computeIfAbsent(target, key -> newClients.get());
     return pool.get(Math.floorMod(calls.getAndIncrement(), pool.size()))
         .<Q, R>request(SocketAddress.inetSocketAddress(target.address), method)
         .map(
@@ -330,7 +352,15 @@ public final class NodeClient implements AutoCloseable {
 
   /** The one answer to a request; fails with the node's own text. */
   public <Q, R> Future<R> answer(GrpcClientRequest<Q, R> request) {
-    return request.response().recover(e -> Future.failedFuture(lost(e))).compose(this::only);
+    Future<R> response =
+        request.response().recover(e -> Future.failedFuture(lost(e))).compose(this::only);
+    if (!contacts.hasSeveralMembers()) {
+      return response;
+    }
+    Promise<R> answer = Promise.promise();
+    pending.put(answer, request);
+    response.onSuccess(answer::tryComplete).onFailure(answer::tryFail);
+    return answer.future().onComplete(done -> pending.remove(answer));
   }
 
   private <Q, R> Future<R> only(GrpcClientResponse<Q, R> response) {

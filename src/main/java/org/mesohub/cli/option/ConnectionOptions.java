@@ -1,5 +1,8 @@
 package org.mesohub.cli.option;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,10 +77,21 @@ public final class ConnectionOptions {
 
   /** Connects to a member at the address that the cluster reports for it. */
   public NodeClient connectTo(HostPort address, Console console) {
-    if (address.isLoopback() && addresses(console).noneMatch(one -> node(one).isLoopback())) {
+    if (address.isLoopback() && addresses(console).noneMatch(one -> isThisMachine(node(one)))) {
       throw CallException.lost(address + " is a loopback address: run the command on that machine");
     }
     return new NodeClient(List.of(address), secret(console), trust(console), silence(), 1);
+  }
+
+  private static boolean isThisMachine(HostPort node) {
+    try {
+      InetAddress ip = InetAddress.getByName(node.host());
+      return ip.isLoopbackAddress()
+          || ip.isAnyLocalAddress()
+          || NetworkInterface.getByInetAddress(ip) != null;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private Stream<String> addresses(Console console) {

@@ -48,7 +48,7 @@ record FollowRun(
       }
     }
     Path folder = state != null ? state : defaultState(client, paths);
-    client.learnMembers(console::message);
+    client.learnMembers();
     try (var stop = new StopSignal();
         CheckpointFolder store = CheckpointFolder.open(folder)) {
       var receipts =

@@ -318,7 +318,7 @@ public final class PutCommand extends ClientCommand {
                 () ->
                     CliException.usage("--every " + interval + ": expected a duration such as 5m"));
     try (NodeClient client = connection.connect(console)) {
-      client.learnMembers(console::message);
+      client.learnMembers();
       return new UrlPoller(
               console,
               client,

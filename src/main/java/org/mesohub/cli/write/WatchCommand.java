@@ -162,7 +162,7 @@ public final class WatchCommand extends ClientCommand {
       if (receipts.newest() == 0 && as == As.rows) {
         receipts.addAll(receiptsOf(watched.stored()));
       }
-      client.learnMembers(console::message);
+      client.learnMembers();
       return watch(client, watched, receipts, pause);
     }
   }

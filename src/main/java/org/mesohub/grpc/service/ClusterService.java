@@ -38,6 +38,11 @@ public final class ClusterService {
             (principal, request) ->
                 cluster.clusterStatus().map(s -> status(s, cluster.health(), principal)))
         .unary(
+            "Contacts",
+            Right.PUT,
+            ClusterStatusRequest.parser(),
+            (principal, request) -> cluster.clusterStatus().map(ClusterService::contacts))
+        .unary(
             "TransferLeadership",
             Right.ADMIN,
             TransferLeadershipRequest.parser(),
@@ -78,6 +83,17 @@ public final class ClusterService {
 
   private static NodeChange change(ClusterApi.Change change) {
     return NodeChange.newBuilder().setDone(change.done()).setText(change.text()).build();
+  }
+
+  private static ClusterStatusResponse contacts(ClusterStatus status) {
+    var response =
+        ClusterStatusResponse.newBuilder().setCluster(status.clusterId()).setNode(status.nodeId());
+    for (MemberStatus member : status.members()) {
+      if (member.contact()) {
+        response.addMembersBuilder().setId(member.id()).setPublicAddress(member.publicAddress());
+      }
+    }
+    return response.build();
   }
 
   private static ClusterStatusResponse status(

@@ -72,8 +72,7 @@ class ContactPointsTest {
 
   private static ClusterStatusResponse status(String cluster, String node) {
     var status = ClusterStatusResponse.newBuilder().setCluster(cluster).setNode(node);
-    status.addMembersBuilder().setId("n2").setPublicAddress("n2:8080").setContact(true);
-    status.addMembersBuilder().setId("n3").setPublicAddress("n3:8080");
+    status.addMembersBuilder().setId("n2").setPublicAddress("n2:8080");
     return status.build();
   }
 }

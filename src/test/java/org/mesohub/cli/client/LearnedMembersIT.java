@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.config.HostPort;
 import org.mesohub.node.NodeFixture;
@@ -25,6 +26,8 @@ class LearnedMembersIT {
       ClusterStatusResponse.newBuilder().setCluster("west");
   private final List<String> written = new CopyOnWriteArrayList<>();
 
+  private volatile String hung = "";
+
   @AfterEach
   void close() {
     vertx.close().await();
@@ -33,17 +36,11 @@ class LearnedMembersIT {
   @Test
   void a_learned_address_is_used_only_while_its_member_responds_there() throws Exception {
     HttpServer given = member("n1");
-    member("n2");
+    HttpServer other = member("n2");
     try (var client =
         new NodeClient(
             new HostPort("localhost", given.actualPort()), null, Duration.ofMinutes(1))) {
-      client.learnMembers(warning -> {});
-      NodeFixture.eventually(
-          "members are learned",
-          () -> {
-            client.rotate();
-            return assertThat(client.node().host()).isEqualTo("127.0.0.1");
-          });
+      learn(client, other);
       given.close().await();
       write(client);
       synchronized (status) {
@@ -54,6 +51,33 @@ class LearnedMembersIT {
     }
   }
 
+  @Test
+  @Tag("long")
+  void a_call_to_a_member_that_hangs_is_abandoned() throws Exception {
+    var given = new HostPort("127.0.0.1", member("n1").actualPort());
+    HttpServer other = member("n2");
+    try (var client = new NodeClient(given, null, Duration.ofMinutes(1))) {
+      learn(client, other);
+      client.rotate();
+      hung = "n1";
+      assertThatThrownBy(() -> write(client)).hasMessageEndingWith("does not respond");
+      client.moveOn();
+      write(client);
+      assertThat(written).containsExactly("n2");
+    }
+  }
+
+  /** Waits until a member is learned, and makes it the current one. */
+  private static void learn(NodeClient client, HttpServer member) throws Exception {
+    client.learnMembers();
+    NodeFixture.eventually(
+        "members are learned",
+        () -> {
+          client.rotate();
+          return assertThat(client.node().port()).isEqualTo(member.actualPort());
+        });
+  }
+
   private static void write(NodeClient client) {
     client.call(ClusterServiceGrpcClient.RemoveNode, RemoveNodeRequest.getDefaultInstance());
   }
@@ -62,8 +86,11 @@ class LearnedMembersIT {
     GrpcServer grpc =
         GrpcServer.server(vertx)
             .callHandler(
-                ClusterServiceGrpcService.Status,
+                ClusterServiceGrpcService.Contacts,
                 call -> {
+                  if (id.equals(hung)) {
+                    return;
+                  }
                   synchronized (status) {
                     call.response().end(status.setNode(id).build());
                   }
@@ -71,16 +98,16 @@ class LearnedMembersIT {
             .callHandler(
                 ClusterServiceGrpcService.RemoveNode,
                 call -> {
+                  if (id.equals(hung)) {
+                    return;
+                  }
                   written.add(id);
                   call.response().end(NodeChange.getDefaultInstance());
                 });
     HttpServer server =
         vertx.createHttpServer().requestHandler(grpc).listen(0, "127.0.0.1").await();
-    status
-        .addMembersBuilder()
-        .setId(id)
-        .setContact(id.equals("n2"))
-        .setPublicAddress("127.0.0.1:" + server.actualPort());
+    status.addMembersBuilder().setId(id).setPublicAddress("127.0.0.1:" + server.actualPort());
+
     return server;
   }
 }

@@ -54,6 +54,7 @@ class LeaderMethodTest {
         "/mesohub.v1.ObservationService/Status",
         "/mesohub.v1.ObservationService/Scrub",
         "/mesohub.v1.ClusterService/Status",
+        "/mesohub.v1.ClusterService/Contacts",
         "/mesohub.v1.FederationService/Peers",
         "/mesohub.v1.FederationService/Link",
         "/mesohub.v1.LinkService/Connect",

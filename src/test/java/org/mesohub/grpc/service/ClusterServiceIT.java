@@ -186,6 +186,15 @@ class ClusterServiceIT {
   }
 
   @Test
+  void contactsAreOnlyTheAddressesForClients() throws Exception {
+    var expected = ClusterStatusResponse.newBuilder().setCluster("utah").setNode("n1");
+    expected.addMembersBuilder().setId("n1").setPublicAddress("n1:8080");
+    var outcome =
+        port.call(ClusterServiceGrpcClient.Contacts, ClusterStatusRequest.getDefaultInstance());
+    assertThat(outcome.responses()).containsExactly(expected.build());
+  }
+
+  @Test
   void theLeaderHandsTheLeadershipOver() throws Exception {
     leadership.leads(InternalPort.open(port.vertx, port.node, there, null).member());
     assertThat(transfer("n3").responses().get(0).getLeader()).isEqualTo("n3");

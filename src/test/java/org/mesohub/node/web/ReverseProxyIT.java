@@ -272,7 +272,7 @@ class ReverseProxyIT {
         security:
           anonymous: [read]
           trustedProxies: [127.0.0.1]
-          tokens: [{principal: ops, token: %s, rights: [read, put, admin]}]
+          tokens: [{principal: ops, token: %s, rights: [put]}]
         """
             .formatted(
                 folder.resolve(self.id()),
