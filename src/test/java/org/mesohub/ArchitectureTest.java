@@ -100,7 +100,7 @@ class ArchitectureTest {
       node: heap disk settings station concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
-      cli: disk cluster forward http settings concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
+      cli: disk forward http settings concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
           node report analysis backup feed;
       """;
 
@@ -163,7 +163,7 @@ class ArchitectureTest {
   private static final Map<String, Set<String>> PORTS =
       Map.of(
           "store", Set.of("ChunkStore", "RejectStore", "StoreException"),
-          "cluster", Set.of("CatalogueLog", "ReplicatedLog", "LogException"));
+          "cluster", Set.of("CatalogueLog", "RosterFile", "ReplicatedLog", "LogException"));
 
   /**
    * The default methods of {@code api} interfaces that may be inherited, as class.method/arity.
