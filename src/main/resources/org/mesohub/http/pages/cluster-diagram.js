@@ -115,7 +115,7 @@ export function diagram(state, recent, width) {
   const x = width - PEER.width - 1;
   const boxes = peers.map((peer, i) => {
     const y = top + step * (i + 0.5);
-    const port = (frame.height * (i + 1)) / (peers.length + 1);
+    const port = top > 0 ? y : (frame.height * (i + 1)) / (peers.length + 1);
     const trunk = 14 + (28 * (peers.length - 1 - i)) / peers.length;
     const start = beside ? `M${frameWidth} ${port}c25 0 25 ${y - port} 50 ${y - port}` : `M${trunk} ${frame.height}V${y - 14}q0 14 14 14`;
     return peerBox(peer, { x, y }, `${start}H${x}`, queried.has(peer.cluster));

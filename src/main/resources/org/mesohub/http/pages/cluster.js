@@ -111,7 +111,7 @@ function damage(lost) {
 
 function members(state) {
   if (!state.members) return [h("h2", {}, "Members"), h("p", {}, "This node is standalone: there is one copy of the data. Three nodes keep working when one fails.")];
-  const missing = state.underReplicated > 0 ? h("p", { className: "bad" }, `${count(state.underReplicated)} chunks are under-replicated; they are being copied.`) : null;
+  const missing = state.underReplicated > 0 ? h("p", { className: "bad" }, `${count(state.underReplicated)} chunks are under-replicated; they are copied as soon as enough members are up.`) : null;
   const rows = state.members.map((member) => [
     h("strong", {}, member.id),
     member.reachable ? badge(true, member.leaving ? "leaving" : member.id === state.leader ? "leader" : member.voter ? "follower" : "non-voter") : badge(false, "unreachable"),

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -81,6 +82,17 @@ class DemoIT {
     }
   }
 
+  private static void saveUpperPart(Browser browser, Path file) throws Exception {
+    browser.screenshot(file);
+    int width =
+        Integer.parseInt(browser.value("document.querySelector('#cluster-page').clientWidth"));
+    double bottom =
+        Double.parseDouble(
+            browser.value("document.querySelector('.live').getBoundingClientRect().bottom"));
+    var upper = ImageIO.read(file.toFile()).getSubimage(0, 0, width, (int) bottom + 24);
+    ImageIO.write(upper, "png", file.toFile());
+  }
+
   private void assertEndsEverything(String command, int exitCode) throws Exception {
     List<ProcessHandle> children = demo.descendants().toList();
     paste(command);
@@ -127,7 +139,7 @@ class DemoIT {
       assertThat(paste(steps.get(1))).isEqualTo(rows);
       assertThat(paste(steps.get(0))).contains("valley@lab");
       browser.awaitText("#diagram", "query forwarded");
-      browser.screenshot("demo");
+      saveUpperPart(browser, Path.of("target/screenshots/demo.png"));
       browser.assertAccessible();
 
       paste(steps.get(4));
