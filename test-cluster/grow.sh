@@ -141,6 +141,15 @@ done
 is_fed "renumbered"
 is_safe "all members are back"
 
+echo "== One member gets a new address while the others run"
+stop 2
+ip -n mh-grow2 addr flush dev lan
+ip -n mh-grow2 addr add 10.82.0.22/24 dev lan
+on 2 node renumber node2=10.82.0.22
+client node add "$run/2/data"
+start 2
+is_safe "node2 is back"
+
 echo "== Every acknowledged row is present, without node2"
 touch "$run/enough"
 wait "${pid[feed]}"

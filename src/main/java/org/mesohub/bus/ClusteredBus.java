@@ -10,7 +10,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.http.ClientAuth;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +49,8 @@ public final class ClusteredBus {
           Map.entry("hazelcast.merge.next.run.delay.seconds", "5"),
           Map.entry("hazelcast.operation.call.timeout.millis", "5000"),
           Map.entry("hazelcast.max.join.merge.target.seconds", "2"),
+          // After this time a merge terminates Hazelcast, whose port joining members must reach.
+          Map.entry("hazelcast.max.join.seconds", String.valueOf(Integer.MAX_VALUE)),
           Map.entry("hazelcast.wait.seconds.before.join", "0"),
           Map.entry("hazelcast.socket.connect.timeout.seconds", "1"),
           Map.entry("hazelcast.partition.count", "11"),
@@ -108,7 +109,7 @@ public final class ClusteredBus {
     return start(base, clusterId, membership, new Bind(membership.now().self().host()), tls);
   }
 
-  /** Members with this member's host are dialed locally, since NAT may not route back to it. */
+  /** Members on this machine are dialed at the bound address, which their host may not be. */
   static List<String> discoveryAddresses(Members members, Bind bind) {
     List<String> addresses = new ArrayList<>();
     for (Member other : members.others()) {
@@ -130,8 +131,7 @@ public final class ClusteredBus {
             .setClusterPingInterval(PING_INTERVAL_MS)
             .setClusterPingReplyInterval(PING_REPLY_MS)
             .setConnectTimeout(CONNECT_TIMEOUT_MS)
-            .setTcpNoDelay(true)
-            .setClusterNodeMetadata(new JsonObject().put("node", self.id()));
+            .setTcpNoDelay(true);
     tls.ifPresent(
         peer ->
             options
@@ -149,7 +149,6 @@ public final class ClusteredBus {
     config.setInstanceName("mesohub " + clusterId + " " + self.id() + " " + self.discoveryPort());
     HAZELCAST.forEach(config::setProperty);
     config.getMetricsConfig().setEnabled(false);
-    config.getMemberAttributeConfig().setAttribute("node", self.id());
     NetworkConfig network = config.getNetworkConfig();
     network.setPort(self.discoveryPort()).setPortAutoIncrement(false).setReuseAddress(true);
     network.setPublicAddress(discoveryAddress(self.host(), self));

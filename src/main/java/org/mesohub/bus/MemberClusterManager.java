@@ -1,6 +1,8 @@
 package org.mesohub.bus;
 
+import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.config.Config;
+import com.hazelcast.core.LifecycleEvent;
 import io.vertx.core.Completable;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
@@ -50,12 +52,20 @@ final class MemberClusterManager extends HazelcastClusterManager {
     promise.succeed();
   }
 
-  /** Never null: Hazelcast publishes it when a member leaves, even before the bus has opened. */
+  /**
+   * Does nothing. A merge calls this under Hazelcast's lifecycle lock, for which {@link #leave}
+   * waits while it holds this object's monitor, so the inherited synchronized method can deadlock.
+   */
   @Override
-  public NodeInfo getNodeInfo() {
-    Member self = membership.now().self();
-    return new NodeInfo(self.host(), self.busPort(), null);
-  }
+  @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+  public void stateChanged(LifecycleEvent event) {}
+
+  /**
+   * Does nothing: the inherited method blocks {@link #leave} to repair maps that are never read.
+   */
+  @Override
+  @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+  public void memberRemoved(MembershipEvent event) {}
 
   @Override
   public void getNodeInfo(String nodeId, Completable<NodeInfo> promise) {

@@ -31,7 +31,6 @@ import org.mesohub.grpc.PeerNode;
 import org.mesohub.host.DiskSpaceMonitor;
 import org.mesohub.host.NodeIdentity;
 import org.mesohub.host.SystemClock;
-import org.mesohub.overview.Health;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
@@ -160,6 +159,7 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   }
 
   private void look() {
+    failures.keySet().retainAll(peers.all().keySet());
     peers.all().forEach(this::ask);
     report()
         .onSuccess(own -> ownAnswer = new Answer(NodeService.info(own), own, System.nanoTime()));
@@ -225,6 +225,7 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     Predicate<NodeInfoResponse> works =
         node -> !node.getLeader().isEmpty() && !node.getStoreFailed() && node.getFreeBytes() != 0;
     return log.status().voters().stream()
+        .filter(id -> !membership.now().leaving().contains(id))
         .filter(id -> current(id).filter(works).isPresent())
         .collect(Collectors.toSet());
   }
@@ -237,8 +238,14 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
             .filter(NodeInfoResponse::hasReplicasMin)
             .mapToInt(NodeInfoResponse::getReplicasMin)
             .findAny();
+    Set<String> available = availableVoters();
+    long contacts =
+        membership.now().all().stream()
+            .filter(m -> m.contact() && available.contains(m.id()))
+            .count();
     var tolerance =
-        FailureTolerance.of(log.status().voters().size(), availableVoters().size(), replicas);
+        FailureTolerance.of(log.status().voters().size(), available.size(), replicas)
+            .withContacts((int) contacts);
     return new Health(
         tolerance.failures(),
         tolerance.reason(),

@@ -17,12 +17,20 @@ record FailureTolerance(int failures, String reason) {
     if (spare > 0 && replicas.getAsInt() <= spare) {
       return new FailureTolerance(
           Math.max(0, replicas.getAsInt() - 1),
-          "confirmed replicas of some chunks: %d; wait for their repair, or raise cluster.replication"
+          "guaranteed replicas of a chunk: %d; wait for repair, or raise cluster.replication, since a put waits for a majority of them"
               .formatted(replicas.getAsInt()));
     }
     return new FailureTolerance(
         Math.max(0, spare),
         "%d of %d voters available, %d needed".formatted(available, voters, majority)
             + (voters == 2 ? "; warning: two members stop when either fails, so add a third" : ""));
+  }
+
+  /** Limits this by the number of available voters that clients can reach. */
+  FailureTolerance withContacts(int contacts) {
+    return failures == 0 || contacts > failures
+        ? this
+        : new FailureTolerance(
+            Math.max(0, contacts - 1), "available voters that clients can reach: " + contacts);
   }
 }

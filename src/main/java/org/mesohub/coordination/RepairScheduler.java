@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ClusterApi;
@@ -141,11 +142,13 @@ public final class RepairScheduler implements AutoCloseable {
     if (round == null || round.basis.reign != now.reign || round.basis.silences != now.silences) {
       return OptionalInt.empty();
     }
-    // Chunks that were put since the round may be on any of the holders.
-    List<Member> holders = round.basis.taking;
-    int written = round.basis.putShort == now.putShort ? limits.factor() : limits.quorum(holders);
-    long down = holders.stream().filter(member -> !available.contains(member.id())).count();
-    long least = Math.min(written, holders.size()) - down;
+    // A later put is acknowledged at its quorum, which may be on any of the holders.
+    long down =
+        Stream.concat(round.basis.taking.stream(), now.taking.stream())
+            .distinct()
+            .filter(member -> !available.contains(member.id()))
+            .count();
+    long least = Math.min(limits.quorum(round.basis.taking), limits.quorum(now.taking)) - down;
     for (Set<String> ids : round.replicaSets) {
       least = Math.min(least, ids.stream().filter(available::contains).count());
     }

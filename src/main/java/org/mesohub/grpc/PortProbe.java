@@ -75,6 +75,7 @@ record PortProbe(Vertx vertx, @Nullable PeerTls tls) {
     return TlsDiagnosis.MEMBER
         .explain(failure)
         .orElse(
-            cause + "; check that it has started (see its log), its address, and the firewalls");
+            cause
+                + "; check that it has started (see its log), its address, cluster.bind, and the firewalls");
   }
 }

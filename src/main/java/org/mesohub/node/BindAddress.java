@@ -82,17 +82,17 @@ final class BindAddress {
   }
 
   /**
-   * Whether a host's loopback address is intended. The machine's own name has another address on a
-   * machine that joins later, but members that share a port number must each bind their own.
+   * Whether a host's loopback address is intended. A sole member with the machine's own name
+   * expects others, to whom that name has another address.
    */
   private static boolean isSingleMachine(Members members, InetAddress own) {
     Member self = members.self();
     boolean machineName =
         own.getHostAddress().equals(DEBIAN_SELF)
             || self.host().replaceFirst("\\..*", "").equalsIgnoreCase(HostNames.shortName());
-    boolean sharesPort = members.others().stream().anyMatch(m -> m.busPort() == self.busPort());
+
     return members.others().stream().noneMatch(BindAddress::isRemote)
-        && (self.isLoopback() || !machineName || sharesPort);
+        && (self.isLoopback() || !machineName || !members.others().isEmpty());
   }
 
   private static boolean isRemote(Member member) {

@@ -100,7 +100,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger("io.netty.handler.codec.http2.DefaultHttp2Connection").setLevel(Level.OFF);
     // It logs every failed attempt to connect; the session logs each cause once.
     context.getLogger("io.vertx.mqtt.impl.MqttClientImpl").setLevel(Level.OFF);
-    // Hazelcast logs every operation in flight to a leaving member; the member list logs it once.
+    // Hazelcast logs every operation in flight to a leaving member; the watchdog logs it once.
     context.getLogger("com.hazelcast.spi.impl.operationservice").setLevel(Level.ERROR);
     // Hazelcast warns of the merge that follows every start; the watchdog logs lost members.
     context.getLogger("com.hazelcast.internal.cluster").setLevel(Level.ERROR);

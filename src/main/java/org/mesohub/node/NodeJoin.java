@@ -57,6 +57,9 @@ public final class NodeJoin implements AutoCloseable {
   private static final long POLL_MS = 1_000;
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
 
+  /** For this long, closed ports are no news. */
+  private static final Duration START_TIME = Duration.ofSeconds(15);
+
   /** Time for a started node to pass the checks and catch up. */
   Duration voteTimeout = Duration.ofSeconds(90);
 
@@ -206,9 +209,9 @@ public final class NodeJoin implements AutoCloseable {
   private JoinProgress repeat(JoinStep.Builder step, Duration timeout, Future<?> node)
       throws IOException, InterruptedException {
     long began = System.nanoTime();
-    String obstacle = "";
+    String logged = "";
     while (!node.failed()) {
-      String former = obstacle;
+      String obstacle;
       try {
         JoinProgress progress = inviter.join(key, step.build());
         if (progress.getDone()) {
@@ -224,7 +227,8 @@ public final class NodeJoin implements AutoCloseable {
       if (System.nanoTime() - began > timeout.toNanos()) {
         throw ApiException.unavailable("gave up after " + timeout.toSeconds() + " s: " + obstacle);
       }
-      if (!obstacle.equals(former)) {
+      if (!obstacle.equals(logged) && System.nanoTime() - began > START_TIME.toNanos()) {
+        logged = obstacle;
         LOG.info("{}", obstacle);
       }
       Thread.sleep(POLL_MS);

@@ -3,6 +3,7 @@ package org.mesohub.replication;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -67,6 +68,9 @@ public final class Repair {
 
   /** For each chunk of the current round, the ids of its holders; few of these sets differ. */
   private final Set<Set<String>> replicaSets = new HashSet<>();
+
+  /** Chunks that the current round could not read: lost, or collected as garbage since it began. */
+  private final Set<ChunkId> unreadable = new HashSet<>();
 
   /**
    * The settings of repair.
@@ -171,11 +175,15 @@ public final class Repair {
     progress = Progress.NONE;
     unrepaired.clear();
     replicaSets.clear();
+    unreadable.clear();
     while (!remaining.isEmpty()) {
       List<ChunkId> page = remaining.stream().limit(PAGE).toList();
       repair(page, referencedIds);
       page.forEach(remaining::remove);
       throttle.done(CHECK_BYTES * page.size());
+    }
+    if (!unreadable.isEmpty() && !Collections.disjoint(referenced.get(), unreadable)) {
+      replicaSets.add(Set.of());
     }
     incomplete.retainAll(unrepaired);
     previousUnderReplicated = progress.lacking;
@@ -230,9 +238,11 @@ public final class Repair {
     }
     batches.forEach(this::send);
     batches.forEach(this::awaitSent);
-    replicaSets.addAll(storedOn.values());
+
     long lacking = storedOn.values().stream().filter(ids -> ids.size() < copiesWanted).count();
     progress = progress.plusUnderReplicated(lacking);
+    storedOn.keySet().removeAll(unreadable);
+    replicaSets.addAll(storedOn.values());
   }
 
   private static Set<String> copies(
@@ -277,6 +287,7 @@ public final class Repair {
       targets.forEach(member -> unrepaired.add(member.id()));
       LOG.warn("chunk {} cannot be copied: {}", id, e.getMessage());
       progress = progress.plusLost();
+      unreadable.add(id);
       return;
     }
     for (Member member : targets) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
-import io.vertx.core.spi.cluster.NodeInfo;
+import com.hazelcast.core.LifecycleEvent;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.placement.Member;
@@ -43,8 +45,15 @@ class ClusteredBusTest {
   }
 
   @Test
-  void theNodeInfoIsKnownBeforeTheBusOpens() {
+  void hazelcastEventsDoNotWaitForTheMonitorThatLeavingHolds() throws Exception {
     var manager = new MemberClusterManager(new Config(), "uni", new Membership(MEMBERS));
-    assertThat(manager.getNodeInfo()).isEqualTo(new NodeInfo("127.0.0.2", 15702, null));
+    Runnable events =
+        () -> {
+          manager.stateChanged(new LifecycleEvent(LifecycleEvent.LifecycleState.MERGED));
+          manager.memberRemoved(null);
+        };
+    synchronized (manager) {
+      assertThat(CompletableFuture.runAsync(events)).succeedsWithin(1, TimeUnit.MINUTES);
+    }
   }
 }

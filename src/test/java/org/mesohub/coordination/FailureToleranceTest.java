@@ -31,4 +31,11 @@ class FailureToleranceTest {
     assertThat(found.failures()).isEqualTo(failures);
     assertThat(found.reason()).contains(reason);
   }
+
+  @ParameterizedTest
+  @CsvSource({"0,0", "1,0", "2,1", "3,2", "5,2"})
+  void clients_need_a_surviving_contact(int contacts, int failures) {
+    assertThat(FailureTolerance.of(5, 5, OptionalInt.of(3)).withContacts(contacts).failures())
+        .isEqualTo(failures);
+  }
 }

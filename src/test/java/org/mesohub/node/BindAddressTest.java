@@ -36,7 +36,7 @@ class BindAddressTest {
   }
 
   @Test
-  void membersOnOneMachineWithTheSamePortsBindTheirOwnAddresses() {
+  void membersOnOneMachineBindTheirOwnAddresses() {
     assertThat(BindAddress.choose(members(OWN_NAME, "127.0.1.2"), null, true))
         .isEqualTo(new Bind(OWN_NAME));
   }

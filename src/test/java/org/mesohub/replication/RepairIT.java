@@ -260,6 +260,16 @@ class RepairIT {
       Progress progress =
           new Repair(leader.store, SETTINGS).run(Set::of, () -> Set.copyOf(ids(blobs)));
       assertThat(progress).isEqualTo(new Progress(3, 8, 2, 2, 0, 2));
+
+      var repair = new Repair(leader.store, SETTINGS);
+      repair.run(Set::of, () -> Set.copyOf(ids(blobs)));
+      assertThat(repair.replicaSets()).as("lost").anyMatch(Set::isEmpty);
+      var referenced = List.of(Set.copyOf(ids(blobs)), Set.<ChunkId>of()).iterator();
+      repair.run(Set::of, referenced::next);
+      assertThat(repair.replicaSets())
+          .as("collected meanwhile")
+          .isNotEmpty()
+          .noneMatch(Set::isEmpty);
     }
   }
 

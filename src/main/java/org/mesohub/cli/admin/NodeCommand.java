@@ -1,6 +1,8 @@
 package org.mesohub.cli.admin;
 
 import io.vertx.grpc.common.GrpcStatus;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.mesohub.cli.Console;
@@ -12,6 +14,7 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigFile;
+import org.mesohub.config.MemberFolder;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.AddNodeRequest;
@@ -118,7 +121,7 @@ public final class NodeCommand implements Runnable {
       @Parameters(
               paramLabel = "FILE",
               description =
-                  "Configuration of the new node; its own entry in cluster.members is used.")
+                  "Configuration of the node, whose own entry in cluster.members is used; or an invited member's data folder.")
           Path file,
       @Option(names = "--no-wait", description = "Do not wait until the node is a voter.")
           boolean noWait) {
@@ -172,7 +175,9 @@ public final class NodeCommand implements Runnable {
   private static Member self(Path file) {
     Members members;
     try {
-      members = ConfigFile.members(file);
+      members = Files.isDirectory(file) ? invitedMembers(file) : ConfigFile.members(file);
+    } catch (IOException e) {
+      throw CliException.usage("cannot read the membership in " + file + ": " + e.getMessage());
     } catch (ConfigException e) {
       throw CliException.of(e);
     }
@@ -181,6 +186,14 @@ public final class NodeCommand implements Runnable {
           file + " has no cluster.members; expected the new node itself and some of the members");
     }
     return members.self();
+  }
+
+  private static Members invitedMembers(Path data) throws IOException {
+    var record = new MemberFolder(data).read();
+    if (record == null) {
+      throw new IOException("give an invited member's data folder as its owner, or a YAML file");
+    }
+    return MemberFolder.members(record);
   }
 
   /**

@@ -61,7 +61,7 @@ final class RenumberCommand implements Callable<Integer> {
         .filter(id -> roster.member(id).isEmpty())
         .forEach(id -> console.message("warning: this folder knows no member " + id));
     console.message(
-        "repeat this on every member, then start them. Where cluster.members, listen or certificates were set up by hand, they need the new hosts too");
+        "repeat this on every member, then start them; if only this invited member has moved, run 'mesohub node add DATA --node OTHER' instead. Where cluster.members, listen or certificates were set up by hand, they need the new hosts too");
   }
 
   private List<ListedMember> changes(@Nullable Members configured) {
