@@ -34,6 +34,19 @@ stop() { # signal
   node=
 }
 
+# Leaves the folders of two members, of which the second has inherited a token in a file.
+invite_member() {
+  cp -r data fixture/founder
+  echo token-in-a-file >fixture/ops.token
+  start 'data: fixture/founder\nsecurity: {tokens: [{principal: ops, tokenFile: fixture/ops.token, rights: [read, admin]}]}'
+  peer=$node
+  MESOHUB_JOIN=$(mesohub node invite --token token-in-a-file) start 'data: fixture/invited'
+  stop TERM
+  node=$peer peer=
+  stop TERM
+  rm fixture/ops.token
+}
+
 # Leaves copies of another cluster's rows, and a deletion of that cluster which also covers rows of this one.
 push_and_delete() {
   local main=$node address=$MESOHUB_NODE
@@ -167,6 +180,9 @@ cp -r data fixture/killed
 start
 stop TERM
 cp -r data fixture/graceful
+if mesohub serve --help | grep -e --join >/dev/null; then
+  invite_member
+fi
 if mesohub --help | grep '^  token ' >/dev/null; then
   restrict_access
 fi
