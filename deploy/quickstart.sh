@@ -2,13 +2,15 @@
 # From a fresh Debian or Ubuntu to a running node with data in it: installs a JDK (17 or newer) and Maven (3.8 or newer) where they are
 # missing, builds the jar, starts a node, puts a synthetic network, and keeps the node running and the network reporting until Ctrl-C.
 # The first run writes the configuration, node.yaml in the repository; later runs keep your changes to it.
-#   --federation   run "mesohub demo" instead: a temporary cluster of three nodes with two partners
+#   --federation   run "mesohub demo" instead: a temporary cluster of three nodes with two partners; it ignores the variables below
 #   MESOHUB_PORT   port of the node (default 8080)
 #   MESOHUB_DATA   its data folder (default ./data of the repository); what is there is kept
 #   MESOHUB_ONCE   set: end after the put instead of waiting for Ctrl-C
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/tools.sh
+# These are meant for another cluster, which must not receive the sample.
+unset MESOHUB_JOIN MESOHUB_CA
 
 port="${MESOHUB_PORT:-8080}"
 data="${MESOHUB_DATA:-$PWD/data}"
@@ -60,6 +62,9 @@ case "$port" in
   '' | *[!0-9]*) fail "MESOHUB_PORT=$port is not a port number" ;;
 esac
 ! port_taken || fail "port $port is in use: stop the process that listens on it, or choose another port: MESOHUB_PORT=8090 deploy/quickstart.sh"
+if [ -e node.yaml ] && ! { grep -q '^listen:.*MESOHUB_PORT' node.yaml && grep -q '^data:.*MESOHUB_DATA' node.yaml; }; then
+  fail "$PWD/node.yaml has its own listen or data, so the sample is not loaded into that node: move the file away, or run: deploy/mesohub serve --config node.yaml"
+fi
 
 install_missing
 build

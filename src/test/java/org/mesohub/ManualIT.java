@@ -126,7 +126,10 @@ class ManualIT {
   /** Returns when the script has loaded its sample and waits for Ctrl-C. */
   private void quickstart(String command) throws Exception {
     // Without Maven on the PATH the script would install packages: fail instead.
-    Process process = start("quickstart", "hash mvn\nexec " + command);
+    Process process =
+        start(
+            "quickstart",
+            "hash mvn\nexport MESOHUB_JOIN=of-another-cluster MESOHUB_CA=system\nexec " + command);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!read("quickstart.err").contains("Ctrl-C")) {
       boolean exited = process.waitFor(100, TimeUnit.MILLISECONDS);

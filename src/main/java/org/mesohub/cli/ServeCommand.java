@@ -3,7 +3,6 @@ package org.mesohub.cli;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -142,13 +141,7 @@ final class ServeCommand implements Callable<Integer> {
                   host == null ? console.environment().get("MESOHUB_HOST") : host,
                   supervisor -> start(supervisor, source));
       Node node = started.toCompletionStage().toCompletableFuture().join();
-      List<String> overridden = source.overridden();
-      if (!overridden.isEmpty()) {
-        LOG.warn(
-            "{} in {} are ignored: this member inherits them, so set them on the first member",
-            overridden,
-            source);
-      }
+
       if (Logging.isJson()) {
         LOG.info("{}", node.listening());
       } else {

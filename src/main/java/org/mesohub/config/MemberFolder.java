@@ -9,12 +9,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.Rosters;
 import org.mesohub.cluster.RosterFile;
 import org.mesohub.disk.DurableFile;
+import org.mesohub.hash.Sha256;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Roster;
@@ -112,6 +114,19 @@ public record MemberFolder(Path data) {
           .setYaml(Files.readString(file(SHARED)));
     }
     return shared.build();
+  }
+
+  /** Since when the founding member's own file has had these shared keys, in epoch milliseconds. */
+  public long unchangedSince(String yaml) throws IOException {
+    Path file = file("published");
+    byte[] hash = Sha256.of(yaml);
+    long former = file.toFile().lastModified();
+    if (former == 0 || !Arrays.equals(hash, Files.readAllBytes(file))) {
+      write("published", ByteString.copyFrom(hash));
+      Files.setLastModifiedTime(
+          file, FileTime.fromMillis(Math.max(former + 1_000, System.currentTimeMillis())));
+    }
+    return file.toFile().lastModified();
   }
 
   public void writeShared(SharedConfiguration shared) throws IOException {

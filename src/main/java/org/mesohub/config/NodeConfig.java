@@ -786,7 +786,7 @@ public record NodeConfig(
     private SenderSettings senders;
     private MqttSettings mqtt;
     private Tuning tuning;
-    private final @Nullable String mongoFrom;
+    private @Nullable String mongoFrom;
 
     private Builder(NodeConfig from) {
       nodeId = from.nodeId;
@@ -968,6 +968,12 @@ public record NodeConfig(
     @Internal(shared = true)
     public Builder tuning(Tuning tuning) {
       this.tuning = tuning;
+      return this;
+    }
+
+    @Internal(shared = true)
+    public Builder mongoFrom(@Nullable String value) {
+      mongoFrom = value;
       return this;
     }
 

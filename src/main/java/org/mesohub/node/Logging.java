@@ -102,8 +102,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger("io.vertx.mqtt.impl.MqttClientImpl").setLevel(Level.OFF);
     // Hazelcast logs every operation in flight to a leaving member; the watchdog logs it once.
     context.getLogger("com.hazelcast.spi.impl.operationservice").setLevel(Level.ERROR);
-    // Hazelcast warns of the merge that follows every start; the watchdog logs lost members.
+    // Hazelcast warns of every merge and closed connection; the watchdog logs lost members.
     context.getLogger("com.hazelcast.internal.cluster").setLevel(Level.ERROR);
+    context.getLogger("com.hazelcast.internal.server.tcp").setLevel(Level.ERROR);
     // Hazelcast warns of DNS spoofing for every host name; members are authenticated on the bus.
     context.getLogger("com.hazelcast.instance.AddressPicker").setLevel(Level.ERROR);
     // The client logs every attempt to connect to a memcached that is down; the cache logs it once.

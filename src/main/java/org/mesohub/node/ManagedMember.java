@@ -54,6 +54,10 @@ final class ManagedMember implements AutoCloseable {
   private long recordedEpoch;
   private String lastFailure = "";
   private boolean polling;
+
+  /** Whether this is the founding member, and an edit elsewhere overrides its file. */
+  private volatile boolean isSuperseded;
+
   private @Nullable SharedConfiguration awaited;
   private long awaitedNanos;
 
@@ -79,13 +83,41 @@ final class ManagedMember implements AutoCloseable {
     if (cluster == null) {
       return;
     }
-    cluster.sharedProblem = () -> problem;
+    cluster.sharedProblem =
+        () ->
+            isSuperseded && problem.isEmpty()
+                ? "an edit of member/shared.yaml overrides its configuration file: copy the edit into the file, delete its member/shared.yaml, and reload it"
+                : problem;
     if (!polling) {
       polling = true;
       var unused =
           thread.scheduleWithFixedDelay(
               () -> poll(Instant.now()), 0, POLL_MS, TimeUnit.MILLISECONDS);
     }
+  }
+
+  /** Offers other members the configuration in effect. Called with the supervisor's lock. */
+  void publish(ClusterModule cluster, SharedConfiguration shared) {
+    SharedConfiguration.Builder offered = shared.toBuilder();
+    attempt(
+        () -> {
+          MemberRecord record = isManaged() ? folder.read() : null;
+          if (record != null && shared.getOriginal()) { // a restart must not supersede a later edit
+            offered.setChangedMs(folder.unchangedSince(shared.getYaml())).clearOriginal();
+          }
+          isSuperseded =
+              record != null
+                  && record.getInviterFingerprint().isEmpty()
+                  && !shared.getOriginal()
+                  && source.file() != null;
+          if (!source.overridden().isEmpty()) {
+            LOG.warn(
+                "{} in {} are ignored: this member inherits them from the cluster",
+                source.overridden(),
+                source);
+          }
+        });
+    cluster.shared = offered.build();
   }
 
   /**
@@ -209,7 +241,8 @@ final class ManagedMember implements AutoCloseable {
   }
 
   /**
-   * The shared keys of the first member's own file, or else the latest copy that any member has.
+   * The shared keys of a first member that was configured by hand, or else the latest that any
+   * member has.
    */
   private static SharedConfiguration latest(
       ClusterModule cluster, Members members, SharedConfiguration current) {
@@ -230,12 +263,16 @@ final class ManagedMember implements AutoCloseable {
   private void inherit(Node node, ClusterModule cluster) throws IOException {
     Members members = cluster.membership().now();
     SharedConfiguration current = folder.shared();
-    if (current.getYaml().isEmpty() || members.leaving().contains(members.selfId())) {
+    if (members.leaving().contains(members.selfId())) {
       return;
     }
-    SharedConfiguration next = latest(cluster, members, current);
-    if (next.getYaml().equals(current.getYaml())) {
-      if (next.getChangedMs() > current.getChangedMs()) { // it supersedes any version in between
+    boolean inherits = !current.getYaml().isEmpty();
+    SharedConfiguration known =
+        inherits ? current : cluster.shared.toBuilder().clearFiles().build();
+    SharedConfiguration next = latest(cluster, members, known);
+    if (next.getYaml().equals(known.getYaml())) {
+      if (inherits
+          && next.getChangedMs() > current.getChangedMs()) { // it supersedes any version in between
         folder.writeShared(next);
         cluster.shared = cluster.shared.toBuilder().setChangedMs(next.getChangedMs()).build();
       }

@@ -167,8 +167,8 @@ public final class Supervisor {
     config = next.config();
     shared = next.shared();
     ClusterModule cluster = node == null ? null : node.cluster();
-    if (cluster != null) {
-      cluster.shared = shared;
+    if (cluster != null && managed != null) {
+      managed.publish(cluster, shared);
     }
   }
 

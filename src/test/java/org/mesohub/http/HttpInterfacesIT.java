@@ -167,7 +167,13 @@ class HttpInterfacesIT {
   void followersProxyDataButNotTheirOwnState() {
     assertThat(SAMPLES).extracting(Sample::url).allMatch(HttpInterfacesIT::isProxied);
     assertThat(
-            List.of("/stats", "/v2/unknown", "/pages/field", "/pages/stations", "/pages/holdings"))
+            List.of(
+                "/stats",
+                "/v2/unknown",
+                "/pages/field",
+                "/pages/stations",
+                "/pages/holdings",
+                "/pages/leader"))
         .allMatch(HttpInterfacesIT::isProxied);
     assertThat(
             List.of(

@@ -98,6 +98,14 @@ class JoinIT {
     Files.writeString(copy, Files.readString(copy).replace(OPS, "edited-without-the-founder"));
     assertThat(nodes.get("c").reload(source("c", ""))).isTrue();
     eventually("the latest copy", () -> assertThat(get("b", OPS)).startsWith("401"));
+
+    start("a", founder("secret"));
+    eventually("the founder follows", () -> assertThat(get("a", OPS)).startsWith("401"));
+    assertThat(get("b", OPS)).startsWith("401");
+    eventually(
+        "the warning",
+        () ->
+            assertThat(nodes.get("a").node().cluster().sharedProblem.get()).contains("overrides"));
   }
 
   @Test

@@ -2,10 +2,12 @@ package org.mesohub.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.FreePorts;
+import org.mesohub.config.ConfigSource;
 import org.mesohub.proto.v1.StationPeriod;
 
 /** Data that earlier releases wrote opens whole; {@code deploy/fixture.sh} makes the fixtures. */
@@ -28,7 +32,8 @@ class StoredFormatsIT {
           "b0d75a20",
           "b1491c7d",
           "6c6cf85e",
-          "6959fb09");
+          "6959fb09",
+          "9bb17a43");
 
   @TempDir Path folder;
 
@@ -174,6 +179,49 @@ class StoredFormatsIT {
     RecoveryRig.recover(config, "--yes", "--log", folder.resolve("moved").toString()).succeeded();
     try (var node = RecoveryRig.start(config)) {
       assertWhole(node);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void invited_members_keep_their_cluster_and_configuration() throws Exception {
+    unpack("9bb17a43");
+    Path token =
+        Files.writeString(
+            folder.resolve("founder.yaml"),
+            "security: {tokens: [{principal: ops, token: token-in-a-file, rights: [read]}]}\ntuning: {warmUp: false}");
+    Path plain = Files.writeString(folder.resolve("invited.yaml"), "tuning: {warmUp: false}");
+    var founder =
+        new Supervisor(
+            new ConfigSource(
+                token,
+                Map.of(
+                    "data",
+                    folder.resolve("founder").toString(),
+                    "listen",
+                    "127.0.0.1:" + FreePorts.one())));
+    var invited =
+        new Supervisor(
+            new ConfigSource(
+                plain,
+                Map.of(
+                    "data",
+                    folder.resolve("invited").toString(),
+                    "listen",
+                    "127.0.0.1:" + FreePorts.one())));
+    assertThat(invited.config().tokens()).extracting("secret").containsExactly("token-in-a-file");
+    try (var client = new NodeFixture(invited.config().listen().port())) {
+      NodeFixture.await(Future.join(founder.start(), invited.start()));
+      String rows = Files.readString(folder.resolve("expected/get.csv"));
+      NodeFixture.eventually(
+          "the rows",
+          () ->
+              assertThat(
+                      RecoveryRig.run(client, "get", "-f", "csv", "--token", "token-in-a-file")
+                          .out())
+                  .isEqualTo(rows));
+    } finally {
+      NodeFixture.await(Future.join(founder.close(), invited.close()));
     }
   }
 }

@@ -58,7 +58,7 @@ public final class DemoCommand implements Callable<Integer> {
     return Cli.STILL_RUNNING; // the signal sets the exit code
   }
 
-  /** Returns its address, or nothing if it is not installed. */
+  /** Returns the address of memcached; empty if it is not installed. */
   private String startMemcached(Sandbox sandbox) throws IOException {
     Optional<String> program = onPath("memcached");
     if (program.isEmpty()) {

@@ -14,7 +14,7 @@ import org.mesohub.node.TrainingRun;
  * waits for the end of a pipe from this process, so they also go after SIGKILL. Thread-safe.
  */
 final class Sandbox implements AutoCloseable {
-  private static final String IGNORE_SIGNALS = "trap '' INT TERM HUP; ";
+  private static final String IGNORE_SIGNALS = "trap '' INT TERM HUP QUIT; ";
   private static final String RUN =
       "trap '' INT; exec 3<&0; (" + IGNORE_SIGNALS + "read _ <&3; kill -9 $$ 2>&-) & exec \"$@\"";
   private static final String DELETE = IGNORE_SIGNALS + "read _; sleep 1; rm -rf -- \"$0\"";
@@ -36,6 +36,8 @@ final class Sandbox implements AutoCloseable {
     }
     var shell = new ProcessBuilder("/bin/sh", "-c", RUN, name).directory(folder.toFile());
     shell.command().addAll(command);
+    // MESOHUB_JOIN would make a temporary node a member of the user's own cluster.
+    shell.environment().keySet().removeIf(variable -> variable.startsWith("MESOHUB_"));
     shell.redirectOutput(ProcessBuilder.Redirect.appendTo(log(name).toFile()));
     Process child = shell.redirectErrorStream(true).start();
     children.add(child);

@@ -8,6 +8,7 @@ import { bytes, count, h, span, utc } from "./words.js";
 
 const STATE_MS = 1_000;
 const HOLDINGS_MS = 60_000;
+const HOLDINGS_RETRY_MS = 15_000; // the request lists all stations, also at the peers
 const SLOW_MS = 2_000; // after a failure, and for readers who see no queries and may have a rate limit
 const DAY = 86400;
 let visit = null; // the one that goes on; what is left of an earlier one ends when it wakes
@@ -27,11 +28,11 @@ export async function showCluster(page) {
   const leads = () => !state.members || state.leader === state.node;
 
   /** Repeats a step, which returns its pause. Each has its own loop, so that one that waits for a leader delays no other. */
-  async function poll(step, onFailure) {
+  async function poll(step, onFailure, retryMs = SLOW_MS) {
     while (visit === mine) {
       const pause = await step().catch((failure) => {
         onFailure(failure);
-        return SLOW_MS;
+        return retryMs;
       });
       await new Promise((done) => setTimeout(done, pause));
     }
@@ -57,7 +58,7 @@ export async function showCluster(page) {
     if (state?.requests && !leads()) live.showRequests((leader = await ask("pages/leader")));
     return state ? STATE_MS : STATE_MS / 10;
   }, () => { leader = undefined; }); // the diagram shows that there is no leader
-  poll(() => holdings(parts).then(() => HOLDINGS_MS), (failure) => update(parts.networks, [errorMessage(failure)]));
+  poll(() => holdings(parts).then(() => HOLDINGS_MS), (failure) => update(parts.networks, [errorMessage(failure)]), HOLDINGS_RETRY_MS);
 }
 
 /** Replaces the content of a section if it differs, and keeps the focus and the scroll position of its table. */

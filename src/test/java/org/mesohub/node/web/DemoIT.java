@@ -39,6 +39,7 @@ class DemoIT {
         new ProcessBuilder(
                 "env",
                 "--default-signal",
+                "MESOHUB_JOIN=of-another-cluster",
                 "setsid",
                 java,
                 "-Djava.io.tmpdir=" + temporary,
@@ -68,7 +69,10 @@ class DemoIT {
   }
 
   private static String paste(String command) throws Exception {
-    Process shell = new ProcessBuilder("bash", "-c", command).redirectErrorStream(true).start();
+    Process shell =
+        new ProcessBuilder("env", "MESOHUB_CA=system", "bash", "-c", command)
+            .redirectErrorStream(true)
+            .start();
     String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
     assertThat(shell.waitFor()).as("%s: %s", command, output).isZero();
     return output;
