@@ -18,7 +18,7 @@ import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.workbook.MergedRanges.Range;
 
 /** The workbook stream of an .xls file: BIFF8 of Excel 97-2003 ([MS-XLS]), or BIFF5 of Excel 95. */
-final class BiffBook implements Book {
+final class BiffBook extends Book {
   static final String FORMAT = "xls";
 
   private static final int DATE_1904 = 0x22;
@@ -38,21 +38,18 @@ final class BiffBook implements Book {
   private final byte[] stream;
   private final Layer layer;
   private final boolean isBiff8;
-  private final List<Sheet> sheets = new ArrayList<>();
   private final List<Integer> offsets = new ArrayList<>();
 
   /** The offsets in order. A sheet ends before the next, so that no record is read for two. */
   private final TreeSet<Integer> boundaries = new TreeSet<>();
 
-  private final List<String> strings = new ArrayList<>();
-  private final List<Style> styles = new ArrayList<>();
   private @Nullable Charset charset;
   private long heldBytes;
-  private boolean date1904;
   private boolean asksForCalculation;
   private boolean storesResults;
 
   BiffBook(byte[] stream, Layer layer) {
+    super(FORMAT);
     this.stream = stream;
     this.layer = layer;
     this.heldBytes = layer.reserved();
@@ -97,8 +94,7 @@ final class BiffBook implements Book {
         default -> {}
       }
     }
-    Map<Integer, Style> byId = new HashMap<>();
-    ids.forEach(id -> styles.add(byId.computeIfAbsent(id, any -> Style.of(id, codes.get(id)))));
+    addStyles(ids, codes);
   }
 
   private void readSheet(BiffRecords in) {
@@ -119,28 +115,13 @@ final class BiffBook implements Book {
   }
 
   @Override
-  public String format() {
-    return FORMAT;
-  }
-
-  @Override
-  public List<Sheet> sheets() {
-    return sheets;
-  }
-
-  @Override
-  public boolean date1904() {
-    return date1904;
-  }
-
-  @Override
-  public boolean calculatesOnLoad() {
+  boolean calculatesOnLoad() {
     return asksForCalculation || !storesResults;
   }
 
   /** Some programs write by columns, so the records of the cells are sorted by row. */
   @Override
-  public Rows rows(Sheet sheet) {
+  Rows rows(Sheet sheet) {
     LongStream.Builder cells = LongStream.builder();
     visit(
         sheet,
@@ -158,7 +139,7 @@ final class BiffBook implements Book {
   }
 
   @Override
-  public List<Range> merges(Sheet sheet) {
+  List<Range> merges(Sheet sheet) {
     List<Range> ranges = new ArrayList<>();
     visit(
         sheet,
@@ -213,17 +194,6 @@ final class BiffBook implements Book {
         .map(Charset::forName)
         .findFirst()
         .orElse(WESTERN);
-  }
-
-  String string(int index) {
-    if (index < 0 || index >= strings.size()) {
-      throw DECODING.damaged("a cell refers to a text that is missing");
-    }
-    return strings.get(index);
-  }
-
-  Style style(int index) {
-    return index < styles.size() ? styles.get(index) : Style.PLAIN;
   }
 
   private String held(String text) {

@@ -1,25 +1,28 @@
 package org.mesohub.format.binary.workbook;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.binary.workbook.MergedRanges.Range;
 
 /** The sheets and cells of a workbook as they are stored, in either file format. */
-interface Book {
-  int SHEETS_MAX = 4_096;
+abstract class Book {
+  private static final int SHEETS_MAX = 4_096;
 
   /** Heap of a shared string, a style or a merged range besides its text, bytes. */
-  int ITEM_BYTES = 64;
+  static final int ITEM_BYTES = 64;
 
   /** Memory is reserved in steps of this size, bytes. */
-  int STEP_BYTES = 64 << 10;
+  static final int STEP_BYTES = 64 << 10;
 
   /**
    * @param index its position in {@link #sheets}
    */
   record Sheet(int index, String name, boolean hidden) {
-    public Sheet {
+    Sheet {
       if (index >= SHEETS_MAX) {
         throw new FormatException(
             "the workbook has more than %d sheets; put it in parts".formatted(SHEETS_MAX));
@@ -77,17 +80,39 @@ interface Book {
   }
 
   /** The name of the file format. */
-  String format();
+  final String format;
 
-  List<Sheet> sheets();
+  final List<Sheet> sheets = new ArrayList<>();
+  final List<String> strings = new ArrayList<>();
+  private final List<Style> styles = new ArrayList<>();
+  boolean date1904;
 
-  boolean date1904();
+  Book(String format) {
+    this.format = format;
+  }
 
   /** Whether the results of the formulas that were read so far may be placeholders. */
-  boolean calculatesOnLoad();
+  abstract boolean calculatesOnLoad();
 
-  Rows rows(Sheet sheet);
+  abstract Rows rows(Sheet sheet);
 
   /** The merged cells of a sheet, in any order, in a new list. */
-  List<Range> merges(Sheet sheet);
+  abstract List<Range> merges(Sheet sheet);
+
+  /** Adds a style for each id of a number format; built-in formats have no code. */
+  final void addStyles(List<Integer> ids, Map<Integer, String> codes) {
+    Map<Integer, Style> byId = new HashMap<>();
+    ids.forEach(id -> styles.add(byId.computeIfAbsent(id, any -> Style.of(id, codes.get(id)))));
+  }
+
+  final Style style(int index) {
+    return index >= 0 && index < styles.size() ? styles.get(index) : Style.PLAIN;
+  }
+
+  final String string(int index) {
+    if (index < 0 || index >= strings.size()) {
+      throw Workbook.DECODING.damaged("a cell refers to a text that is missing");
+    }
+    return strings.get(index);
+  }
 }

@@ -17,7 +17,7 @@ import org.mesohub.format.binary.container.ZipArchive;
 import org.mesohub.format.binary.workbook.MergedRanges.Range;
 
 /** The parts of an .xlsx file: the list of sheets, the styles and the shared strings. */
-final class BookParts implements Book {
+final class BookParts extends Book {
   private static final Pattern RANGE =
       Pattern.compile("([A-Z]{1,3})([0-9]{1,7}):([A-Z]{1,3})([0-9]{1,7})");
 
@@ -28,19 +28,16 @@ final class BookParts implements Book {
   private final ZipArchive archive;
   private final Layer layer;
   private final Map<String, ZipArchiveEntry> entries = new HashMap<>();
-  private final List<Sheet> sheets = new ArrayList<>();
   private final List<String> sheetPaths = new ArrayList<>();
-  private final List<String> strings = new ArrayList<>();
-  private final List<Style> styles = new ArrayList<>();
   private long heldBytes;
   private String bookPath = "/xl/workbook.xml";
   private String stringsPath = "";
   private String stylesPath = "";
   private String styleList = "";
-  private boolean date1904;
   private boolean calculatesOnLoad;
 
   BookParts(ZipArchive archive, Layer layer) {
+    super("xlsx");
     this.archive = archive;
     this.layer = layer;
     this.heldBytes = layer.reserved();
@@ -65,33 +62,18 @@ final class BookParts implements Book {
   }
 
   @Override
-  public String format() {
-    return "xlsx";
-  }
-
-  @Override
-  public List<Sheet> sheets() {
-    return sheets;
-  }
-
-  @Override
-  public boolean date1904() {
-    return date1904;
-  }
-
-  @Override
-  public boolean calculatesOnLoad() {
+  boolean calculatesOnLoad() {
     return calculatesOnLoad;
   }
 
   @Override
-  public Rows rows(Sheet sheet) {
+  Rows rows(Sheet sheet) {
     return new SheetRows(this, open(sheetPaths.get(sheet.index())));
   }
 
   /** They are listed after the rows (ECMA-376, 18.3.1.55). */
   @Override
-  public List<Range> merges(Sheet sheet) {
+  List<Range> merges(Sheet sheet) {
     String path = sheetPaths.get(sheet.index());
     List<Range> ranges = new ArrayList<>();
     if (mentions(path, "mergeCell")) {
@@ -112,17 +94,6 @@ final class BookParts implements Book {
                 SheetRows.column(xml, range.group(3) + range.group(4))));
       }
     }
-  }
-
-  String string(int index) {
-    if (index < 0 || index >= strings.size()) {
-      throw Workbook.DECODING.damaged("a cell refers to a text that is missing");
-    }
-    return strings.get(index);
-  }
-
-  Style style(int index) {
-    return index >= 0 && index < styles.size() ? styles.get(index) : Style.PLAIN;
   }
 
   private XmlPart open(String path) {
@@ -214,10 +185,7 @@ final class BookParts implements Book {
             ids.add(formatId(xml));
           }
         });
-    Map<Integer, Style> byId = new HashMap<>();
-    for (int id : ids) {
-      styles.add(byId.computeIfAbsent(id, any -> Style.of(id, codes.get(id))));
-    }
+    addStyles(ids, codes);
   }
 
   private static int formatId(XmlPart xml) throws IOException {

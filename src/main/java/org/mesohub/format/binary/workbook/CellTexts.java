@@ -138,7 +138,7 @@ final class CellTexts {
       return false;
     }
     if (calculated == null) {
-      calculated = book.sheets().stream().anyMatch(this::hasResult);
+      calculated = book.sheets.stream().anyMatch(this::hasResult);
     }
     return !calculated;
   }
@@ -221,7 +221,7 @@ final class CellTexts {
     }
     // Day 0 of the 1900 system is no date: Excel shows it as 1900-01-00.
     if ((format == NumberFormat.TIME && (split || day < TIME_DAYS_MAX))
-        || (day == 0 && !book.date1904())) {
+        || (day == 0 && !book.date1904)) {
       return clock(second);
     }
     String date = date(day);
@@ -231,7 +231,7 @@ final class CellTexts {
   }
 
   private String date(long day) {
-    if (book.date1904()) {
+    if (book.date1904) {
       return EPOCH_1904.plusDays(day).toString();
     }
     return day == PHANTOM_DAY

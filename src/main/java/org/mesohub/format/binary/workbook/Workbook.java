@@ -59,7 +59,7 @@ public final class Workbook {
   public static String read(ZipArchive archive, Layer layer, TextReaders readers) {
     var book = new BookParts(archive, layer);
     read(book, layer, readers);
-    return book.format();
+    return book.format;
   }
 
   static void read(Book book, Layer layer, TextReaders readers) {
@@ -69,14 +69,14 @@ public final class Workbook {
   private void read() {
     RowSink sink = layer.sink();
     String wanted = layer.options().hints().settings().sheets();
-    sink.sheets(book.sheets().stream().map(Sheet::name).toList());
-    for (Sheet sheet : SheetNames.select(book.sheets(), wanted)) {
+    sink.sheets(book.sheets.stream().map(Sheet::name).toList());
+    for (Sheet sheet : SheetNames.select(book.sheets, wanted)) {
       read(sheet, !wanted.isEmpty());
       overlap.check();
     }
     sink.applied(ReadOption.SHEET);
     List<Sheet> hidden =
-        wanted.isEmpty() ? book.sheets().stream().filter(Sheet::hidden).toList() : List.of();
+        wanted.isEmpty() ? book.sheets.stream().filter(Sheet::hidden).toList() : List.of();
     String skipped =
         "skipped the hidden %s %s; --sheet NAME reads one"
             .formatted(hidden.size() == 1 ? "sheet" : "sheets", SheetNames.list(hidden));
@@ -163,7 +163,7 @@ public final class Workbook {
     ArchiveMembers.Member member =
         sheets.open(label, sink -> readers.open(options, overlap.observe(sheet, sink)));
     try (Book.Rows rows = book.rows(sheet)) {
-      var table = new SheetTable(merges, new CsvFeed(layer, book.format(), member));
+      var table = new SheetTable(merges, new CsvFeed(layer, book.format, member));
       var midnights = new Midnights();
       while (rows.next()) {
         List<String> texts = cells.of(rows.cells(), midnights);
@@ -186,7 +186,7 @@ public final class Workbook {
   private boolean isStation(Sheet sheet) {
     if (hasSheetPerStation == null) {
       hasSheetPerStation =
-          book.sheets().stream()
+          book.sheets.stream()
                   .filter(one -> !one.hidden() && SheetNames.mayBeStation(one))
                   .filter(this::hasObservations)
                   .limit(2)
