@@ -12,19 +12,13 @@ public final class CompressedReader extends SpoolingReader {
   private final Compression compression;
   private final String name;
   private final Decoding decoding;
-  private String format = "";
   private long delivered;
 
   public CompressedReader(Layer layer, Compression compression) {
-    super(layer);
+    super(layer, "");
     this.compression = compression;
     this.name = compression.name().toLowerCase(Locale.ROOT);
     this.decoding = new Decoding("the " + name + " file");
-  }
-
-  @Override
-  public String format() {
-    return format;
   }
 
   @Override

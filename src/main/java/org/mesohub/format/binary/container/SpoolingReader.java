@@ -8,9 +8,13 @@ import org.mesohub.format.FormatReader;
  */
 public abstract class SpoolingReader implements FormatReader {
   protected final Layer layer;
-  private final InputSpool spool;
+  protected final InputSpool spool;
 
-  protected SpoolingReader(Layer layer) {
+  /** Empty until {@link #read} sets it, if it depends on the content. */
+  protected String format;
+
+  protected SpoolingReader(Layer layer, String format) {
+    this.format = format;
     this.layer = layer;
     this.spool = new InputSpool(layer.options().temporary());
   }
@@ -19,7 +23,12 @@ public abstract class SpoolingReader implements FormatReader {
   protected abstract void read(InputSpool input);
 
   @Override
-  public final void feed(byte[] buf, int off, int len) {
+  public final String format() {
+    return format;
+  }
+
+  @Override
+  public void feed(byte[] buf, int off, int len) {
     spool.append(buf, off, len);
   }
 

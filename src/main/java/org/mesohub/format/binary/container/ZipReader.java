@@ -13,19 +13,13 @@ public final class ZipReader extends SpoolingReader {
   private static final int OUTPUT_BYTES = 64 << 10;
 
   private final Function<ZipArchive, String> workbooks;
-  private String format = "";
 
   /**
    * @param workbooks reads an archive that is an Excel workbook, and returns its format
    */
   public ZipReader(Layer layer, Function<ZipArchive, String> workbooks) {
-    super(layer);
+    super(layer, "");
     this.workbooks = workbooks;
-  }
-
-  @Override
-  public String format() {
-    return format;
   }
 
   @Override

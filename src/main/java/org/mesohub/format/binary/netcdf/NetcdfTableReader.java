@@ -16,14 +16,9 @@ final class NetcdfTableReader extends SpoolingReader {
   private final Header header;
 
   NetcdfTableReader(Layer layer, TextReaders readers, Header header) {
-    super(layer);
+    super(layer, "netcdf");
     this.readers = readers;
     this.header = header;
-  }
-
-  @Override
-  public String format() {
-    return "netcdf";
   }
 
   @Override

@@ -38,13 +38,8 @@ public final class ParquetReader extends SpoolingReader {
   private final TextReaders readers;
 
   public ParquetReader(Layer layer, TextReaders readers) {
-    super(layer);
+    super(layer, "parquet");
     this.readers = readers;
-  }
-
-  @Override
-  public String format() {
-    return "parquet";
   }
 
   @Override

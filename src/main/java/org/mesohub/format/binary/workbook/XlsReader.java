@@ -23,13 +23,8 @@ public final class XlsReader extends SpoolingReader {
   private final TextReaders readers;
 
   public XlsReader(Layer layer, TextReaders readers) {
-    super(layer);
+    super(layer, BiffBook.FORMAT);
     this.readers = readers;
-  }
-
-  @Override
-  public String format() {
-    return BiffBook.FORMAT;
   }
 
   @Override

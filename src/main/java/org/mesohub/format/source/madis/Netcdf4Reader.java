@@ -14,11 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.container.InputSpool;
 import org.mesohub.format.binary.container.Layer;
+import org.mesohub.format.binary.container.SpoolingReader;
 import org.mesohub.format.binary.container.TextReaders;
 import org.mesohub.format.binary.netcdf.Hdf5Storage;
 import org.mesohub.format.read.BatchFiller;
@@ -28,34 +28,25 @@ import org.mesohub.heap.HeapPlan;
  * Reads netCDF-4 files. They are HDF5 inside, which refers back and forth, so a file is spooled.
  * The records of MADIS are assembled as classic files have them; any other file is read as a table.
  */
-public final class Netcdf4Reader implements FormatReader {
+public final class Netcdf4Reader extends SpoolingReader {
   /** Most that is held of chunks, bytes. */
   private static final long HELD_BYTES_MAX = 64 << 20;
 
   /** Chunks of all variables that are read: their index may take half of the heap. */
   private static final long CHUNKS_MAX = HeapPlan.ONE_REQUEST.bytes() / INDEX_ENTRY_BYTES;
 
-  private final Layer layer;
   private final TextReaders texts;
   private final RowSink sink;
   private final BatchFiller filler;
   private final long unpackedBytesMax;
-  private final InputSpool spool;
-  private String format = "";
 
   public Netcdf4Reader(Layer layer, TextReaders texts) {
+    super(layer, "");
     ReaderOptions options = layer.options();
-    this.layer = layer;
     this.texts = texts;
     this.sink = layer.sink();
     this.filler = new BatchFiller(options, sink);
     this.unpackedBytesMax = options.unpackedBytesMax();
-    this.spool = new InputSpool(options.temporary());
-  }
-
-  @Override
-  public String format() {
-    return format;
   }
 
   @Override
@@ -66,15 +57,12 @@ public final class Netcdf4Reader implements FormatReader {
               + " format (nccopy -6 IN OUT)",
           spool.length());
     }
-    spool.append(buf, off, len);
+    super.feed(buf, off, len);
   }
 
   @Override
-  public void finish() {
-    ByteBuffer all;
-    try (spool) {
-      all = spool.map();
-    }
+  protected void read(InputSpool input) {
+    ByteBuffer all = input.map();
     HdfFile hdf;
     try {
       hdf = HdfFile.fromByteBuffer(all);
@@ -88,11 +76,6 @@ public final class Netcdf4Reader implements FormatReader {
     } else {
       Hdf5Storage.readTable(hdf, spool.length(), layer, texts);
     }
-  }
-
-  @Override
-  public void close() {
-    spool.close();
   }
 
   private FormatException damaged(Throwable cause) {

@@ -2,14 +2,12 @@ package org.mesohub.format.source.synoptic;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.binary.container.InputSpool;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.json.JsonParts;
 
@@ -23,7 +21,7 @@ final class DeferredStations {
 
   private final @Nullable Path folder;
   private final ByteArrayOutputStream memory = new ByteArrayOutputStream();
-  private @Nullable FileChannel file;
+  private @Nullable InputSpool file;
   private boolean empty = true;
 
   /**
@@ -47,12 +45,12 @@ final class DeferredStations {
   void replay(JsonParts.Parts receiver) {
     write("]}");
     var parts = new JsonParts(receiver);
-    try (FileChannel spilled = file) {
+    try (InputSpool spilled = file) {
       if (spilled != null) {
-        ByteBuffer slice = ByteBuffer.allocate(SLICE_BYTES);
-        spilled.position(0);
-        while (spilled.read(slice.clear()) >= 0) {
-          parts.feed(slice.array(), 0, slice.position());
+        InputStream in = spilled.stream(0);
+        var slice = new byte[SLICE_BYTES];
+        for (int count = in.read(slice); count >= 0; count = in.read(slice)) {
+          parts.feed(slice, 0, count);
         }
       }
     } catch (IOException e) {
@@ -77,24 +75,11 @@ final class DeferredStations {
 
   /** Writes in slices, because a channel copies each one to a direct buffer of the same size. */
   private void spill(byte[] bytes, int length) {
-    try {
-      FileChannel spilled = file == null ? open() : file;
-      file = spilled;
-      for (int at = 0; at < length; ) {
-        at += spilled.write(ByteBuffer.wrap(bytes, at, Math.min(SLICE_BYTES, length - at)));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write a temporary file", e);
+    if (file == null) {
+      file = new InputSpool(folder);
     }
-  }
-
-  private FileChannel open() throws IOException {
-    return FileChannel.open(
-        folder == null
-            ? Files.createTempFile("synoptic-", ".spill")
-            : Files.createTempFile(folder, "synoptic-", ".spill"),
-        StandardOpenOption.READ,
-        StandardOpenOption.WRITE,
-        StandardOpenOption.DELETE_ON_CLOSE);
+    for (int at = 0; at < length; at += SLICE_BYTES) {
+      file.append(bytes, at, Math.min(SLICE_BYTES, length - at));
+    }
   }
 }
