@@ -63,10 +63,10 @@ final class BinaryFormats {
       return new GzipReader(layer);
     }
     if (begins(head, ZIP)) {
-      return new ZipReader(layer, archive -> Workbook.read(archive, layer, TextDetector::new));
+      return new ZipReader(layer, archive -> Workbook.read(archive, layer));
     }
     if (begins(head, XlsReader.SIGNATURE)) {
-      return new XlsReader(layer, TextDetector::new);
+      return new XlsReader(layer);
     }
     if (begins(head, BZIP2)) {
       return new CompressedReader(layer, Compression.BZIP2);
@@ -78,13 +78,13 @@ final class BinaryFormats {
       return new CompressedReader(layer, Compression.ZSTD);
     }
     if (begins(head, PARQUET)) {
-      return new ParquetReader(layer, TextDetector::new);
+      return new ParquetReader(layer);
     }
     if (head.startsWith(HDF5)) {
-      return new Netcdf4Reader(layer, TextDetector::new);
+      return new Netcdf4Reader(layer);
     }
     if (begins(head, NETCDF)) {
-      return new NetcdfDetector(layer, TextDetector::new, NetcdfReader::new);
+      return new NetcdfDetector(layer, NetcdfReader::new);
     }
     if (begins(head, BUFR)) {
       return new BufrReader(layer.options(), layer.sink());

@@ -18,7 +18,7 @@ public final class DetectingReader implements FormatReader {
   private @Nullable FormatReader reader;
 
   public DetectingReader(ReaderOptions options, RowSink sink) {
-    this(Layer.outermost(options, sink, DetectingReader::new));
+    this(Layer.outermost(options, sink, DetectingReader::new, TextDetector::new));
   }
 
   private DetectingReader(Layer layer) {

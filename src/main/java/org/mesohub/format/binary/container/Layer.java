@@ -1,5 +1,6 @@
 package org.mesohub.format.binary.container;
 
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -32,11 +33,15 @@ public final class Layer {
 
   private static final class Shared {
     final Function<Layer, FormatReader> detector;
+    final BiFunction<ReaderOptions, RowSink, FormatReader> textDetector;
     long unpacked;
     long entries;
 
-    Shared(Function<Layer, FormatReader> detector) {
+    Shared(
+        Function<Layer, FormatReader> detector,
+        BiFunction<ReaderOptions, RowSink, FormatReader> textDetector) {
       this.detector = detector;
+      this.textDetector = textDetector;
     }
   }
 
@@ -52,10 +57,14 @@ public final class Layer {
    * The layer of an input as it is sent.
    *
    * @param detector creates the reader for content of any format
+   * @param textDetector the same for text
    */
   public static Layer outermost(
-      ReaderOptions options, RowSink sink, Function<Layer, FormatReader> detector) {
-    return new Layer(new Shared(detector), null, options, sink);
+      ReaderOptions options,
+      RowSink sink,
+      Function<Layer, FormatReader> detector,
+      BiFunction<ReaderOptions, RowSink, FormatReader> textDetector) {
+    return new Layer(new Shared(detector, textDetector), null, options, sink);
   }
 
   public ReaderOptions options() {
@@ -85,6 +94,11 @@ public final class Layer {
           }
         };
     return shared.detector.apply(new Layer(shared, this, innerOptions, summing));
+  }
+
+  /** A reader for the text that a binary table is converted to. */
+  public FormatReader openText(ReaderOptions textOptions, RowSink textSink) {
+    return shared.textDetector.apply(textOptions, textSink);
   }
 
   /** Counts bytes that decompression or conversion produced; a {@link RowSink#checkpoint}. */

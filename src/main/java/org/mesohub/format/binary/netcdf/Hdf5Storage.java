@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.binary.container.Layer;
-import org.mesohub.format.binary.container.TextReaders;
 import org.mesohub.format.binary.netcdf.Header.Dimension;
 import org.mesohub.format.binary.netcdf.Header.Variable;
 import org.mesohub.format.read.LongValues;
@@ -34,10 +33,10 @@ public final class Hdf5Storage implements Storage {
   }
 
   /** Reads a file of a length as a table. */
-  public static void readTable(HdfFile file, long length, Layer layer, TextReaders readers) {
+  public static void readTable(HdfFile file, long length, Layer layer) {
     var heap = new Hdf5Heap(file.getHdfBackingStorage());
     var root = new Hdf5Header(file, heap, layer.sink());
-    new NetcdfTable(layer, root.header, new Hdf5Storage(root.datasets, heap, length)).read(readers);
+    new NetcdfTable(layer, root.header, new Hdf5Storage(root.datasets, heap, length)).read();
   }
 
   @Override

@@ -9,7 +9,6 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.container.Layer;
-import org.mesohub.format.binary.container.TextReaders;
 
 /**
  * Buffers the header of a classic netCDF file and chooses its reader: a file with a CF time
@@ -22,7 +21,6 @@ public final class NetcdfDetector implements FormatReader {
   }
 
   private final Layer layer;
-  private final TextReaders texts;
   private final Madis madis;
   private ByteBuilder held = new ByteBuilder(8 << 10);
 
@@ -31,9 +29,8 @@ public final class NetcdfDetector implements FormatReader {
 
   private @Nullable FormatReader reader;
 
-  public NetcdfDetector(Layer layer, TextReaders texts, Madis madis) {
+  public NetcdfDetector(Layer layer, Madis madis) {
     this.layer = layer;
-    this.texts = texts;
     this.madis = madis;
   }
 
@@ -95,7 +92,7 @@ public final class NetcdfDetector implements FormatReader {
     FormatReader chosen =
         header.variable("observationTime") != null || TimeAxis.find(header) == null
             ? madis.open(header, layer.options(), layer.sink())
-            : new NetcdfTableReader(layer, texts, header);
+            : new NetcdfTableReader(layer, header);
     reader = chosen;
     chosen.feed(held.array(), 0, held.size());
     held = new ByteBuilder(0);

@@ -23,7 +23,6 @@ import org.mesohub.format.binary.cf.ValidRange;
 import org.mesohub.format.binary.container.ArchiveMembers;
 import org.mesohub.format.binary.container.CsvFeed;
 import org.mesohub.format.binary.container.Layer;
-import org.mesohub.format.binary.container.TextReaders;
 import org.mesohub.format.binary.netcdf.Header.Dimension;
 import org.mesohub.format.binary.netcdf.Header.Variable;
 import org.mesohub.format.binary.netcdf.Outputs.Levels;
@@ -129,7 +128,7 @@ final class NetcdfTable {
         variable, v -> DECODING.call(() -> new Values(storage.open(v, outer), v, geometry)));
   }
 
-  void read(TextReaders readers) {
+  void read() {
     double observations =
         (double) geometry.length(geometry.rows)
             * (geometry.isArray() ? geometry.length(geometry.stations) : 1);
@@ -157,7 +156,7 @@ final class NetcdfTable {
     warnOfIndexIds();
     warnOfZone();
     TimeCoordinate times = times();
-    var csv = new CsvFeed(layer, "netCDF", readers.open(layer.options(), sink));
+    var csv = new CsvFeed(layer, "netCDF", layer.openText(layer.options(), sink));
     var rows = new TableRows(outputs(times, csv), times, geometry.isArray(), csv);
     walk(rows::write);
     rows.finish();

@@ -4,7 +4,6 @@ import org.mesohub.format.binary.container.Decoding;
 import org.mesohub.format.binary.container.InputSpool;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
-import org.mesohub.format.binary.container.TextReaders;
 
 /**
  * Reads a classic file as a {@link NetcdfTable}. It is spooled, as its variables follow each other.
@@ -12,17 +11,15 @@ import org.mesohub.format.binary.container.TextReaders;
 final class NetcdfTableReader extends SpoolingReader {
   static final Decoding DECODING = new Decoding("the netCDF file");
 
-  private final TextReaders readers;
   private final Header header;
 
-  NetcdfTableReader(Layer layer, TextReaders readers, Header header) {
+  NetcdfTableReader(Layer layer, Header header) {
     super(layer, "netcdf");
-    this.readers = readers;
     this.header = header;
   }
 
   @Override
   protected void read(InputSpool input) {
-    new NetcdfTable(layer, header, new ClassicStorage(input, header)).read(readers);
+    new NetcdfTable(layer, header, new ClassicStorage(input, header)).read();
   }
 }

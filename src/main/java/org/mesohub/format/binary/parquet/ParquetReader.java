@@ -17,7 +17,6 @@ import org.mesohub.format.binary.container.Decoding;
 import org.mesohub.format.binary.container.InputSpool;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
-import org.mesohub.format.binary.container.TextReaders;
 
 /**
  * Reads a flat Parquet table as CSV, holding one page and the dictionary of each column. It is
@@ -35,11 +34,8 @@ public final class ParquetReader extends SpoolingReader {
   /** Heap for each byte of the footer. */
   private static final int FOOTER_EXPANSION = 16;
 
-  private final TextReaders readers;
-
-  public ParquetReader(Layer layer, TextReaders readers) {
+  public ParquetReader(Layer layer) {
     super(layer, "parquet");
-    this.readers = readers;
   }
 
   @Override
@@ -51,7 +47,7 @@ public final class ParquetReader extends SpoolingReader {
           .sink()
           .warn("skipped nested or binary Parquet columns: " + String.join(", ", schema.skipped()));
     }
-    var csv = new CsvFeed(layer, "Parquet", readers.open(options(schema), layer.sink()));
+    var csv = new CsvFeed(layer, "Parquet", layer.openText(options(schema), layer.sink()));
     schema.fields().forEach(field -> csv.heading(field.name(), field.units()));
     csv.endRow();
     long footerBytes = layer.reserved();

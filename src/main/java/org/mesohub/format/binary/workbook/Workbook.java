@@ -17,7 +17,6 @@ import org.mesohub.format.binary.container.ArchiveMembers;
 import org.mesohub.format.binary.container.CsvFeed;
 import org.mesohub.format.binary.container.Decoding;
 import org.mesohub.format.binary.container.Layer;
-import org.mesohub.format.binary.container.TextReaders;
 import org.mesohub.format.binary.container.ZipArchive;
 import org.mesohub.format.binary.workbook.Book.Sheet;
 
@@ -35,7 +34,6 @@ public final class Workbook {
   private static final int DATED_ROWS_MIN = 2;
 
   private final Layer layer;
-  private final TextReaders readers;
   private final ArchiveMembers sheets;
   private final Book book;
   private final CellTexts cells;
@@ -47,23 +45,22 @@ public final class Workbook {
   /** Null until a sheet lacks a station. */
   private @Nullable Boolean hasSheetPerStation;
 
-  private Workbook(Layer layer, TextReaders readers, Book book) {
+  private Workbook(Layer layer, Book book) {
     this.layer = layer;
-    this.readers = readers;
     this.sheets = new ArchiveMembers(layer);
     this.book = book;
     this.cells = new CellTexts(book, layer.sink());
   }
 
   /** Reads an .xlsx file and returns the name of its format. */
-  public static String read(ZipArchive archive, Layer layer, TextReaders readers) {
+  public static String read(ZipArchive archive, Layer layer) {
     var book = new BookParts(archive, layer);
-    read(book, layer, readers);
+    read(book, layer);
     return book.format;
   }
 
-  static void read(Book book, Layer layer, TextReaders readers) {
-    new Workbook(layer, readers, book).read();
+  static void read(Book book, Layer layer) {
+    new Workbook(layer, book).read();
   }
 
   private void read() {
@@ -161,7 +158,7 @@ public final class Workbook {
       Sheet sheet, MergedRanges merges, ReaderOptions options) {
     String label = "sheet " + SheetNames.quoted(sheet);
     ArchiveMembers.Member member =
-        sheets.open(label, sink -> readers.open(options, overlap.observe(sheet, sink)));
+        sheets.open(label, sink -> layer.openText(options, overlap.observe(sheet, sink)));
     try (Book.Rows rows = book.rows(sheet)) {
       var table = new SheetTable(merges, new CsvFeed(layer, book.format, member));
       var midnights = new Midnights();

@@ -7,7 +7,6 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.binary.container.InputSpool;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
-import org.mesohub.format.binary.container.TextReaders;
 
 /** Reads an .xls {@link Workbook}. Its workbook stream is held in memory. */
 public final class XlsReader extends SpoolingReader {
@@ -20,16 +19,13 @@ public final class XlsReader extends SpoolingReader {
   /** Heap for each byte of the stream, which includes the index of a sheet's cells. */
   private static final long HEAP_PER_BYTE = 3;
 
-  private final TextReaders readers;
-
-  public XlsReader(Layer layer, TextReaders readers) {
+  public XlsReader(Layer layer) {
     super(layer, BiffBook.FORMAT);
-    this.readers = readers;
   }
 
   @Override
   protected void read(InputSpool input) {
-    Workbook.read(new BiffBook(stream(input), layer), layer, readers);
+    Workbook.read(new BiffBook(stream(input), layer), layer);
   }
 
   private byte[] stream(InputSpool input) {

@@ -19,7 +19,6 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.container.InputSpool;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
-import org.mesohub.format.binary.container.TextReaders;
 import org.mesohub.format.binary.netcdf.Hdf5Storage;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.heap.HeapPlan;
@@ -35,15 +34,13 @@ public final class Netcdf4Reader extends SpoolingReader {
   /** Chunks of all variables that are read: their index may take half of the heap. */
   private static final long CHUNKS_MAX = HeapPlan.ONE_REQUEST.bytes() / INDEX_ENTRY_BYTES;
 
-  private final TextReaders texts;
   private final RowSink sink;
   private final BatchFiller filler;
   private final long unpackedBytesMax;
 
-  public Netcdf4Reader(Layer layer, TextReaders texts) {
+  public Netcdf4Reader(Layer layer) {
     super(layer, "");
     ReaderOptions options = layer.options();
-    this.texts = texts;
     this.sink = layer.sink();
     this.filler = new BatchFiller(options, sink);
     this.unpackedBytesMax = options.unpackedBytesMax();
@@ -74,7 +71,7 @@ public final class Netcdf4Reader extends SpoolingReader {
       new Records(hdf).read();
       filler.flush();
     } else {
-      Hdf5Storage.readTable(hdf, spool.length(), layer, texts);
+      Hdf5Storage.readTable(hdf, spool.length(), layer);
     }
   }
 

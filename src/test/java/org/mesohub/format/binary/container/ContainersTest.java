@@ -353,7 +353,11 @@ class ContainersTest {
   void entries_count_towards_the_limit_of_their_input() {
     var sink = new Collected();
     Layer layer =
-        Layer.outermost(ReaderOptions.DEFAULTS, sink, inner -> FormatReaders.detect(sink));
+        Layer.outermost(
+            ReaderOptions.DEFAULTS,
+            sink,
+            inner -> FormatReaders.detect(sink),
+            FormatReaders::detect);
     layer.countEntries(Layer.ENTRIES_MAX - 3);
     assertEntriesLeft(new TarReader(layer), 3);
   }

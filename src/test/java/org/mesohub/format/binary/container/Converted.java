@@ -1,6 +1,6 @@
 package org.mesohub.format.binary.container;
 
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.Collected;
 import org.mesohub.format.FormatReader;
@@ -8,7 +8,7 @@ import org.mesohub.format.ReaderOptions;
 
 /** The CSV that a reader of a binary table produces, and its warnings. */
 public record Converted(String csv, Collected sink) {
-  public static Converted of(byte[] input, BiFunction<Layer, TextReaders, FormatReader> open) {
+  public static Converted of(byte[] input, Function<Layer, FormatReader> open) {
     var text = new ByteBuilder(1_024);
     FormatReader capture =
         new FormatReader() {
@@ -28,7 +28,7 @@ public record Converted(String csv, Collected sink) {
     var sink = new Collected();
     var options = new ReaderOptions(1_000, "default", 64 << 20);
     FormatReader reader =
-        open.apply(Layer.outermost(options, sink, layer -> capture), (o, s) -> capture);
+        open.apply(Layer.outermost(options, sink, layer -> capture, (o, s) -> capture));
     try {
       reader.feed(input, 0, input.length);
       reader.finish();

@@ -20,8 +20,7 @@ import org.mesohub.web.erddap.FileType;
 
 class NetcdfTableReaderTest {
   private static String csv(byte[] file) {
-    return Converted.of(file, (layer, texts) -> new NetcdfDetector(layer, texts, NetcdfReader::new))
-        .csv();
+    return Converted.of(file, layer -> new NetcdfDetector(layer, NetcdfReader::new)).csv();
   }
 
   private static String time(double value, Object... attributes) {

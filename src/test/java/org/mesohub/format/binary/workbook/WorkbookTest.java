@@ -87,7 +87,7 @@ public class WorkbookTest {
   private static Converted convert(String settings, String rows) {
     return Converted.of(
         zip(parts(settings, rows)),
-        (layer, texts) -> new ZipReader(layer, archive -> Workbook.read(archive, layer, texts)));
+        layer -> new ZipReader(layer, archive -> Workbook.read(archive, layer)));
   }
 
   private static String csv(String... cells) {
