@@ -11,6 +11,7 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.read.TableReader;
+import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.DecimalParser;
 import org.mesohub.format.text.LineSplitter;
 import org.mesohub.observation.CellState;
@@ -34,15 +35,14 @@ public final class OklahomaReader extends TableReader {
   private static final double CODE_MAX = -990;
   private static final long MINUTE = 60_000_000L;
 
+  private final CsvFields fields = new CsvFields(CsvFields.BLANKS);
   private final DecimalParser number = new DecimalParser();
   private int headings;
   private long base;
-  private List<String> names = List.of();
   private TableCellParser.@Nullable Cell[] columns = new TableCellParser.@Nullable Cell[0];
   private TableCellParser.@Nullable Cell[] codes = new TableCellParser.@Nullable Cell[0];
   private int station = -1;
   private int time = -1;
-  private int[] bounds = new int[0];
 
   public OklahomaReader(ReaderOptions options, RowSink sink) {
     super(options, sink);
@@ -111,8 +111,6 @@ public final class OklahomaReader extends TableReader {
       throw new FormatException(
           "the third line of the Oklahoma file names no STID and TIME, or a column twice");
     }
-    names = found;
-    bounds = new int[2 * found.size()];
     columns = new TableCellParser.@Nullable Cell[found.size()];
     codes = new TableCellParser.@Nullable Cell[found.size()];
     for (int i = 0; i < columns.length; i++) {
@@ -124,13 +122,13 @@ public final class OklahomaReader extends TableReader {
   }
 
   private @Nullable String row(byte[] b, int from, int to) {
-    int count = split(b, from, to);
-    if (count != names.size()) {
-      return "row has " + count + " fields, expected " + names.size();
+    int count = fields.splitPlain(b, from, to);
+    if (count != columns.length) {
+      return "row has " + count + " fields, expected " + columns.length;
     }
-    int minutes = number.parse(b, bounds[2 * time], bounds[2 * time + 1]);
+    int minutes = number.parse(b, fields.start(time), fields.end(time));
     if (minutes < 0) {
-      return RejectReporter.number("TIME", minutes, b, bounds[2 * time], bounds[2 * time + 1]);
+      return RejectReporter.number("TIME", minutes, b, fields.start(time), fields.end(time));
     }
     long micros = base + Math.round(Decimal.toDouble(number.unscaled, minutes) * MINUTE);
     if (Math.abs(number.unscaled) > 1e9 || !TimeRange.ALL.contains(micros)) {
@@ -140,10 +138,10 @@ public final class OklahomaReader extends TableReader {
     for (int i = 0; i < columns.length; i++) {
       TableCellParser.Cell cell = columns[i];
       if (cell != null) {
-        rejectCell(value(cell, i, b, bounds[2 * i], bounds[2 * i + 1]));
+        rejectCell(value(cell, i, b, fields.start(i), fields.end(i)));
       }
     }
-    return end(b, bounds[2 * station], bounds[2 * station + 1], 0, 0, micros);
+    return end(b, fields.start(station), fields.end(station), 0, 0, micros);
   }
 
   private @Nullable String value(TableCellParser.Cell cell, int i, byte[] b, int from, int to) {
@@ -158,27 +156,5 @@ public final class OklahomaReader extends TableReader {
       return cells.put(code, b, from, to);
     }
     return cells.put(cell, b, from, to);
-  }
-
-  private int split(byte[] b, int from, int to) {
-    int count = 0;
-    int at = from;
-    while (at < to) {
-      while (at < to && (b[at] == ' ' || b[at] == '\t')) {
-        at++;
-      }
-      int start = at;
-      while (at < to && b[at] != ' ' && b[at] != '\t') {
-        at++;
-      }
-      if (at > start) {
-        if (count < names.size()) {
-          bounds[2 * count] = start;
-          bounds[2 * count + 1] = at;
-        }
-        count++;
-      }
-    }
-    return count;
   }
 }
