@@ -13,25 +13,32 @@ import org.mesohub.format.binary.container.Layer;
  */
 final class GzipReader implements FormatReader {
   private static final int OUTPUT_BYTES = 64 * 1024;
-  private static final int FLAG_HEADER_CRC = 2;
-  private static final int FLAG_EXTRA = 4;
-  private static final int FLAG_NAME = 8;
-  private static final int FLAG_COMMENT = 16;
   private static final int FLAGS_RESERVED = 0xE0;
   private static final int FIXED_HEADER_BYTES = 10;
   private static final int TRAILER_BYTES = 8;
 
   /** Where in a member the next byte belongs. */
   private enum State {
-    FIXED_HEADER,
-    EXTRA_LENGTH,
-    EXTRA,
-    NAME,
-    COMMENT,
-    HEADER_CRC,
-    BODY,
-    TRAILER,
-    BETWEEN
+    FIXED_HEADER(0),
+    EXTRA_LENGTH(4),
+    EXTRA(4),
+    NAME(8),
+    COMMENT(16),
+    HEADER_CRC(2),
+    BODY(0),
+    TRAILER(0),
+    BETWEEN(0);
+
+    /** The header's flag without which the part is absent; 0 if it is always there. */
+    final int flag;
+
+    State(int flag) {
+      this.flag = flag;
+    }
+
+    State next() {
+      return values()[ordinal() + 1];
+    }
   }
 
   private final Layer layer;
@@ -136,14 +143,9 @@ final class GzipReader implements FormatReader {
           enter(State.NAME);
         }
       }
-      case NAME -> {
+      case NAME, COMMENT -> {
         if (b == 0) {
-          enter(State.COMMENT);
-        }
-      }
-      case COMMENT -> {
-        if (b == 0) {
-          enter(State.HEADER_CRC);
+          enter(state.next());
         }
       }
       case HEADER_CRC -> {
@@ -190,17 +192,8 @@ final class GzipReader implements FormatReader {
   /** Goes to a state, or past it where the header's flags leave it out. */
   private void enter(State next) {
     State to = next;
-    if (to == State.EXTRA_LENGTH && (flags & FLAG_EXTRA) == 0) {
-      to = State.NAME;
-    }
-    if (to == State.NAME && (flags & FLAG_NAME) == 0) {
-      to = State.COMMENT;
-    }
-    if (to == State.COMMENT && (flags & FLAG_COMMENT) == 0) {
-      to = State.HEADER_CRC;
-    }
-    if (to == State.HEADER_CRC && (flags & FLAG_HEADER_CRC) == 0) {
-      to = State.BODY;
+    while ((flags & to.flag) != to.flag) {
+      to = to.next();
     }
     if (to == State.EXTRA_LENGTH) {
       extra = 0;

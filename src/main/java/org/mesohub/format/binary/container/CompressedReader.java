@@ -51,7 +51,7 @@ public final class CompressedReader extends SpoolingReader {
       }
       return 0;
     } catch (IOException e) {
-      long needed = compression.memoryNeeded(e, memory);
+      long needed = Compression.memoryNeeded(e, memory);
       if (needed <= memory) {
         throw decoding.damaged(e);
       }

@@ -11,41 +11,9 @@ import org.tukaani.xz.XZInputStream;
 
 /** Compressed streams whose decoders pull their input. Each reads concatenated streams. */
 public enum Compression {
-  BZIP2(6 << 20) {
-    @Override
-    InputStream open(InputStream in, long memoryBytes) throws IOException {
-      return new BZip2CompressorInputStream(in, true);
-    }
-  },
-
-  XZ(9 << 20) {
-    @Override
-    InputStream open(InputStream in, long memoryBytes) throws IOException {
-      return new XZInputStream(in, (int) (memoryBytes >> 10));
-    }
-
-    @Override
-    long memoryNeeded(IOException failure, long memoryBytes) {
-      return failure instanceof MemoryLimitException limit
-          ? (long) limit.getMemoryNeeded() << 10
-          : 0;
-    }
-  },
-
-  ZSTD(8 << 20) {
-    @Override
-    InputStream open(InputStream in, long memoryBytes) throws IOException {
-      return new ZstdInputStreamNoFinalizer(in).setLongMax(Long.numberOfTrailingZeros(memoryBytes));
-    }
-
-    @Override
-    long memoryNeeded(IOException failure, long memoryBytes) {
-      return failure instanceof ZstdIOException zstd
-              && zstd.getErrorCode() == Zstd.errFrameParameterWindowTooLarge()
-          ? 2 * memoryBytes
-          : 0;
-    }
-  };
+  BZIP2(6 << 20),
+  XZ(9 << 20),
+  ZSTD(8 << 20);
 
   /** Memory that suffices for the default settings of the compressor, bytes. */
   final long usualMemoryBytes;
@@ -55,10 +23,23 @@ public enum Compression {
   }
 
   /** A decoder that fails if it needs more than the given memory. */
-  abstract InputStream open(InputStream in, long memoryBytes) throws IOException;
+  InputStream open(InputStream in, long memoryBytes) throws IOException {
+    return switch (this) {
+      case BZIP2 -> new BZip2CompressorInputStream(in, true);
+      case XZ -> new XZInputStream(in, (int) (memoryBytes >> 10));
+      case ZSTD ->
+          new ZstdInputStreamNoFinalizer(in).setLongMax(Long.numberOfTrailingZeros(memoryBytes));
+    };
+  }
 
   /** The memory to try next if a failure was for lack of it, bytes; otherwise 0. */
-  long memoryNeeded(IOException failure, long memoryBytes) {
-    return 0;
+  static long memoryNeeded(IOException failure, long memoryBytes) {
+    if (failure instanceof MemoryLimitException xz) {
+      return (long) xz.getMemoryNeeded() << 10;
+    }
+    return failure instanceof ZstdIOException zstd
+            && zstd.getErrorCode() == Zstd.errFrameParameterWindowTooLarge()
+        ? 2 * memoryBytes
+        : 0;
   }
 }
