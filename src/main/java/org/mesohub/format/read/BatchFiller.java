@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
@@ -165,6 +166,17 @@ public final class BatchFiller {
     if (row >= rowsFull || textBytes >= TEXT_BYTES_MAX) {
       flush();
     }
+  }
+
+  /** The same by ids as {@link StationInterner#intern} takes them; returns their fault, if any. */
+  public @Nullable String endRow(
+      byte[] b, int id, int idEnd, int network, int networkEnd, long micros) {
+    int index = stations.intern(b, id, idEnd, network, networkEnd);
+    if (index < 0) {
+      return stations.error();
+    }
+    endRow(index, micros);
+    return null;
   }
 
   /** Hands over the rows so far, if any. */

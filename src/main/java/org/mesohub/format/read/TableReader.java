@@ -77,15 +77,4 @@ public abstract class TableReader extends LineReader {
       unreadable.add(reason);
     }
   }
-
-  /** Makes the row count; the network's slice is empty where the file names none. */
-  public final @Nullable String end(
-      byte[] b, int station, int stationEnd, int network, int networkEnd, long micros) {
-    int index = filler.stations.intern(b, station, stationEnd, network, networkEnd);
-    if (index < 0) {
-      return filler.stations.error();
-    }
-    filler.endRow(index, micros);
-    return null;
-  }
 }

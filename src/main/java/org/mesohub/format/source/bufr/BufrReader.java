@@ -243,11 +243,10 @@ public final class BufrReader implements FormatReader {
           }
         });
     byte[] name = bytes(id);
-    int station = filler.stations.intern(name, 0, name.length, 0, 0);
-    if (station < 0) {
-      throw new UnreadableMessage(filler.stations.error());
+    String fault = filler.endRow(name, 0, name.length, 0, 0, micros);
+    if (fault != null) {
+      throw new UnreadableMessage(fault);
     }
-    filler.endRow(station, micros);
   }
 
   private void reject(String reason, String heading) {

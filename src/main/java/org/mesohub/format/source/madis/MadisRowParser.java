@@ -214,18 +214,13 @@ final class MadisRowParser {
       }
     }
     int stationAt = off + station.at();
+    int stationEnd = end(b, stationAt, station.elements());
     int providerAt = off + provider.at();
-    int index =
-        filler.stations.intern(
-            b,
-            stationAt,
-            end(b, stationAt, station.elements()),
-            providerAt,
-            end(b, providerAt, provider.elements()));
-    if (index < 0) {
-      reject(b, off, number, filler.stations.error());
-    } else {
-      filler.endRow(index, Math.round(micros));
+    int providerEnd = end(b, providerAt, provider.elements());
+    String fault =
+        filler.endRow(b, stationAt, stationEnd, providerAt, providerEnd, Math.round(micros));
+    if (fault != null) {
+      reject(b, off, number, fault);
     }
   }
 

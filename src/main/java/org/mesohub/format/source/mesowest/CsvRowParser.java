@@ -114,14 +114,13 @@ public final class CsvRowParser {
         && DecimalParser.isNotFinite(b, network, networkEnd)) {
       return "MNET " + RejectReporter.quote(b, network, networkEnd) + " is not a number";
     }
-    int station =
-        filler.stations.intern(
-            b, fields.start(CsvLayout.STATION), fields.end(CsvLayout.STATION), network, networkEnd);
-    if (station < 0) {
-      return filler.stations.error();
-    }
-    filler.endRow(station, time);
-    return null;
+    return filler.endRow(
+        b,
+        fields.start(CsvLayout.STATION),
+        fields.end(CsvLayout.STATION),
+        network,
+        networkEnd,
+        time);
   }
 
   /** Puts a cell into the row; returns whether it was readable. */

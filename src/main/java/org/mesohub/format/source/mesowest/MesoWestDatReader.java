@@ -126,7 +126,7 @@ public final class MesoWestDatReader extends TableReader {
         rejectCell(cells.put(cell, b, fields.start(i), fields.end(i)));
       }
     }
-    return end(
+    return filler.endRow(
         b,
         fields.start(STATION),
         fields.end(STATION),

@@ -172,13 +172,12 @@ public final class MetarReader extends LineReader {
       }
     }
     byte[] id = bytes(report.station());
-    int station = filler.stations.intern(id, 0, id.length, 0, 0);
+    String fault = filler.endRow(id, 0, id.length, 0, 0, time);
     byte[] text = bytes(report.text());
-    if (station < 0) {
-      rejects.add(report.line(), filler.stations.error(), text, 0, text.length);
+    if (fault != null) {
+      rejects.add(report.line(), fault, text, 0, text.length);
       return;
     }
-    filler.endRow(station, time);
     for (String problem : decoded.problems()) {
       rejects.addCell(report.line(), problem, text, 0, text.length);
     }

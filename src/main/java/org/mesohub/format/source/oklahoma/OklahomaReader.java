@@ -141,7 +141,7 @@ public final class OklahomaReader extends TableReader {
         rejectCell(value(cell, i, b, fields.start(i), fields.end(i)));
       }
     }
-    return end(b, fields.start(station), fields.end(station), 0, 0, micros);
+    return filler.endRow(b, fields.start(station), fields.end(station), 0, 0, micros);
   }
 
   private @Nullable String value(TableCellParser.Cell cell, int i, byte[] b, int from, int to) {
