@@ -88,8 +88,8 @@ public enum FileType {
       case jsonlKVP -> OutputFormat.ndjson.writer(columns, guard);
       case geoJson -> new GeoJsonWriter(columns);
       case nccsv -> new NccsvWriter(dataset, columns, guard);
-      case nc -> new NetcdfWriter(dataset, columns);
-      case ncCF -> new RaggedNetcdfWriter(dataset, columns);
+      case nc -> NetcdfWriter.flat(dataset, columns);
+      case ncCF -> new RaggedLayout(dataset, columns).writer();
       case htmlTable -> new HtmlWriter(columns, true);
 
       case parquetWMeta -> new DescribedParquetWriter(dataset, columns);

@@ -12,21 +12,20 @@ import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
 
-/**
- * NetCDF with a variable for each column, all along the dimension {@code row}. Its size comes first
- * in such a file, so it holds all rows.
- */
-final class NetcdfWriter implements TableWriter {
+/** Writes NetCDF. Sizes come first in such a file, so it holds all rows. */
+record NetcdfWriter(RowFunction held, Layout layout) implements TableWriter {
   private static final String ROW = "row";
 
-  private final Dataset dataset;
-  private final List<TableColumn> columns;
-  private final RowFunction kept;
+  /** Writes the whole file. */
+  interface Layout {
+    void write(Rows rows, Map<String, String> notes, ByteBuilder out);
+  }
 
-  NetcdfWriter(Dataset dataset, List<TableColumn> columns) {
-    this.dataset = dataset;
-    this.columns = columns;
-    this.kept = RowFunctions.kept(".nc", columns);
+  /** A variable for each column, all along the dimension {@code row}. */
+  static NetcdfWriter flat(Dataset dataset, List<TableColumn> columns) {
+    return new NetcdfWriter(
+        RowFunctions.kept(".nc", columns),
+        (rows, notes, out) -> writeFlat(dataset, columns, rows, notes, out));
   }
 
   @Override
@@ -39,17 +38,25 @@ final class NetcdfWriter implements TableWriter {
 
   @Override
   public void rows(Rows rows, ByteBuilder out) {
-    kept.add(rows);
+    held.add(rows);
   }
 
   @Override
   public long cells() {
-    return kept.cells();
+    return held.cells();
   }
 
   @Override
   public void tail(ByteBuilder out, Map<String, String> notes) {
-    Rows rows = kept.finish();
+    layout.write(held.finish(), notes, out);
+  }
+
+  private static void writeFlat(
+      Dataset dataset,
+      List<TableColumn> columns,
+      Rows rows,
+      Map<String, String> notes,
+      ByteBuilder out) {
     Dataset subset = new FileExtent(columns).add(rows).of(dataset.licensedAs(notes));
     List<String> coordinates = FileExtent.coordinates(columns);
     var variables = new ArrayList<Variable>();

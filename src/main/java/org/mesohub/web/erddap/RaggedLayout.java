@@ -13,17 +13,15 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.NetcdfFile;
 import org.mesohub.web.table.NetcdfFile.Variable;
-import org.mesohub.web.table.RowFunction;
 import org.mesohub.web.table.RowFunctions;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
-import org.mesohub.web.table.TableWriter;
 
 /**
  * NetCDF as CF has it for time series: the rows of one station after the other, and how many each
- * has (a contiguous ragged array). Sizes come first in such a file, so it holds all rows.
+ * has (a contiguous ragged array).
  */
-final class RaggedNetcdfWriter implements TableWriter {
+record RaggedLayout(Dataset dataset, List<TableColumn> columns) implements NetcdfWriter.Layout {
   private static final List<String> OF_STATIONS =
       List.of("network", "station", "latitude", "longitude", "altitude");
 
@@ -33,48 +31,18 @@ final class RaggedNetcdfWriter implements TableWriter {
 
   private static final String PRECISE = "precise_";
 
-  private final Dataset dataset;
-  private final List<TableColumn> columns;
-  private final RowFunction sorted;
-
-  RaggedNetcdfWriter(Dataset dataset, List<TableColumn> columns) {
-    this.dataset = dataset;
-    this.columns = columns;
+  NetcdfWriter writer() {
     List<String> names = columns.stream().map(TableColumn::name).toList();
     if (!names.contains("station") || !names.contains("time")) {
       throw new InvalidQueryException(
           "Requests for .ncCF files must include all of: station, time.");
     }
-    this.sorted =
-        RowFunctions.of(
-            "orderBy",
-            columns,
-            names.contains("network")
-                ? List.of("network", "station", "time")
-                : List.of("station", "time"));
+    List<String> keys = Stream.of("network", "station", "time").filter(names::contains).toList();
+    return new NetcdfWriter(RowFunctions.of("orderBy", columns, keys), this);
   }
 
   @Override
-  public String mediaType() {
-    return "application/x-netcdf";
-  }
-
-  @Override
-  public void head(ByteBuilder out) {}
-
-  @Override
-  public void rows(Rows rows, ByteBuilder out) {
-    sorted.add(rows);
-  }
-
-  @Override
-  public long cells() {
-    return sorted.cells();
-  }
-
-  @Override
-  public void tail(ByteBuilder out, Map<String, String> notes) {
-    Rows rows = sorted.finish();
+  public void write(Rows rows, Map<String, String> notes, ByteBuilder out) {
     int[] starts = starts(rows);
     int stations = starts.length - 1;
     List<String> precise = precise(rows, starts);
