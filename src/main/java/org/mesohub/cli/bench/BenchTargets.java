@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.LatestRequest;
@@ -26,8 +27,8 @@ record BenchTargets(List<Long> days, List<String> stations, List<String> network
   /** Enough that no cache holds all of their answers; more only costs time at the start. */
   private static final int STATIONS_MAX = 20_000;
 
-  private static final long MICROS_PER_HOUR = 3_600_000_000L;
-  private static final int HOURS_PER_DAY = 24;
+  static final long MICROS_PER_HOUR = 3_600_000_000L;
+  static final int HOURS_PER_DAY = 24;
   private static final int RANGE_DAYS = 3;
 
   static BenchTargets of(NodeClient client) {
@@ -61,22 +62,23 @@ record BenchTargets(List<Long> days, List<String> stations, List<String> network
     return days.isEmpty() || stations.isEmpty();
   }
 
-  QueryRequest query(BenchMix.Op op, Random random) {
+  /** The times that an operation reads, from one of the days on. */
+  static TimeRange times(BenchMix.Op op, List<Long> days, Random random) {
     long day = any(days, random);
-    var selection = Selection.newBuilder();
-    switch (op) {
-      case station ->
-          selection.addStations(any(stations, random)).setFromUs(day).setToUs(day + Day.MICROS);
-      case hour -> {
-        long from = day + random.nextInt(HOURS_PER_DAY) * MICROS_PER_HOUR;
-        selection.setFromUs(from).setToUs(from + MICROS_PER_HOUR);
-      }
-      case day -> selection.setFromUs(day).setToUs(day + Day.MICROS);
-      default ->
-          selection
-              .addNetworks(any(networks, random))
-              .setFromUs(day)
-              .setToUs(day + RANGE_DAYS * Day.MICROS);
+    if (op == BenchMix.Op.hour) {
+      long from = day + random.nextInt(HOURS_PER_DAY) * MICROS_PER_HOUR;
+      return new TimeRange(from, from + MICROS_PER_HOUR);
+    }
+    return new TimeRange(day, day + (op == BenchMix.Op.range ? RANGE_DAYS : 1) * Day.MICROS);
+  }
+
+  QueryRequest query(BenchMix.Op op, Random random) {
+    TimeRange times = times(op, days, random);
+    var selection = Selection.newBuilder().setFromUs(times.fromMicros()).setToUs(times.toMicros());
+    if (op == BenchMix.Op.station) {
+      selection.addStations(any(stations, random));
+    } else if (op == BenchMix.Op.range) {
+      selection.addNetworks(any(networks, random));
     }
     return QueryRequest.newBuilder().setSelection(selection).build();
   }

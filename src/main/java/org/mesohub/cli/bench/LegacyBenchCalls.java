@@ -1,5 +1,7 @@
 package org.mesohub.cli.bench;
 
+import static org.mesohub.cli.bench.BenchTargets.HOURS_PER_DAY;
+import static org.mesohub.cli.bench.BenchTargets.MICROS_PER_HOUR;
 import static org.mesohub.cli.bench.BenchTargets.any;
 
 import com.google.protobuf.ByteString;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
 import org.mesohub.proto.contract.DatFragment;
 import org.mesohub.proto.contract.DateResponse;
@@ -40,10 +43,6 @@ import org.mesohub.proto.contract.StatusCode;
 public final class LegacyBenchCalls implements BenchCalls {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-  private static final long HOUR_MICROS = 3_600_000_000L;
-  private static final int HOURS_PER_DAY = 24;
-  private static final int RANGE_DAYS = 3;
 
   /** Marks an end user. */
   private static final String SENDER = "external-client";
@@ -86,15 +85,10 @@ public final class LegacyBenchCalls implements BenchCalls {
                         * Day.MICROS));
     var found = new TreeSet<String>();
     for (int hour = 0; hour < HOURS_PER_DAY && found.isEmpty() && !days.isEmpty(); hour++) {
-      long from = days.get(0) + hour * HOUR_MICROS;
-      client.await(
-          get(
-              new BenchCall(client, System.nanoTime(), client.silenceMax()),
-              from,
-              from + HOUR_MICROS,
-              "",
-              rows -> collect(rows, found)),
-          client.silenceMax());
+      long from = days.get(0) + hour * MICROS_PER_HOUR;
+      var times = new TimeRange(from, from + MICROS_PER_HOUR);
+      var call = new BenchCall(client, System.nanoTime(), client.silenceMax());
+      client.await(get(call, times, "", rows -> collect(rows, found)), client.silenceMax());
     }
     stations.addAll(found);
   }
@@ -121,25 +115,12 @@ public final class LegacyBenchCalls implements BenchCalls {
       case put -> put(call);
       case station, latest -> {
         Random chosen = choice.next();
-        long day = any(days, chosen);
+        TimeRange day = BenchTargets.times(op, days, chosen);
         String station = any(stations, chosen).replace("\\", "").replace("\"", "");
         yield get(
-            call,
-            day,
-            day + Day.MICROS,
-            "[{\"lhs\":\"STN\",\"op\":\"eq\",\"rhs\":[\"" + station + "\"]}]",
-            null);
+            call, day, "[{\"lhs\":\"STN\",\"op\":\"eq\",\"rhs\":[\"" + station + "\"]}]", null);
       }
-      case hour -> {
-        Random chosen = choice.next();
-        long from = any(days, chosen) + chosen.nextInt(HOURS_PER_DAY) * HOUR_MICROS;
-        yield get(call, from, from + HOUR_MICROS, "", null);
-      }
-      case day, range -> {
-        long from = any(days, choice.next());
-        yield get(
-            call, from, from + (op == BenchMix.Op.day ? 1 : RANGE_DAYS) * Day.MICROS, "", null);
-      }
+      case hour, day, range -> get(call, BenchTargets.times(op, days, choice.next()), "", null);
       case upload, download ->
           throw new IllegalArgumentException("the 2018 contract does not support objects: " + op);
     };
@@ -158,7 +139,7 @@ public final class LegacyBenchCalls implements BenchCalls {
   }
 
   private Future<Long> get(
-      BenchCall call, long from, long to, String params, @Nullable Consumer<String> rows) {
+      BenchCall call, TimeRange times, String params, @Nullable Consumer<String> rows) {
     var request =
         Request.newBuilder()
             .setFromSender(SENDER)
@@ -166,8 +147,8 @@ public final class LegacyBenchCalls implements BenchCalls {
                 GetRequest.newBuilder()
                     .setQueryParams(
                         QueryParams.newBuilder()
-                            .setFromUtc(time(from))
-                            .setToUtc(time(to))
+                            .setFromUtc(time(times.fromMicros()))
+                            .setToUtc(time(times.toMicros()))
                             .setParamsJson(params)))
             .build();
     return call.stream(
