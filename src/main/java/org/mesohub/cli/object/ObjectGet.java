@@ -1,7 +1,5 @@
 package org.mesohub.cli.object;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -54,33 +52,22 @@ public final class ObjectGet {
             seconds ->
                 ProgressText.upload(
                     read.get(), range == null ? download.size() : 0, 0, seconds, 0, 1))) {
-      if (output == null) {
-        read(download, object, bounds, console.out());
-      } else {
-        try (OutputFile file = OutputFile.create(output)) {
-          read(download, object, bounds, file.stream());
-          file.commit();
-        }
-      }
-    } catch (IOException e) {
-      if (output == null) {
-        throw Console.notWritten(e);
-      }
-      throw new CliException(ExitCode.PARTIAL, "-o " + output + ": cannot be written: " + e);
+      OutputFile.write(
+          console,
+          output,
+          out -> {
+            if (range == null) {
+              download.whole(object, out);
+            } else {
+              download.range(object, bounds[0], bounds[1], out);
+            }
+            return true;
+          });
     }
     if (!quiet && !download.cluster().isEmpty()) {
       console.message(object + " comes from cluster " + download.cluster());
     }
     return ExitCode.OK;
-  }
-
-  private void read(ObjectDownload download, String object, long[] bounds, OutputStream out)
-      throws IOException {
-    if (range == null) {
-      download.whole(object, out);
-    } else {
-      download.range(object, bounds[0], bounds[1], out);
-    }
   }
 
   private long[] bounds() {

@@ -1,7 +1,5 @@
 package org.mesohub.cli.read;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -11,7 +9,6 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.format.FormulaGuard;
@@ -55,11 +52,6 @@ public final class OutputOptions {
   public boolean quiet;
 
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-
-  /** Writes a result. */
-  public interface Content<T> {
-    T write(OutputStream out) throws IOException;
-  }
 
   public FormulaGuard guard() {
     return guard.value();
@@ -115,35 +107,17 @@ public final class OutputOptions {
    *
    * @param rows the number written so far, for the message if the call fails
    */
-  public <T> T write(Console console, LongSupplier rows, Content<T> content) {
+  public <T> T write(Console console, LongSupplier rows, OutputFile.Content<T> content) {
     try {
-      return path == null ? toConsole(console, rows, content) : toFile(path, content);
+      return OutputFile.write(console, path, content);
     } catch (InvalidQueryException e) {
       throw CliException.refused("--format " + e.getMessage());
-    }
-  }
-
-  private static <T> T toConsole(Console console, LongSupplier rows, Content<T> content) {
-    try {
-      return content.write(console.out());
-    } catch (IOException e) {
-      throw Console.notWritten(e);
     } catch (CallException e) {
-      throw rows.getAsLong() == 0
+      throw path != null || rows.getAsLong() == 0
           ? e
           : new CliException(
               e.exitCodeOfRead(),
               "INCOMPLETE after " + Numbers.grouped(rows.getAsLong()) + " rows: " + e.getMessage());
-    }
-  }
-
-  private static <T> T toFile(Path target, Content<T> content) {
-    try (OutputFile file = OutputFile.create(target)) {
-      T result = content.write(file.stream());
-      file.commit();
-      return result;
-    } catch (IOException e) {
-      throw new CliException(ExitCode.PARTIAL, "-o " + target + ": cannot be written: " + e);
     }
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.Console;
 
 /**
  * A result file that appears under its name only when complete: written beside it as {@code
@@ -19,6 +20,11 @@ public final class OutputFile implements AutoCloseable {
   private final OutputStream out;
   private final Thread onExit;
   private boolean committed;
+
+  /** Writes a result. */
+  public interface Content<T> {
+    T write(OutputStream out) throws IOException;
+  }
 
   /**
    * @param part null: the target itself is written to
@@ -49,6 +55,24 @@ public final class OutputFile implements AutoCloseable {
       return new OutputFile(file, part, Files.newOutputStream(part));
     } catch (IOException e) {
       throw CliException.usage("-o " + target + ": cannot be written: " + e);
+    }
+  }
+
+  /** Writes a result to a file, or to standard output if {@code target} is null. */
+  public static <T> T write(Console console, @Nullable Path target, Content<T> content) {
+    if (target == null) {
+      try {
+        return content.write(console.out());
+      } catch (IOException e) {
+        throw Console.notWritten(e);
+      }
+    }
+    try (OutputFile file = create(target)) {
+      T result = content.write(file.stream());
+      file.commit();
+      return result;
+    } catch (IOException e) {
+      throw new CliException(ExitCode.PARTIAL, "-o " + target + ": cannot be written: " + e);
     }
   }
 
