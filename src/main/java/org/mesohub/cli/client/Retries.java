@@ -48,8 +48,8 @@ public final class Retries {
   /**
    * One attempt; must be safe to repeat after any {@link CallException} whose kind is retryable.
    */
-  public interface Attempt<T> {
-    T run();
+  public interface Attempt<T, E extends Exception> {
+    T run() throws E;
   }
 
   /**
@@ -57,14 +57,14 @@ public final class Retries {
    * effect, the failure is indeterminate whatever the last one said, unless the node refused, which
    * it does only knowing the token.
    */
-  public <T> T run(Attempt<T> attempt) {
+  public <T, E extends Exception> T run(Attempt<T, E> attempt) throws E {
     return run(attempt, false);
   }
 
   /**
    * @param inDoubt whether an attempt that was made elsewhere may have taken effect
    */
-  public <T> T run(Attempt<T> attempt, boolean inDoubt) {
+  public <T, E extends Exception> T run(Attempt<T, E> attempt, boolean inDoubt) throws E {
     boolean mayHaveHappened = inDoubt;
     progressed();
     while (true) {

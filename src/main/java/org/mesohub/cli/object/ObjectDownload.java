@@ -74,20 +74,12 @@ public final class ObjectDownload {
   /** Writes bytes {@code [from, to)}; 0 as {@code to} is the end. */
   public void range(String id, long from, long to, OutputStream out) throws IOException {
     at = from;
-    var failure = new IOException[1];
     var attempts = new Retries(retries, client::moveOn, console::message, Retries::sleep);
     attempts.run(
         () -> {
-          try {
-            attempt(id, to, out, attempts);
-          } catch (IOException e) {
-            failure[0] = e;
-          }
+          attempt(id, to, out, attempts);
           return true;
         });
-    if (failure[0] != null) {
-      throw failure[0];
-    }
   }
 
   private void attempt(String id, long to, OutputStream out, Retries attempts) throws IOException {
