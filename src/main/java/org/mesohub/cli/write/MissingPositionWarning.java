@@ -1,14 +1,13 @@
 package org.mesohub.cli.write;
 
+import java.util.LongSummaryStatistics;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StationsRequest;
-import org.mesohub.proto.v1.StationsResponse;
 
 /**
  * The warning after a put of rows without coordinates. Its counts cover all stored rows, whichever
@@ -20,18 +19,16 @@ record MissingPositionWarning(long stations, long rows) {
   /** Asks the node. A note only: without an answer none. */
   static MissingPositionWarning of(NodeClient client) {
     var request = StationsRequest.newBuilder().setUnplaced(true).setScope(Scope.SCOPE_LOCAL);
-    long stations = 0;
-    long rows = 0;
-    try (var answer =
-        ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request.build())) {
-      for (StationsResponse some = answer.next(); some != null; some = answer.next()) {
-        stations += some.getStationsCount();
-        rows += some.getStationsList().stream().mapToLong(station -> station.getRows()).sum();
-      }
+    var rows = new LongSummaryStatistics();
+    try {
+      client.forEach(
+          ObservationServiceGrpcClient.Stations,
+          request.build(),
+          page -> page.getStationsList().forEach(station -> rows.accept(station.getRows())));
     } catch (CallException e) {
       return NONE;
     }
-    return new MissingPositionWarning(stations, rows);
+    return new MissingPositionWarning(rows.getCount(), rows.getSum());
   }
 
   /**
