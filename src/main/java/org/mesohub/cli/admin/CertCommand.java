@@ -35,17 +35,11 @@ import picocli.CommandLine.Parameters;
     description =
         "Create a certificate authority (CA) for a cluster and certificates for its nodes.",
     synopsisSubcommandLabel = "(authority | node)")
-public final class CertCommand implements Runnable {
+public record CertCommand(Console console) implements Runnable {
   private static final String AUTHORITY = "authority";
   private static final Pattern NODE_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
   private static final String OWNER_ONLY = "rw-------";
   private static final String EVERYBODY = "rw-r--r--";
-
-  private final Console console;
-
-  public CertCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {

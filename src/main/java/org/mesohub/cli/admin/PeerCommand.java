@@ -33,14 +33,8 @@ import picocli.CommandLine.Parameters;
     name = "peer",
     description = "Connect to other clusters, and choose what they may read.",
     synopsisSubcommandLabel = "COMMAND")
-public final class PeerCommand implements Runnable {
+public record PeerCommand(Console console) implements Runnable {
   private static final String SYSTEM = "system";
-
-  private final Console console;
-
-  public PeerCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {

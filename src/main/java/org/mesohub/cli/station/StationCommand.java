@@ -32,14 +32,8 @@ import picocli.CommandLine.Parameters;
     name = "station",
     description = "Show and edit the dated records of a station. Every edit can be undone.",
     synopsisSubcommandLabel = "COMMAND")
-public final class StationCommand implements Runnable {
+public record StationCommand(Console console) implements Runnable {
   private static final String UNDO = "mesohub station withdraw";
-
-  private final Console console;
-
-  public StationCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
