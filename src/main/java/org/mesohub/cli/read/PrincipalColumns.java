@@ -3,13 +3,12 @@ package org.mesohub.cli.read;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
@@ -58,18 +57,13 @@ final class PrincipalColumns {
   }
 
   private ColumnVector names(Column column, long[] commits, int rows) {
-    Map<String, Integer> dictionary = new LinkedHashMap<>();
-    var states = new byte[rows];
-    var codes = new int[rows];
+    var names = new ColumnBuilder(column, rows);
     for (int row = 0; row < rows; row++) {
       String name = principals.getOrDefault(commits[row], "");
-      if (name.isEmpty()) {
-        states[row] = CellState.ABSENT;
-      } else {
-        codes[row] = dictionary.computeIfAbsent(name, added -> dictionary.size());
+      if (!name.isEmpty()) {
+        names.text(row, name);
       }
     }
-    return new ColumnVector.Texts(
-        column, rows, states, codes, dictionary.keySet().toArray(String[]::new));
+    return names.vector(rows);
   }
 }

@@ -8,9 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.io.ByteArrayOutputStream;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Resources;
 import org.mesohub.http.MapTiles;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.BodyEncoder;
@@ -97,17 +96,15 @@ public final class StaticAssets {
     while (!unread.isEmpty()) {
       String name = unread.remove();
       if (!assets.containsKey(name)) {
-        byte[] bytes = resource(LIBRARIES.getOrDefault(name, OWN + name));
+        String text = Resources.text(StaticAssets.class, LIBRARIES.getOrDefault(name, OWN + name));
+        byte[] bytes = text.getBytes(UTF_8);
         all.update(bytes);
         assets.put(name, asset(name, bytes));
-        REFERENCE
-            .matcher(new String(bytes, UTF_8))
-            .results()
-            .forEach(to -> unread.add(to.group(1)));
+        REFERENCE.matcher(text).results().forEach(to -> unread.add(to.group(1)));
       }
     }
     String version = Long.toHexString(all.getValue());
-    String index = new String(resource(OWN + INDEX), UTF_8);
+    String index = Resources.text(StaticAssets.class, OWN + INDEX);
     String linked =
         index
             .replace("\"pages/", "\"pages/" + version + "/")
@@ -133,16 +130,6 @@ public final class StaticAssets {
         "W/\"%x-%x\"".formatted(crc.getValue(), bytes.length),
         Buffer.buffer(bytes),
         Buffer.buffer(gzipped.toByteArray()));
-  }
-
-  /** Reads a resource of the jar. Blocks. */
-  private static byte[] resource(String resource) throws IOException {
-    try (InputStream in = StaticAssets.class.getResourceAsStream(resource)) {
-      if (in == null) {
-        throw new FileNotFoundException(resource + " is not in the jar");
-      }
-      return in.readAllBytes();
-    }
   }
 
   /** Serves the index page to browsers; other clients go on to the next route. */

@@ -12,6 +12,7 @@ import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.RowFunction;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
+import org.mesohub.web.table.TypedTable;
 
 /** ERDDAP's table {@code allDatasets}: a row for each dataset, with the columns of every ERDDAP. */
 public final class AllDatasets {
@@ -59,9 +60,7 @@ public final class AllDatasets {
       case "minAltitude", "maxAltitude" -> number(name, "m", "m");
       case "timeSpacing" -> number(name, "s", "seconds");
       case "outOfDate" -> number(name, "", "");
-      default ->
-          new TableColumn(
-              name, TableColumn.Source.VALUE, new Column(name, "", 0, 0, "", ValueKind.TEXT), "");
+      default -> TypedTable.column(name, ValueKind.TEXT);
     };
   }
 
@@ -106,10 +105,7 @@ public final class AllDatasets {
   private static Cells cells(TableColumn column, List<Dataset> datasets, String base) {
     String name = column.name();
     return switch (column.type()) {
-      case TEXT ->
-          new Cells.Texts(
-              IntStream.range(0, datasets.size()).toArray(),
-              datasets.stream().map(one -> text(name, one, base)).toArray(String[]::new));
+      case TEXT -> TypedTable.texts(datasets.size(), row -> text(name, datasets.get(row), base));
       case TIME -> new Cells.Times(datasets.stream().mapToLong(one -> micros(name, one)).toArray());
       case NUMBER -> degrees(EXTENT.indexOf(name), datasets);
     };

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.query.InvalidQueryException;
@@ -16,6 +15,7 @@ import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
+import org.mesohub.web.table.TypedTable;
 
 /**
  * Tables about datasets: all of them, those that a search finds, and what one of them holds.
@@ -170,10 +170,7 @@ public record DatasetList(List<String> names, List<List<String>> rows) {
     var cells = new ArrayList<Cells>();
     for (int i = 0; i < names.size(); i++) {
       int column = i;
-      cells.add(
-          new Cells.Texts(
-              IntStream.range(0, rows.size()).toArray(),
-              rows.stream().map(row -> row.get(column)).toArray(String[]::new)));
+      cells.add(TypedTable.texts(rows.size(), row -> rows.get(row).get(column)));
     }
     var out = new ByteBuilder(16_384);
     writer.head(out);
