@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -189,6 +190,10 @@ public final class Exchange {
 
   public Vertx vertx() {
     return rc.vertx();
+  }
+
+  public <T> Future<T> onWorker(Callable<T> task) {
+    return vertx().executeBlocking(task, false);
   }
 
   public HttpServerRequest request() {

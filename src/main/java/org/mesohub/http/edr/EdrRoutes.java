@@ -292,7 +292,8 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
     return LegacyStations.mergedWith(known.sites(), exchange, rows, false)
         .compose(
             sites ->
-                onWorker(exchange, () -> dataset(exchange, Dataset.of(sites)))
+                exchange
+                    .onWorker(() -> dataset(exchange, Dataset.of(sites)))
                     .compose(dataset -> collection(exchange, known, dataset))
                     .map(
                         own ->
@@ -312,14 +313,14 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
         found -> {
           Callable<Planned> plan = () -> Planned.of(request, found, id);
           exchange.then(
-              onWorker(exchange, plan),
+              exchange.onWorker(plan),
               planned -> {
                 Future<Void> reserved = exchange.reserve(STATION_BYTES * planned.plan.stations());
                 // Planned again after a wait: a waiting request must not hold its stations.
                 exchange.then(
                     reserved.succeeded()
                         ? Future.succeededFuture(planned)
-                        : reserved.compose(granted -> onWorker(exchange, plan)),
+                        : reserved.compose(granted -> exchange.onWorker(plan)),
                     ready -> serve(exchange, request, ready));
               });
         });
@@ -357,9 +358,5 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
                         ? Future.succeededFuture(PreparedReads.deferred(node, query, false))
                         : PreparedReads.prepare(node, query, false))
             .toList());
-  }
-
-  private static <T> Future<T> onWorker(Exchange exchange, Callable<T> task) {
-    return exchange.vertx().executeBlocking(task, false);
   }
 }

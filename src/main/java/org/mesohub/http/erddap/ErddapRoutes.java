@@ -255,12 +255,8 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
     String base = base(exchange);
     Function<StationCache.Known, Future<ByteBuilder>> render =
         known ->
-            exchange
-                .vertx()
-                .executeBlocking(
-                    () ->
-                        file(writer, AllDatasets.select(request, datasets(exchange, known), base)),
-                    false);
+            exchange.onWorker(
+                () -> file(writer, AllDatasets.select(request, datasets(exchange, known), base)));
     exchange.then(
         caches.completeStations(exchange).compose(render),
         body -> exchange.reply(writer.mediaType(), body));

@@ -1,7 +1,6 @@
 package org.mesohub.http.mesonet;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;
@@ -164,16 +163,12 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
    */
   private static Function<BodyEncoder, BodySource> body(
       Exchange exchange, Callable<Long> heapBytes, Supplier<ByteBuilder> text) {
-    Vertx vertx = exchange.vertx();
     return encoder -> {
-      Supplier<Future<Buffer>> render =
-          () -> vertx.executeBlocking(() -> encoder.finish(text.get()), false);
+      Supplier<Future<Buffer>> render = () -> exchange.onWorker(() -> encoder.finish(text.get()));
       return new BufferedBody(
           exchange.memory(),
           body ->
-              vertx
-                  .executeBlocking(heapBytes, false)
-                  .compose(bytes -> exchange.withMemory(bytes, render)));
+              exchange.onWorker(heapBytes).compose(bytes -> exchange.withMemory(bytes, render)));
     };
   }
 
@@ -257,9 +252,7 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     exchange.then(
         uncached
             ? Future.succeededFuture(listVersion)
-            : exchange
-                .vertx()
-                .executeBlocking(() -> TextHash.of(found.stream().map(Found::toString)), false),
+            : exchange.onWorker(() -> TextHash.of(found.stream().map(Found::toString))),
         stations ->
             exchange.serve(
                 request.output().mediaType,

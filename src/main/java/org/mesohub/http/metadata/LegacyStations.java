@@ -1,7 +1,6 @@
 package org.mesohub.http.metadata;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.util.List;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.ResultDrain;
@@ -30,7 +29,6 @@ public final class LegacyStations {
   /** Extends a station list by the stations in the rows of a query. */
   public static Future<List<Site>> mergedWith(
       List<Site> listed, Exchange exchange, Query query, boolean latest) {
-    Vertx vertx = exchange.vertx();
     return exchange
         .query(query, latest)
         .compose(
@@ -46,6 +44,6 @@ public final class LegacyStations {
                   .andThen(done -> memory.close())
                   .map(seen);
             })
-        .compose(seen -> vertx.executeBlocking(() -> seen.mergedWith(listed), false));
+        .compose(seen -> exchange.onWorker(() -> seen.mergedWith(listed)));
   }
 }

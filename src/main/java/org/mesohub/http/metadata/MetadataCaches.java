@@ -117,8 +117,7 @@ public final class MetadataCaches {
                     ? exchange
                         .local()
                         .stations(keys(named, named.networks()))
-                        .compose(
-                            list -> vertx.executeBlocking(() -> StationCache.places(list), false))
+                        .compose(list -> exchange.onWorker(() -> StationCache.places(list)))
                     : Future.failedFuture(failure));
   }
 

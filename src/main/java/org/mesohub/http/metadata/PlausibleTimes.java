@@ -46,9 +46,7 @@ final class PlausibleTimes {
       return Future.succeededFuture(previous);
     }
     return latestTimes(exchange, known, horizon)
-        .compose(
-            times ->
-                exchange.vertx().executeBlocking(() -> corrected(known, horizon, times), false))
+        .compose(times -> exchange.onWorker(() -> corrected(known, horizon, times)))
         .map(
             fresh -> {
               Known result =
