@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.query.BoundingBox;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Suggestions;
 
@@ -197,5 +198,12 @@ public final class Params {
     }
     throw new InvalidQueryException(
         "%s: '%s' is not a number such as 40.5 or -111".formatted(name, text));
+  }
+
+  /** The parameter {@code bbox}, or null; {@code form} describes it in an error. */
+  @Internal
+  public @Nullable BoundingBox box(String form) {
+    double[] sides = has("bbox") ? numbers("bbox", form, 4) : null;
+    return sides == null ? null : new BoundingBox(sides[0], sides[1], sides[2], sides[3]);
   }
 }

@@ -87,7 +87,7 @@ public final class EdrRequest {
           case AREA -> new Shape.Polygons(Wkt.polygons(params.get("coords")));
           case LOCATIONS, LOCATION -> null;
         };
-    box = params.has("bbox") ? box(params) : null;
+    box = params.box("west,south,east,north such as -112,40,-111,41");
     quality =
         Quality.valueOf(params.choice("qc", "keep", "mark", "remove").toUpperCase(Locale.ROOT));
     rules = params.isSet("raw") ? RuleMode.RAW : RuleMode.APPLY;
@@ -145,11 +145,6 @@ public final class EdrRequest {
     }
     String unit = params.choice("within-units", DISTANCE_UNITS.toArray(String[]::new));
     return within * METRES.getOrDefault(unit, Double.NaN);
-  }
-
-  private static BoundingBox box(Params params) {
-    double[] n = params.numbers("bbox", "west,south,east,north such as -112,40,-111,41", 4);
-    return new BoundingBox(n[0], n[1], n[2], n[3]);
   }
 
   private static int limit(String text) {

@@ -75,7 +75,7 @@ public record StationFilter(
         params.has("status")
             ? params.choice("status", "active", "inactive").toUpperCase(Locale.ROOT)
             : "",
-        box(params),
+        params.box("lonmin,latmin,lonmax,latmax such as -120,40,-119,41"),
         radius(params),
         params.has("limit") ? limit(params) : 0);
   }
@@ -85,14 +85,6 @@ public record StationFilter(
     Products.refuse(
         SELECTORS.stream().noneMatch(params::has),
         "stations: select stations by stid, state, country, network, bbox or radius");
-  }
-
-  private static @Nullable BoundingBox box(Params params) {
-    if (!params.has("bbox")) {
-      return null;
-    }
-    double[] n = params.numbers("bbox", "lonmin,latmin,lonmax,latmax such as -120,40,-119,41", 4);
-    return new BoundingBox(n[0], n[1], n[2], n[3]);
   }
 
   private static @Nullable Radius radius(Params params) {
