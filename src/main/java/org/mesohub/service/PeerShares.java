@@ -33,22 +33,10 @@ import org.mesohub.settings.Settings;
 
 /** Changes what partners may read. Thread-safe; its methods block. */
 @Internal(shared = true)
-public final class PeerShares {
+public record PeerShares(
+    Settings settings, PeerRegistry registry, NodeApi local, FederationApi federation) {
   /** Time for a change to reach a connected partner, so that a script can read there next. */
   private static final long ANNOUNCE_MS = 400;
-
-  private final Settings settings;
-  private final PeerRegistry registry;
-  private final NodeApi local;
-  private final FederationApi federation;
-
-  public PeerShares(
-      Settings settings, PeerRegistry registry, NodeApi local, FederationApi federation) {
-    this.settings = settings;
-    this.registry = registry;
-    this.local = local;
-    this.federation = federation;
-  }
 
   public void addTo(SettingsCalls calls) {
     calls.addChange("SeparatePeer", ShareRequest.parser(), this::separate);

@@ -26,7 +26,9 @@ import org.slf4j.LoggerFactory;
  * Selects the deletions that go to other clusters and applies those that come from them.
  * Thread-safe.
  */
-public final class DeletionExchange implements PeerDeletions {
+public record DeletionExchange(
+    FederationSettings settings, LocalCommits commits, SharingPolicies policies)
+    implements PeerDeletions {
   private static final Logger LOG = LoggerFactory.getLogger(DeletionExchange.class);
 
   /**
@@ -39,17 +41,6 @@ public final class DeletionExchange implements PeerDeletions {
 
   /** A cluster that has pulled rows, and whether it applies deletions. */
   public record Puller(String cluster, Choice choice, boolean accepts) {}
-
-  private final FederationSettings settings;
-  private final LocalCommits commits;
-  private final SharingPolicies policies;
-
-  public DeletionExchange(
-      FederationSettings settings, LocalCommits commits, SharingPolicies policies) {
-    this.settings = settings;
-    this.commits = commits;
-    this.policies = policies;
-  }
 
   boolean accepts(String from) {
     return settings.acceptDeletionsFrom().contains(from);

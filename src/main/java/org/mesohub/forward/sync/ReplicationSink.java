@@ -18,34 +18,18 @@ import org.mesohub.segment.Origin;
 import org.mesohub.segment.VersionBatch;
 
 /** Applies rows replicated from other clusters. Thread-safe. */
-public final class ReplicationSink {
+public record ReplicationSink(
+    Vertx vertx,
+    Supplier<String> cluster,
+    LocalCommits commits,
+    ReplicatedDays replicatedDays,
+    SharingPolicies policies,
+    LongSupplier clockMicros) {
   /**
    * Maximum tolerated clock skew. Rows stamped in the future wait until the local clock passes
    * them, so that later local puts win; rows further ahead than this are rejected.
    */
   private static final long AHEAD_MICROS_MAX = 2_000_000;
-
-  private final Vertx vertx;
-  private final Supplier<String> cluster;
-  private final LocalCommits commits;
-  private final ReplicatedDays replicatedDays;
-  private final SharingPolicies policies;
-  private final LongSupplier clockMicros;
-
-  public ReplicationSink(
-      Vertx vertx,
-      Supplier<String> cluster,
-      LocalCommits commits,
-      ReplicatedDays replicatedDays,
-      SharingPolicies policies,
-      LongSupplier clockMicros) {
-    this.replicatedDays = replicatedDays;
-    this.policies = policies;
-    this.vertx = vertx;
-    this.cluster = cluster;
-    this.commits = commits;
-    this.clockMicros = clockMicros;
-  }
 
   /**
    * Stores a replicated batch as one commit.

@@ -40,7 +40,8 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 
 /** Serves {@code getHandler} of the legacy (2018) protocol. */
-final class LegacyGet {
+record LegacyGet(
+    NodeApi node, ResultCache results, LegacyAccessPolicy policy, ObjectReadLimiter limiter) {
   /** Most rows of one Response. */
   static final int ROWS_MAX = 2_000;
 
@@ -54,19 +55,6 @@ final class LegacyGet {
 
   /** Sender name that marks an end user. */
   static final String END_USER = "external-client";
-
-  private final NodeApi node;
-  private final ResultCache results;
-  private final LegacyAccessPolicy policy;
-  private final ObjectReadLimiter limiter;
-
-  LegacyGet(
-      NodeApi node, ResultCache results, LegacyAccessPolicy policy, ObjectReadLimiter limiter) {
-    this.policy = policy;
-    this.node = node;
-    this.results = results;
-    this.limiter = limiter;
-  }
 
   void handle(Call call, Request request) {
     GetRequest requested = request.getGetRequest();

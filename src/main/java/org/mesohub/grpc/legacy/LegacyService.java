@@ -19,12 +19,7 @@ import org.mesohub.proto.contract.Response;
 import org.mesohub.proto.contract.StatusCode;
 
 /** Implements {@code grpcComm.CommunicationService}, the legacy (2018) protocol. */
-public final class LegacyService {
-  private final NodeApi node;
-
-  private LegacyService(NodeApi node) {
-    this.node = node;
-  }
+public record LegacyService(NodeApi node) {
 
   public static Service of(
       ServiceContext context,

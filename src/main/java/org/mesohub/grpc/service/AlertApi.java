@@ -33,25 +33,16 @@ import org.mesohub.proto.v1.TestAlertsResponse;
 /**
  * Serves {@code mesohub.v1.AlertService}. A caller who is limited to some networks sees the rules
  * and stations of those networks, and neither addresses nor the causes of failures.
+ *
+ * @param federation the source of sharing policies
  */
-public final class AlertApi {
+public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
   /** Keeps a response below the 4 MiB that clients accept. */
   private static final int STATIONS_MAX = 20_000;
 
   private static final int FAILURES_MAX = 10;
 
   private static final String WITHHELD = "a token for all networks shows the cause";
-
-  private final Alerts alerts;
-  private final @Nullable FederationApi federation;
-
-  /**
-   * @param federation the source of sharing policies
-   */
-  public AlertApi(Alerts alerts, @Nullable FederationApi federation) {
-    this.alerts = alerts;
-    this.federation = federation;
-  }
 
   public Service service(ServiceContext context) {
     return context

@@ -20,19 +20,9 @@ import org.mesohub.http.Readiness;
  * those of vertx-grpc-health; its own service always reports the server as a whole as serving and
  * does not notice watchers that disconnected.
  */
-public final class HealthService {
+public record HealthService(Vertx vertx, Readiness readiness, Set<String> services) {
 
   private static final long WATCH_MS = 1_000;
-
-  private final Vertx vertx;
-  private final Readiness readiness;
-  private final Set<String> services;
-
-  private HealthService(Vertx vertx, Readiness readiness, Set<String> services) {
-    this.vertx = vertx;
-    this.readiness = readiness;
-    this.services = services;
-  }
 
   /** The empty name stands for the server as a whole. */
   public static Service of(ServiceContext context, Readiness readiness, Set<String> services) {

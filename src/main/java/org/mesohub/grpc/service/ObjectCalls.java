@@ -17,14 +17,7 @@ import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StatObjectRequest;
 
 /** Serves {@code mesohub.v1.ObjectService}. */
-public final class ObjectCalls {
-  private final NodeApi node;
-  private final ObjectReadLimiter limiter;
-
-  private ObjectCalls(NodeApi node, ObjectReadLimiter limiter) {
-    this.node = node;
-    this.limiter = limiter;
-  }
+public record ObjectCalls(NodeApi node, ObjectReadLimiter limiter) {
 
   public static Service of(ServiceContext context, NodeApi node, ObjectReadLimiter limiter) {
     var calls = new ObjectCalls(node, limiter);

@@ -46,7 +46,7 @@ import org.mesohub.station.NetworkDescription;
 import org.mesohub.station.Stamp;
 
 /** Serves {@code mesohub.v1.StationService}. */
-public final class StationApi {
+public record StationApi(NodeApi node) {
   private static final int EDITS_MAX = 2_000;
   private static final int SHOWN_MAX = 100;
 
@@ -57,12 +57,6 @@ public final class StationApi {
       StationEdit.getDescriptor().getRealOneofs().get(0).getFields().stream()
           .map(field -> field.getName().replace("_from_us", ""))
           .toList();
-
-  private final NodeApi node;
-
-  private StationApi(NodeApi node) {
-    this.node = node;
-  }
 
   public static Service of(
       ServiceContext context,
