@@ -1,5 +1,7 @@
 package org.mesohub.grpc;
 
+import static org.mesohub.grpc.wire.GrpcDeframer.PREFIX_BYTES;
+
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -31,9 +33,6 @@ public final class AnswerCall {
       FederationServiceGrpcClient.Query.serviceName()
           .pathOf(FederationServiceGrpcClient.Query.methodName());
   private static final String TYPE = "application/grpc";
-
-  /** Size of the compression flag and length that precede each message. */
-  private static final int PREFIX_BYTES = 5;
 
   /** HTTP/2 error code: the sender does not need the stream any more. */
   private static final long CANCEL = 8;

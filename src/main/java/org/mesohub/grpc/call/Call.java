@@ -1,5 +1,7 @@
 package org.mesohub.grpc.call;
 
+import static org.mesohub.grpc.wire.GrpcDeframer.PREFIX_BYTES;
+
 import com.google.protobuf.MessageLite;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
@@ -51,9 +53,6 @@ public final class Call {
   private static final int SHORT_MESSAGE_CHARS = 300;
 
   private static final long RETRY_MS_MIN = 500;
-
-  /** Size of the compression flag and length that precede each message. */
-  private static final int PREFIX_BYTES = 5;
 
   /** Timeouts of this length or more are treated as no deadline. */
   private static final long DEADLINE_MS_MAX = 24L * 60 * 60 * 1000;

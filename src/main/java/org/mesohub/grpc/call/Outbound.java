@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cache.Page;
@@ -61,6 +62,14 @@ public final class Outbound {
   public static void pumpPages(
       Call call, Supplier<Future<@Nullable Page>> pages, Supplier<@Nullable MessageLite> end) {
     new Outbound(call, pages, end, call::fail).run();
+  }
+
+  /** Writes one message for each item until the supplier yields null. */
+  public static <T> void pumpEach(
+      Call call, Supplier<Future<@Nullable T>> items, Function<T, MessageLite> encode) {
+    Function<@Nullable T, @Nullable Buffer> message =
+        item -> item == null ? null : Buffer.buffer(encode.apply(item).toByteArray());
+    pumpLater(call, () -> items.get().map(message));
   }
 
   /** Writes asynchronously produced messages until the supplier yields null. */

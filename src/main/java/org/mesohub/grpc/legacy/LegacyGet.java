@@ -160,16 +160,8 @@ record LegacyGet(
                 .get(uuid, 0, 0),
         ObjectApi.Reading::close,
         reading ->
-            Outbound.pumpLater(
-                call,
-                () ->
-                    reading
-                        .next()
-                        .map(
-                            data ->
-                                data == null
-                                    ? null
-                                    : LegacyObject.fragment(reading.object(), data))),
+            Outbound.pumpEach(
+                call, reading::next, data -> LegacyObject.fragment(reading.object(), data)),
         failure -> {
           if (failure instanceof ApiException e && e.reason() == ApiException.Reason.NOT_FOUND) {
             call.end();

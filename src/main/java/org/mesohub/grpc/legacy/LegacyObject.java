@@ -4,7 +4,6 @@ import static org.mesohub.api.ApiException.invalid;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -112,20 +111,18 @@ final class LegacyObject {
     return (int) Math.max(1, (size + TreeHash.BLOCK_BYTES - 1) / TreeHash.BLOCK_BYTES);
   }
 
-  static Buffer fragment(ObjectApi.Item object, byte[] data) {
-    return Buffer.buffer(
-        Response.newBuilder()
-            .setCode(StatusCode.Ok)
-            .setMetaData(
-                MetaData.newBuilder()
-                    .setUuid(object.id())
-                    .setNumOfFragment(blocks(object.size()))
-                    .setMediaType(number(object.mediaType())))
-            .setDatFragment(
-                DatFragment.newBuilder()
-                    .setTimestampUtc(Timestamps.formatPlain(object.timeMicros()))
-                    .setData(UnsafeByteOperations.unsafeWrap(data)))
-            .build()
-            .toByteArray());
+  static Response fragment(ObjectApi.Item object, byte[] data) {
+    return Response.newBuilder()
+        .setCode(StatusCode.Ok)
+        .setMetaData(
+            MetaData.newBuilder()
+                .setUuid(object.id())
+                .setNumOfFragment(blocks(object.size()))
+                .setMediaType(number(object.mediaType())))
+        .setDatFragment(
+            DatFragment.newBuilder()
+                .setTimestampUtc(Timestamps.formatPlain(object.timeMicros()))
+                .setData(UnsafeByteOperations.unsafeWrap(data)))
+        .build();
   }
 }

@@ -1,7 +1,6 @@
 package org.mesohub.grpc.peer;
 
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.api.FederationApi;
@@ -62,16 +61,7 @@ record PeerObjectCalls(FederationApi federation, ObjectReadLimiter limiter) {
       return;
     }
     call.write(ObjectCodec.object(blocks.object()));
-    Outbound.pumpLater(
-        call,
-        () ->
-            blocks
-                .next()
-                .map(
-                    part ->
-                        part == null
-                            ? null
-                            : Buffer.buffer(ObjectCodec.write(part).toByteArray())));
+    Outbound.pumpEach(call, blocks::next, ObjectCodec::write);
   }
 
   void objects(Call call, RelayedObjects request) {

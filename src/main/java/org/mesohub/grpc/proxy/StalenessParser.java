@@ -1,5 +1,7 @@
 package org.mesohub.grpc.proxy;
 
+import static org.mesohub.grpc.wire.GrpcDeframer.PREFIX_BYTES;
+
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.vertx.core.buffer.Buffer;
@@ -7,8 +9,6 @@ import java.io.IOException;
 
 /** Extracts a read's staleness bound from the first bytes of its request. */
 final class StalenessParser {
-  /** Size of the compression flag and length that precede each message. */
-  private static final int PREFIX_BYTES = 5;
 
   private StalenessParser() {}
 

@@ -63,7 +63,7 @@ public record ObjectCalls(NodeApi node, ObjectReadLimiter limiter) {
         ObjectApi.Reading::close,
         reading -> {
           call.write(ObjectResponses.object(reading.object()));
-          Outbound.pumpLater(call, () -> reading.next().map(ObjectResponses::data));
+          Outbound.pumpEach(call, reading::next, ObjectResponses::data);
         },
         call::fail);
   }

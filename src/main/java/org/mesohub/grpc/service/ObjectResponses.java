@@ -69,19 +69,12 @@ public final class ObjectResponses {
         request.getMediaType());
   }
 
-  static Buffer object(ObjectApi.Item object) {
-    return Buffer.buffer(
-        GetObjectResponse.newBuilder().setObject(info(object)).build().toByteArray());
+  static GetObjectResponse object(ObjectApi.Item object) {
+    return GetObjectResponse.newBuilder().setObject(info(object)).build();
   }
 
-  static @Nullable Buffer data(byte @Nullable [] bytes) {
-    return bytes == null
-        ? null
-        : Buffer.buffer(
-            GetObjectResponse.newBuilder()
-                .setData(UnsafeByteOperations.unsafeWrap(bytes))
-                .build()
-                .toByteArray());
+  static GetObjectResponse data(byte[] bytes) {
+    return GetObjectResponse.newBuilder().setData(UnsafeByteOperations.unsafeWrap(bytes)).build();
   }
 
   /** Writes a list, then the outcomes of other clusters, and ends the call. */

@@ -1,13 +1,11 @@
 package org.mesohub.grpc.service;
 
-import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.StationSearch;
-import org.mesohub.concurrent.Futures;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.RequestCodec;
@@ -32,9 +30,7 @@ final class ReadableStationsCall {
             found -> {
               Iterator<NodeApi.StationInfo> remaining =
                   found.stations().stream().filter(search::matches).iterator();
-              Outbound.pumpLater(
-                  call,
-                  () -> Futures.attempt(() -> Future.succeededFuture(next(remaining, found))));
+              Outbound.pump(call, () -> next(remaining, found), () -> null);
             },
             call::fail);
   }

@@ -1,5 +1,7 @@
 package org.mesohub.grpc.web;
 
+import static org.mesohub.grpc.wire.GrpcDeframer.PREFIX_BYTES;
+
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -40,8 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class JsonResponse extends TranscodedResponse implements JsonResponseHandler {
   static final JsonFormat.Printer PRINTER = JsonFormat.printer().omittingInsignificantWhitespace();
-
-  private static final int PREFIX_BYTES = 5;
 
   /** Estimated memory for each byte of a message: its copies and its decoded form. */
   private static final int DECODED_FACTOR = 6;
