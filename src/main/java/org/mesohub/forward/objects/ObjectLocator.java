@@ -139,7 +139,7 @@ public record ObjectLocator(
     return called.isEmpty() ? ticket : ticket.passedOn(settings.cluster(), called);
   }
 
-  private WaitBudget newBudget(Requester requester) {
+  WaitBudget newBudget(Requester requester) {
     return new WaitBudget(vertx, requester.timeout(), requester.deadlineNanos());
   }
 
@@ -168,13 +168,7 @@ public record ObjectLocator(
                         parts -> holders(tracker, id, hash, parts)))
             .toList();
     return (lookups.isEmpty() ? Future.succeededFuture() : Future.join(lookups))
-        .map(
-            all ->
-                found(
-                    Stream.concat(
-                            lookups.stream().map(Future::result),
-                            Stream.of(new Listed<Holder>(List.of(), refused)))
-                        .toList()));
+        .map(all -> found(lookups.stream().map(Future::result).toList(), refused));
   }
 
   private static Listed<Holder> holders(
@@ -197,7 +191,7 @@ public record ObjectLocator(
     return new Listed<>(holders, peers);
   }
 
-  private static Found found(List<Listed<Holder>> responses) {
+  private static Found found(List<Listed<Holder>> responses, List<PeerOutcome> refused) {
     List<Holder> all =
         responses.stream()
             .flatMap(response -> response.items().stream())
@@ -207,21 +201,18 @@ public record ObjectLocator(
         all.stream()
             .filter(holder -> holder.object().hash().equals(all.get(0).object().hash()))
             .toList(),
-        responses.stream().flatMap(response -> response.peers().stream()).toList());
+        Stream.concat(
+                responses.stream().flatMap(response -> response.peers().stream()), refused.stream())
+            .toList());
   }
 
   /** Blocks {@code [first, end)} of an object that was found. */
   PeerBlocks blocks(Requester requester, List<Holder> holders, long first, long end) {
-    return new PeerBlocks(
-        holders,
-        first,
-        end,
-        workers,
-        (holder, from, to) -> open(requester, holder, from, to),
-        () -> newBudget(requester));
+    return new PeerBlocks(this, requester, holders, first, end);
   }
 
-  private PeerStream<org.mesohub.proto.v1.RelayedObject, ObjectPart> open(
+  /** Opens a holder's stream of the blocks {@code [first, end)}. */
+  PeerStream<org.mesohub.proto.v1.RelayedObject, ObjectPart> open(
       Requester requester, Holder holder, long first, long end) {
     PeerClient client = lists.client(holder.tracker());
     if (client == null) {
@@ -263,16 +254,7 @@ public record ObjectLocator(
         local,
         refused,
         candidates.stream()
-            .map(
-                tracker ->
-                    new PeerObjects(
-                        vertx,
-                        settings.cluster(),
-                        tracker,
-                        lists.client(tracker),
-                        request,
-                        filter,
-                        () -> newBudget(requester)))
+            .map(tracker -> new PeerObjects(this, requester, tracker, request, filter))
             .toList());
   }
 }

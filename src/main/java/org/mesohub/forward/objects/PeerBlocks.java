@@ -1,9 +1,7 @@
 package org.mesohub.forward.objects;
 
 import io.vertx.core.Future;
-import io.vertx.core.WorkerExecutor;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ObjectApi.Blocks;
@@ -11,10 +9,10 @@ import org.mesohub.api.ObjectApi.Item;
 import org.mesohub.api.ObjectApi.Part;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.forward.objects.ObjectLocator.Holder;
+import org.mesohub.forward.objects.ObjectLocator.Requester;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.PeerStream;
-import org.mesohub.forward.peer.WaitBudget;
 import org.mesohub.grpc.ObjectCodec;
 import org.mesohub.proto.v1.ObjectPart;
 import org.mesohub.proto.v1.RelayedObject;
@@ -31,16 +29,10 @@ final class PeerBlocks implements Blocks {
   /** At most these precede a block: the object's metadata, group hashes and block hashes. */
   private static final int METADATA_MESSAGES_MAX = 3;
 
-  /** Opens a holder's stream of the blocks {@code [first, end)}. */
-  interface Opener {
-    PeerStream<RelayedObject, ObjectPart> open(Holder holder, long first, long end);
-  }
-
   private final List<Holder> holders;
   private final long end;
-  private final WorkerExecutor workers;
-  private final Opener opener;
-  private final Supplier<WaitBudget> budgets;
+  private final ObjectLocator peers;
+  private final Requester requester;
   private final BlockProof proof;
   private @Nullable PeerStream<RelayedObject, ObjectPart> stream;
   private int holderIndex;
@@ -58,17 +50,10 @@ final class PeerBlocks implements Blocks {
    * @param end the exclusive end index, which is capped at the number of blocks
    * @param budgets supplies the wait budget for each message
    */
-  PeerBlocks(
-      List<Holder> holders,
-      long first,
-      long end,
-      WorkerExecutor workers,
-      Opener opener,
-      Supplier<WaitBudget> budgets) {
+  PeerBlocks(ObjectLocator peers, Requester requester, List<Holder> holders, long first, long end) {
+    this.peers = peers;
+    this.requester = requester;
     this.holders = holders;
-    this.workers = workers;
-    this.opener = opener;
-    this.budgets = budgets;
     Item object = object();
     this.end = Math.min(end, new ObjectContent(object.size(), object.hash(), 0).blocks());
     this.proof = new BlockProof(object.size(), object.hash(), first);
@@ -92,8 +77,8 @@ final class PeerBlocks implements Blocks {
       source = open(holders.get(holderIndex));
       stream = source;
     }
-    return budgets
-        .get()
+    return peers
+        .newBudget(requester)
         .await(source.next(), "the next block has not arrived")
         .compose(this::accept);
   }
@@ -106,7 +91,7 @@ final class PeerBlocks implements Blocks {
       throw new PeerFailure(State.REFUSED, "the limit of concurrent downloads from it is reached");
     }
     try {
-      return opener.open(holder, proof.next(), end);
+      return peers.open(requester, holder, proof.next(), end);
     } catch (RuntimeException e) {
       holder.tracker().releaseStream();
       throw e;
@@ -129,7 +114,8 @@ final class PeerBlocks implements Blocks {
       }
       return pull();
     }
-    return workers
+    return peers
+        .workers()
         .executeBlocking(
             () -> {
               check(part);

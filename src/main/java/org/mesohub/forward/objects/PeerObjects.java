@@ -1,22 +1,20 @@
 package org.mesohub.forward.objects;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ObjectApi.Filter;
 import org.mesohub.api.ObjectApi.Item;
 import org.mesohub.api.ObjectApi.Listing;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerOutcome.State;
+import org.mesohub.forward.objects.ObjectLocator.Requester;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.PeerProbe;
 import org.mesohub.forward.peer.PeerStream;
 import org.mesohub.forward.peer.PeerTracker;
-import org.mesohub.forward.peer.WaitBudget;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.ObjectCodec;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
@@ -30,7 +28,8 @@ import org.mesohub.proto.v1.RelayedObjects;
 final class PeerObjects implements Listing {
   private final PeerTracker tracker;
   private final Filter filter;
-  private final Supplier<WaitBudget> budgets;
+  private final ObjectLocator peers;
+  private final Requester requester;
   private final List<PeerOutcome> downstream = new ArrayList<>();
   private @Nullable PeerStream<RelayedObjects, ListObjectsResponse> stream;
   private @Nullable PeerFailure failure;
@@ -38,28 +37,22 @@ final class PeerObjects implements Listing {
   private long returned;
   private boolean ended;
 
-  /**
-   * Sends the request immediately.
-   *
-   * @param cluster the name of this cluster
-   * @param client null if the cluster is no longer a peer
-   * @param budgets supplies the wait budget for each message
-   */
+  /** Sends the request immediately. */
   PeerObjects(
-      Vertx vertx,
-      String cluster,
+      ObjectLocator peers,
+      Requester requester,
       PeerTracker tracker,
-      @Nullable PeerClient client,
       RelayedObjects request,
-      Filter filter,
-      Supplier<WaitBudget> budgets) {
+      Filter filter) {
+    this.peers = peers;
+    this.requester = requester;
     this.tracker = tracker;
     this.filter = filter;
-    this.budgets = budgets;
+    PeerClient client = peers.lists().client(tracker);
     if (client == null) {
       failure = new PeerFailure(State.REFUSED, "it is no longer a peer");
     } else if (tracker.breaker().isOpen()) {
-      PeerProbe.probeIfDue(vertx, cluster, tracker, client);
+      PeerProbe.probeIfDue(peers.vertx(), peers.settings().cluster(), tracker, client);
       failure =
           new PeerFailure(
               State.UNREACHABLE, "it has not responded recently: " + tracker.lastError(), false);
@@ -69,7 +62,8 @@ final class PeerObjects implements Listing {
     } else {
       tracker.countQuery();
       stream =
-          new PeerStream<>(client, FederationServiceGrpcClient.Objects, request, budgets.get());
+          new PeerStream<>(
+              client, FederationServiceGrpcClient.Objects, request, peers.newBudget(requester));
     }
   }
 
@@ -79,8 +73,8 @@ final class PeerObjects implements Listing {
     if (source == null || ended) {
       return Future.succeededFuture(null);
     }
-    return budgets
-        .get()
+    return peers
+        .newBudget(requester)
         .await(source.next(), "the next objects have not arrived")
         .<@Nullable List<Item>>map(
             message -> {
