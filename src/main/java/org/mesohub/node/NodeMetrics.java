@@ -224,43 +224,40 @@ final class NodeMetrics {
 
   /** Registers metrics by member, and updates their set whenever the membership changes. */
   void members(Membership membership, RatisLog log, ReplicationCounters counters) {
-    MultiGauge lag = MultiGauge.builder("mesohub.raft.follower.lag").register(registry);
-    MultiGauge failures = MultiGauge.builder("mesohub.replication.failures").register(registry);
     MultiGauge leaving = MultiGauge.builder("mesohub.member.leaving").register(registry);
     membership.onChange(
-        members -> {
-          lag.register(rows(members.others(), id -> lag(log, id)), true);
-          failures.register(
-              rows(
-                  members.others(),
-                  id -> {
-                    var failed = counters.failures().get(id);
-                    return failed == null ? 0 : failed.sum();
-                  }),
-              true);
-          leaving.register(rows(members.all(), id -> members.leaving().contains(id) ? 1 : 0), true);
+        members ->
+            leaving.register(
+                rows(members.all(), id -> members.leaving().contains(id) ? 1 : 0), true));
+    ofOthers("mesohub.raft.follower.lag", membership, id -> lag(log, id));
+    ofOthers(
+        "mesohub.replication.failures",
+        membership,
+        id -> {
+          var failed = counters.failures().get(id);
+          return failed == null ? 0 : failed.sum();
         });
   }
 
   void clocks(Membership membership, MemberClockSkew clocks) {
-    MultiGauge ahead = MultiGauge.builder("mesohub.member.clock.ahead.seconds").register(registry);
-    membership.onChange(members -> ahead.register(rows(members.others(), clocks::seconds), true));
+    ofOthers("mesohub.member.clock.ahead.seconds", membership, clocks::seconds);
   }
 
   void bus(Membership membership, BusWatchdog bus) {
-    MultiGauge up = MultiGauge.builder("mesohub.bus.up").register(registry);
-    MultiGauge roundTrip = MultiGauge.builder("mesohub.bus.round.trip.seconds").register(registry);
-    MultiGauge silent = MultiGauge.builder("mesohub.bus.silent.seconds").register(registry);
-    MultiGauge late = MultiGauge.builder("mesohub.bus.late.frames").register(registry);
-    membership.onChange(
-        members -> {
-          List<Member> others = members.others();
-          up.register(rows(others, id -> bus.peer(id).up() ? 1 : 0), true);
-          roundTrip.register(
-              rows(others, id -> orNaN(bus.peer(id).roundTripMicros(), MICROS)), true);
-          silent.register(rows(others, id -> orNaN(bus.peer(id).silentMillis(), MILLIS)), true);
-          late.register(rows(others, id -> bus.peer(id).lateFrames()), true);
-        });
+    ofOthers("mesohub.bus.up", membership, id -> bus.peer(id).up() ? 1 : 0);
+    ofOthers(
+        "mesohub.bus.round.trip.seconds",
+        membership,
+        id -> orNaN(bus.peer(id).roundTripMicros(), MICROS));
+    ofOthers(
+        "mesohub.bus.silent.seconds", membership, id -> orNaN(bus.peer(id).silentMillis(), MILLIS));
+    ofOthers("mesohub.bus.late.frames", membership, id -> bus.peer(id).lateFrames());
+  }
+
+  /** Registers a gauge with one series for each other member, which follows the membership. */
+  private void ofOthers(String name, Membership membership, ToDoubleFunction<String> value) {
+    MultiGauge gauge = MultiGauge.builder(name).register(registry);
+    membership.onChange(members -> gauge.register(rows(members.others(), value), true));
   }
 
   /** Registers the metrics of the current peers, and removes those of former ones. */
@@ -274,80 +271,60 @@ final class NodeMetrics {
         .forEach(registry::remove);
     registeredPeers.retainAll(clusters);
     for (String cluster : clusters) {
-      if (!registeredPeers.add(cluster)) {
-        continue;
+      if (registeredPeers.add(cluster)) {
+        new PeerMeters(registry, federation, cluster).register();
       }
-      peerGauge(PEERS + "current", federation, cluster, state -> state, s -> s.current() ? 1 : 0);
-      peerCounter("asked", federation, cluster, Counts::asked);
-      peerCounter("avoided", federation, cluster, Counts::avoided);
-      peerCounter("in.vain", federation, cluster, Counts::inVain);
-      peerCounter("failed", federation, cluster, Counts::failed);
-      peerCounter("rows", federation, cluster, Counts::rows);
-      peerCounter("repeated", federation, cluster, Counts::repeated);
-      peerCounter("hedged", federation, cluster, Counts::hedged);
-      syncGauges(PUSHES, federation, cluster, PeerState::push);
-      syncGauges(PULLS, federation, cluster, PeerState::pull);
-      peerGauge(OVERFLOWS + "puts", federation, cluster, PeerState::overflow, Overflowing::puts);
-      peerGauge(OVERFLOWS + "rows", federation, cluster, PeerState::overflow, Overflowing::rows);
-      peerGauge(
-          OVERFLOWS + "days",
-          federation,
-          cluster,
-          PeerState::overflow,
-          overflow -> overflow.where().days().size());
     }
   }
 
-  private void syncGauges(
-      String name,
-      FederationApi federation,
-      String cluster,
-      Function<PeerState, @Nullable Passed> direction) {
-    peerGauge(name + "behind", federation, cluster, direction, Passed::behind);
-    peerGauge(name + "waiting", federation, cluster, direction, p -> p.trouble().isEmpty() ? 0 : 1);
-    peerGauge(name + "rows", federation, cluster, direction, Passed::rows);
-  }
+  private record PeerMeters(MeterRegistry registry, FederationApi federation, String cluster) {
+    void register() {
+      gauge(PEERS + "current", state -> state, state -> state.current() ? 1 : 0);
+      counter("asked", Counts::asked);
+      counter("avoided", Counts::avoided);
+      counter("in.vain", Counts::inVain);
+      counter("failed", Counts::failed);
+      counter("rows", Counts::rows);
+      counter("repeated", Counts::repeated);
+      counter("hedged", Counts::hedged);
+      syncGauges(PUSHES, PeerState::push);
+      syncGauges(PULLS, PeerState::pull);
+      gauge(OVERFLOWS + "puts", PeerState::overflow, Overflowing::puts);
+      gauge(OVERFLOWS + "rows", PeerState::overflow, Overflowing::rows);
+      gauge(OVERFLOWS + "days", PeerState::overflow, overflow -> overflow.where().days().size());
+    }
 
-  /** Registers a gauge of an optional part of a peer's state; NaN while the part is absent. */
-  private <T> void peerGauge(
-      String name,
-      FederationApi federation,
-      String cluster,
-      Function<PeerState, @Nullable T> part,
-      ToDoubleFunction<T> value) {
-    Gauge.builder(
-            name,
-            federation,
-            f ->
-                value(
-                    f,
-                    cluster,
-                    state -> {
-                      T present = part.apply(state);
-                      return present == null ? Double.NaN : value.applyAsDouble(present);
-                    }))
-        .tag("peer", cluster)
-        .strongReference(true)
-        .register(registry);
-  }
+    private void syncGauges(String name, Function<PeerState, @Nullable Passed> direction) {
+      gauge(name + "behind", direction, Passed::behind);
+      gauge(name + "waiting", direction, p -> p.trouble().isEmpty() ? 0 : 1);
+      gauge(name + "rows", direction, Passed::rows);
+    }
 
-  private void peerCounter(
-      String name, FederationApi federation, String cluster, ToDoubleFunction<Counts> field) {
-    FunctionCounter.builder(
-            PEERS + name,
-            federation,
-            f -> value(f, cluster, state -> field.applyAsDouble(state.counts())))
-        .tag("peer", cluster)
-        .register(registry);
-  }
+    /** Registers a gauge of an optional part of the peer's state; NaN while the part is absent. */
+    private <T> void gauge(
+        String name, Function<PeerState, @Nullable T> part, ToDoubleFunction<T> value) {
+      ToDoubleFunction<PeerState> ofPart =
+          state -> {
+            T present = part.apply(state);
+            return present == null ? Double.NaN : value.applyAsDouble(present);
+          };
+      Gauge.builder(name, () -> value(ofPart)).tag("peer", cluster).register(registry);
+    }
 
-  private static double value(
-      FederationApi federation, String cluster, ToDoubleFunction<PeerState> value) {
-    return federation.peers().stream()
-        .filter(peer -> peer.cluster().equals(cluster))
-        .mapToDouble(value)
-        .findFirst()
-        .orElse(0);
+    private void counter(String name, ToDoubleFunction<Counts> field) {
+      FunctionCounter.builder(
+              PEERS + name, federation, f -> value(state -> field.applyAsDouble(state.counts())))
+          .tag("peer", cluster)
+          .register(registry);
+    }
+
+    private double value(ToDoubleFunction<PeerState> value) {
+      return federation.peers().stream()
+          .filter(peer -> peer.cluster().equals(cluster))
+          .mapToDouble(value)
+          .findFirst()
+          .orElse(0);
+    }
   }
 
   /** A follower's replication lag; NaN except on the leader. */
