@@ -161,32 +161,22 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
     List<PeerTracker> sources = policies.sources(List.of(subscriber));
     NetworkAccess access = policies.now().to(subscriber);
     for (PeerTracker tracker : sources) {
-      add(
-          tracker.view(),
-          tracker.transitDigest(),
-          tracker.about(),
-          1,
-          subscriber,
-          nowNanos,
-          reachable);
+      Reachable route =
+          route(tracker.view(), tracker.transitDigest(), tracker.about(), 1, nowNanos);
+      add(route, subscriber, reachable);
     }
     for (PeerTracker tracker : sources) {
       Map<String, About> identities = tracker.identityLog().downstream();
       for (PeerView.Behind downstream : tracker.view().behind()) {
-        String cluster = downstream.view().peer();
+        PeerView view = downstream.view();
+        String cluster = view.peer();
         if (sources.stream().anyMatch(peer -> peer.cluster().equals(cluster))
-            || !concerns(downstream.view(), access)) {
+            || !concerns(view, access)) {
           continue;
         }
         About about = identities.get(cluster);
-        add(
-            downstream.view(),
-            downstream.view().digest(),
-            about,
-            1 + downstream.hops(),
-            subscriber,
-            nowNanos,
-            reachable);
+        Reachable route = route(view, view.digest(), about, 1 + downstream.hops(), nowNanos);
+        add(route, subscriber, reachable);
       }
     }
     return List.copyOf(reachable.values());
@@ -210,21 +200,12 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
    * Adds a route of up to one hop beyond the limit, so that a result which lacks that cluster is
    * reported as incomplete. Of several routes to one cluster, the freshest wins.
    */
-  private void add(
-      PeerView view,
-      @Nullable Digest digest,
-      @Nullable About about,
-      int hops,
-      String subscriber,
-      long nowNanos,
-      Map<String, Reachable> routes) {
-    if (hops <= settings.hops()
-        && !view.peer().equals(subscriber)
-        && !view.peer().equals(settings.cluster())) {
-      long age = digest == null ? -1 : (nowNanos - view.confirmedNanos()) / 1_000_000;
-      var route = new Reachable(view.peer(), hops, view.version(), age, digest, about);
+  private void add(Reachable route, String subscriber, Map<String, Reachable> routes) {
+    if (route.hops() <= settings.hops()
+        && !route.cluster().equals(subscriber)
+        && !route.cluster().equals(settings.cluster())) {
       routes.merge(
-          view.peer(),
+          route.cluster(),
           route,
           (before, after) ->
               before.ageMillis() < 0
@@ -232,5 +213,11 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
                   ? after
                   : before);
     }
+  }
+
+  private static Reachable route(
+      PeerView view, @Nullable Digest digest, @Nullable About about, int hops, long nowNanos) {
+    long age = digest == null ? -1 : (nowNanos - view.confirmedNanos()) / 1_000_000;
+    return new Reachable(view.peer(), hops, view.version(), age, digest, about);
   }
 }
