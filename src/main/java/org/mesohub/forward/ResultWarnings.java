@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -246,10 +247,12 @@ final class ResultWarnings {
             ? federation.accessOf(Ticket.ANONYMOUS, false)
             : NetworkAccess.ALL;
     var stale = new TreeMap<String, String>();
+    BiConsumer<String, String> warn =
+        (peer, text) -> stale.merge(peer, text, (one, other) -> one + "; " + other);
     for (Frozen copy : frozen) {
       // Even while the owner shares the network, stations edited here have the records of the copy.
       if (access.allows(copy.network()) && selects(selection, copy.network())) {
-        stale.merge(copy.peer(), copy.text(), (one, other) -> one + "; " + other);
+        warn.accept(copy.peer(), copy.text());
       }
     }
     for (String network : selection.namedNetworks()) {
@@ -257,11 +260,10 @@ final class ResultWarnings {
           && federation.hasPeers()
           && federation.owners().isUnshared(network)
           && frozen.stream().noneMatch(copy -> copy.network().equals(network))) {
-        stale.merge(
+        warn.accept(
             QualifiedName.owner(network),
             "network '%s' is not shared with this cluster, or was renamed; mesohub peer status lists the shared networks"
-                .formatted(network),
-            (one, other) -> one + "; " + other);
+                .formatted(network));
       }
     }
     for (Frozen copy : ended) {
@@ -269,11 +271,10 @@ final class ResultWarnings {
           && access.allows(copy.network())
           && selects(selection, copy.network())
           && !editedHere(Set.of(copy.network())).isEmpty()) {
-        stale.merge(
+        warn.accept(
             copy.peer(),
             "the stations of %s that were edited here also have the records of a deleted copy, which may be outdated; withdraw those edits, or copy the network again"
-                .formatted(copy.network()),
-            (one, other) -> one + "; " + other);
+                .formatted(copy.network()));
       }
     }
     withoutRules.stream()
@@ -281,11 +282,7 @@ final class ResultWarnings {
             station -> federated && access.allows(station.network()) && selection.covers(station))
         .findFirst()
         .ifPresent(
-            station ->
-                stale.merge(
-                    QualifiedName.owner(station.network()),
-                    lostRules(station),
-                    (one, other) -> one + "; " + other));
+            station -> warn.accept(QualifiedName.owner(station.network()), lostRules(station)));
     Stream<PositionConflict> merged =
         conflicts.stream()
             .filter(one -> federated && selection.covers(one.station()))

@@ -1,6 +1,7 @@
 package org.mesohub.forward.digest;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -286,22 +287,20 @@ public final class DigestPublisher {
     Future.<Void>succeededFuture()
         .compose(started -> confirmed.get())
         .onComplete(
-            state -> loop.runOnContext(v -> onConfirmed(roundNumber, state, before, nanos)),
-            failure -> loop.runOnContext(v -> onConfirmFailure(roundNumber, failure)));
+            state -> loop.runOnContext(v -> onConfirmed(roundNumber, state, before, nanos)));
   }
 
   /** Publishes a confirmed state, unless {@link #end} has invalidated its round. */
   private void onConfirmed(
-      long roundNumber, CatalogueState state, long completeToMicros, long sinceNanos) {
-    if (roundNumber == round) {
-      confirming = false;
-      publish(state, completeToMicros, sinceNanos);
+      long roundNumber, AsyncResult<CatalogueState> state, long completeToMicros, long sinceNanos) {
+    if (roundNumber != round) {
+      return;
     }
-  }
-
-  private void onConfirmFailure(long roundNumber, Throwable failure) {
-    if (roundNumber == round) {
-      end(failure);
+    if (state.failed()) {
+      end(state.cause());
+    } else {
+      confirming = false;
+      publish(state.result(), completeToMicros, sinceNanos);
     }
   }
 

@@ -97,13 +97,7 @@ final class LegacyCalls {
         .<EmptyRequest, DateResponse>open(CommunicationServiceGrpcClient.getUniqueDateIds)
         .compose(
             opened -> {
-              request = opened;
-              if (closed) {
-                opened.cancel();
-                return Future.failedFuture(
-                    new PeerFailure(State.PARTIAL, "the rest of the response was cancelled"));
-              }
-              opened.timeout(millisLeft(), TimeUnit.MILLISECONDS);
+              adopt(opened);
               opened.headers().set(ContractDays.SCOPE_HEADER, ContractDays.LOCAL);
               return opened.send(EmptyRequest.getDefaultInstance());
             })
@@ -166,13 +160,7 @@ final class LegacyCalls {
       TimeRange range,
       List<String> ids,
       boolean sample) {
-    request = opened;
-    if (closed) {
-      opened.cancel();
-      return Future.failedFuture(
-          new PeerFailure(State.PARTIAL, "the rest of the response was cancelled"));
-    }
-    opened.timeout(millisLeft(), TimeUnit.MILLISECONDS);
+    adopt(opened);
     Promise<List<byte[]>> promise = Promise.promise();
     Selection selection = sentSelection(range, ids);
     client.legacyQueries().begin(selection);
@@ -210,6 +198,16 @@ final class LegacyCalls {
     return deadlineNanos == Long.MAX_VALUE
         ? CALL_MS
         : Math.max(1, (deadlineNanos - System.nanoTime()) / 1_000_000);
+  }
+
+  /** Makes a call the current one and sets its deadline; cancels it if this is already closed. */
+  private void adopt(GrpcClientRequest<?, ?> opened) {
+    request = opened;
+    if (closed) {
+      opened.cancel();
+      throw new PeerFailure(State.PARTIAL, "the rest of the response was cancelled");
+    }
+    opened.timeout(millisLeft(), TimeUnit.MILLISECONDS);
   }
 
   private void listen(

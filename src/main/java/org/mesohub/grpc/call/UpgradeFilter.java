@@ -79,7 +79,7 @@ public final class UpgradeFilter extends ChannelInboundHandlerAdapter {
     }
     if (forwarded == METHOD_BYTES) {
       if (context.pipeline().get(UPGRADE_HANDLER) != null) {
-        context.pipeline().addBefore(UPGRADE_HANDLER, null, new FirstRequest(declined));
+        context.pipeline().addBefore(UPGRADE_HANDLER, null, new FirstRequest());
       }
       context.pipeline().remove(this);
     }
@@ -102,12 +102,7 @@ public final class UpgradeFilter extends ChannelInboundHandlerAdapter {
   }
 
   /** Filters a connection's first request, the only one that Vert.x upgrades. */
-  private static final class FirstRequest extends ChannelInboundHandlerAdapter {
-    private final Predicate<String> declined;
-
-    FirstRequest(Predicate<String> declined) {
-      this.declined = declined;
-    }
+  private final class FirstRequest extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {

@@ -1,6 +1,8 @@
 package org.mesohub.grpc.web;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,6 +16,8 @@ final class InfluxStatements {
       Pattern.compile(
           "(?is)CREATE\\s++DATABASE\\s++(?:\"([^\"]{1,64})\"|([^\\s\"]{1,64}))(?:\\s.*)?");
   private static final Pattern SHOW = Pattern.compile("(?i)SHOW\\s++DATABASES");
+
+  private static final Gson JSON = new Gson();
 
   private InfluxStatements() {}
 
@@ -43,21 +47,10 @@ final class InfluxStatements {
     return body;
   }
 
-  private static JsonArray series(List<String> databases) {
-    var values = new JsonArray();
-    databases.forEach(name -> values.add(array(name)));
-    var table = new JsonObject();
-    table.addProperty("name", "databases");
-    table.add("columns", array("name"));
-    table.add("values", values);
-    var series = new JsonArray();
-    series.add(table);
-    return series;
-  }
+  private record Series(String name, List<String> columns, List<List<String>> values) {}
 
-  private static JsonArray array(String only) {
-    var array = new JsonArray();
-    array.add(only);
-    return array;
+  private static JsonElement series(List<String> databases) {
+    List<List<String>> rows = databases.stream().map(List::of).toList();
+    return JSON.toJsonTree(List.of(new Series("databases", List.of("name"), rows)));
   }
 }

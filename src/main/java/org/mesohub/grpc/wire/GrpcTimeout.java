@@ -13,8 +13,6 @@ public final class GrpcTimeout {
   /** Largest number in the header, which allows eight digits. */
   private static final long VALUE_MAX = 99_999_999;
 
-  private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
-
   private GrpcTimeout() {}
 
   /** Parses a header to nanoseconds; {@link Long#MAX_VALUE} if it is absent or malformed. */
@@ -32,7 +30,7 @@ public final class GrpcTimeout {
       value = value * 10 + digit;
     }
     return switch (header.charAt(last)) {
-      case 'H' -> value > Long.MAX_VALUE / HOUR_NANOS ? Long.MAX_VALUE : value * HOUR_NANOS;
+      case 'H' -> TimeUnit.HOURS.toNanos(value);
       case 'M' -> TimeUnit.MINUTES.toNanos(value);
       case 'S' -> TimeUnit.SECONDS.toNanos(value);
       case 'm' -> TimeUnit.MILLISECONDS.toNanos(value);
