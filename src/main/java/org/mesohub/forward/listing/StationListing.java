@@ -33,29 +33,19 @@ import org.mesohub.station.Period;
 import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Renames;
 
-/** Lists and merges the stations of several clusters. */
-public final class StationListing implements FederatedListing<StationInfo, StationsResponse> {
+/**
+ * Lists and merges the stations of several clusters.
+ *
+ * @param localRenames the renames of this cluster, which also apply to the stations of others
+ * @param owned the networks for which the records of other clusters do not count
+ * @param remote the stations that only other clusters list
+ */
+public record StationListing(
+    Supplier<Renames> localRenames, Predicate<String> owned, Predicate<StationKey> remote)
+    implements FederatedListing<StationInfo, StationsResponse> {
 
-  private final Supplier<Renames> localRenames;
-  private final Predicate<String> owned;
-  private final Predicate<StationKey> remote;
-
-  /**
-   * @param localRenames the renames of this cluster, which also apply to the stations of others
-   * @param owned the networks for which the records of other clusters do not count
-   */
   public StationListing(Supplier<Renames> localRenames, Predicate<String> owned) {
     this(localRenames, owned, station -> false);
-  }
-
-  /**
-   * @param remote the stations that only other clusters list
-   */
-  public StationListing(
-      Supplier<Renames> localRenames, Predicate<String> owned, Predicate<StationKey> remote) {
-    this.remote = remote;
-    this.localRenames = localRenames;
-    this.owned = owned;
   }
 
   /** A selection by which a cluster without this one's renames finds the same stations. */

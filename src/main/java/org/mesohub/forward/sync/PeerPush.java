@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.FederationApi.GivenPart;
 import org.mesohub.api.FederationApi.Passed;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.forward.LocalCommits;
@@ -212,7 +213,7 @@ public final class PeerPush implements AutoCloseable {
     try (var round =
         new ReplicationRoundReader(
             commits, filter, cluster, tracker.cluster(), cursor, sentAhead)) {
-      for (ReplicationRoundReader.Part part = round.next(); part != null; part = round.next()) {
+      for (GivenPart part = round.next(); part != null; part = round.next()) {
         AnswerBatch batch = part.rows();
         if (batch != null) { // read while the previous batch is in flight
           AnswerBatch permitted = edits.permitted(batch);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.FederationApi.GivenPart;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.forward.LocalCommits;
@@ -23,13 +24,6 @@ import org.mesohub.store.StoreException;
  * time, which may block on storage.
  */
 final class ReplicationRoundReader implements AutoCloseable {
-  /**
-   * A batch of a round, or the marker for the end of a day.
-   *
-   * @param epochDay the day of the rows or marker
-   * @param rows null for the marker
-   */
-  record Part(int epochDay, @Nullable AnswerBatch rows) {}
 
   /** An unread day, and the range of commits to read from it. */
   private record Pending(Day day, CommittedRows.Span span) {}
@@ -88,7 +82,7 @@ final class ReplicationRoundReader implements AutoCloseable {
    * The next part; null when the round has no more. Fails as CORRUPT in the end if a day could not
    * be read.
    */
-  @Nullable Part next() {
+  @Nullable GivenPart next() {
     for (Pending day = days.peek(); day != null; day = days.peek()) {
       AnswerBatch rows = null;
       try {
@@ -108,7 +102,7 @@ final class ReplicationRoundReader implements AutoCloseable {
         days.remove();
       }
       if (rows != null || damage == null) {
-        return new Part(day.day.epochDay(), rows);
+        return new GivenPart(day.day.epochDay(), rows);
       }
     }
     Bypass stuck = damage;

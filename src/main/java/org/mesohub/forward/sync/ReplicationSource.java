@@ -86,10 +86,8 @@ public final class ReplicationSource implements Given {
     Future<@Nullable T> next =
         workers.executeBlocking(
             () -> {
-              ReplicationRoundReader.Part part = nextVisible(reader);
-              return part == null
-                  ? null
-                  : encode.apply(new GivenPart(part.epochDay(), part.rows()));
+              GivenPart part = nextVisible(reader);
+              return part == null ? null : encode.apply(part);
             },
             false);
     reading = next;
@@ -97,9 +95,9 @@ public final class ReplicationSource implements Given {
   }
 
   /** Skips the ends of days without rows, which would reveal changes of withheld networks. */
-  private ReplicationRoundReader.@Nullable Part nextVisible(ReplicationRoundReader reader) {
+  private @Nullable GivenPart nextVisible(ReplicationRoundReader reader) {
     long begunNanos = System.nanoTime();
-    ReplicationRoundReader.Part part = nextPermitted(reader);
+    GivenPart part = nextPermitted(reader);
     while (withholds
         && !dayHasRows
         && part != null
@@ -111,17 +109,17 @@ public final class ReplicationSource implements Given {
     return part;
   }
 
-  private ReplicationRoundReader.@Nullable Part nextPermitted(ReplicationRoundReader reader) {
+  private @Nullable GivenPart nextPermitted(ReplicationRoundReader reader) {
     WithheldRows withheld = curation.withheld;
     while (true) {
-      ReplicationRoundReader.Part part = reader.next();
+      GivenPart part = reader.next();
       AnswerBatch all = part == null ? null : part.rows();
       if (withheld == null || part == null || all == null) {
         return part;
       }
       AnswerBatch permitted = withheld.remove(all);
       if (permitted != null) {
-        return new ReplicationRoundReader.Part(part.epochDay(), permitted);
+        return new GivenPart(part.epochDay(), permitted);
       }
     }
   }
