@@ -7,6 +7,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.proto.internal.v1.SetRegister;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
@@ -41,6 +42,12 @@ public interface LocalCommits {
    * @param basis the version of the value to replace; 0 if the register is absent
    */
   boolean set(String register, long basis, ByteString value);
+
+  /** Sets a register unless it has changed since the command was made. */
+  @Internal
+  default boolean set(SetRegister change) {
+    return set(change.getName(), change.getBasis(), change.getValue());
+  }
 
   /**
    * Stores rows of other clusters with their origins, as one commit.

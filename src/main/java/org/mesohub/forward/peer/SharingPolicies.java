@@ -397,14 +397,11 @@ public final class SharingPolicies implements PassedPolicies {
     boolean written =
         Optimistic.retry(
             () -> {
-              Registers.Value before = commits.now().registers().get(register);
-              String stored = text(before);
+              Registers before = commits.now().registers();
+              String stored = text(before.get(register));
               String next = change.apply(stored);
               return next.equals(stored)
-                  || commits.set(
-                      register,
-                      before == null ? 0 : before.version(),
-                      ByteString.copyFromUtf8(next));
+                  || commits.set(before.change(register, ByteString.copyFromUtf8(next)));
             });
     if (!written) {
       throw ApiException.unavailable("the access policy of these rows could not be recorded");

@@ -45,11 +45,10 @@ record CheckpointIdentity(LocalCommits commits, PeerTracker tracker, String regi
 
   /** Stores the identity that the peer currently announces, if any. Blocks. */
   void save() {
-    Registers.Value before = commits.now().registers().get(register);
+    Registers before = commits.now().registers();
     String announced = announced();
     if (!announced.isEmpty() && !announced.equals(stored())) {
-      commits.set(
-          register, before == null ? 0 : before.version(), ByteString.copyFromUtf8(announced));
+      commits.set(before.change(register, ByteString.copyFromUtf8(announced)));
     }
   }
 

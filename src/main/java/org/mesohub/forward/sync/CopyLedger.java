@@ -179,11 +179,7 @@ public final class CopyLedger {
     long lagMicros = latest.getCompleteUs() - stored.getCompleteUs();
     if (lagMicros > (peer.mirrored(0) == null ? 0 : SAVE_INTERVAL_MICROS)
         || !next.clone().setCompleteUs(stored.getCompleteUs()).build().equals(stored)) {
-      Registers.Value before = state.registers().get(PREFIX + peer.cluster());
-      commits.set(
-          PREFIX + peer.cluster(),
-          before == null ? 0 : before.version(),
-          next.build().toByteString());
+      commits.set(state.registers().change(PREFIX + peer.cluster(), next.build().toByteString()));
       if (!Set.copyOf(stored.getCopiedList()).containsAll(latest.getCopiedList())
           || latest.getBegunCommit() != stored.getBegunCommit()) {
         LOG.info(

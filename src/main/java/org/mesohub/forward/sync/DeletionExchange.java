@@ -125,7 +125,7 @@ public record DeletionExchange(
             : !before.bytes().equals(value);
     if (changes && value.size() <= PULLER_BYTES_MAX && commits.leads()) {
       try {
-        commits.set(name, before == null ? 0 : before.version(), value);
+        commits.set(registers.change(name, value));
       } catch (ApiException e) {
         LOG.warn(
             "could not record that {} pulls rows; its next pull retries: {}",

@@ -125,10 +125,7 @@ public final class EditExchange {
                 && registers.startingWith(PULLED_BY).size() < DeletionExchange.PULLERS_MAX
             : before != null;
     if (changes && commits.leads()) {
-      commits.set(
-          PULLED_BY + puller,
-          before == null ? 0 : before.version(),
-          storesEdits ? YES : ByteString.EMPTY);
+      commits.set(registers.change(PULLED_BY + puller, storesEdits ? YES : ByteString.EMPTY));
     }
   }
 

@@ -97,11 +97,8 @@ public record PartnerCopies(FederationSettings settings, LocalCommits commits) {
                 (deletion.networks().isEmpty() ? choice.networks() : deletion.networks()).stream())
         .anyMatch(network -> QualifiedName.owner(network).equals(peer))) {
       restart.run();
-      Registers.Value before = state.registers().get(BEGUN + peer);
-      commits.set(
-          BEGUN + peer,
-          before == null ? 0 : before.version(),
-          ByteString.copyFromUtf8(Long.toString(state.commit())));
+      ByteString commit = ByteString.copyFromUtf8(Long.toString(state.commit()));
+      commits.set(state.registers().change(BEGUN + peer, commit));
     }
   }
 
