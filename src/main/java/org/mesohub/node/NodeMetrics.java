@@ -148,16 +148,14 @@ final class NodeMetrics {
   private static List<MultiGauge.Row<?>> rows(Damage damage) {
     Map<Tags, Long> chunks = new LinkedHashMap<>();
     for (Damage.Loss loss : damage.losses()) {
-      loss.days()
-          .forEach(
-              (day, networks) ->
-                  networks.forEach(
-                      network -> {
-                        Tags tags = Tags.of("day", day.toString(), "network", network);
-                        if (chunks.size() < DAMAGE_SERIES_MAX || chunks.containsKey(tags)) {
-                          chunks.merge(tags, 1L, Long::sum);
-                        }
-                      }));
+      for (var day : loss.days().entrySet()) {
+        for (String network : day.getValue()) {
+          Tags tags = Tags.of("day", day.getKey().toString(), "network", network);
+          if (chunks.size() < DAMAGE_SERIES_MAX || chunks.containsKey(tags)) {
+            chunks.merge(tags, 1L, Long::sum);
+          }
+        }
+      }
     }
     return chunks.entrySet().stream()
         .<MultiGauge.Row<?>>map(e -> MultiGauge.Row.of(e.getKey(), e.getValue()))

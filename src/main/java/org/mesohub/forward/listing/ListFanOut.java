@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -256,24 +257,16 @@ public record ListFanOut(
                           tracker ->
                               request(listing, tracker, relayed, reach.deadlineNanos(), calls::add))
                       .toList();
+              int overLimit = trackers.size() - targets.size();
+              Callable<Listed<T>> combine =
+                  () ->
+                      new Listed<>(
+                          merged(listing, own.result(), peerLists),
+                          combineOutcomes(ticket, targets, called, peerLists, overLimit));
               HeapPool.Reservation heap = charge(peerLists);
               return (peerLists.isEmpty() ? Future.succeededFuture() : Future.join(peerLists))
                   .compose(all -> own)
-                  .compose(
-                      localItems ->
-                          workers.executeBlocking(
-                              () -> {
-                                List<PeerOutcome> outcomes =
-                                    combineOutcomes(
-                                        ticket,
-                                        targets,
-                                        called,
-                                        peerLists,
-                                        trackers.size() - targets.size());
-                                return new Listed<>(
-                                    merged(listing, localItems, peerLists), outcomes);
-                              },
-                              false))
+                  .compose(listed -> workers.executeBlocking(combine, false))
                   .andThen(merged -> heap.close());
             });
   }

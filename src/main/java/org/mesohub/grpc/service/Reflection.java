@@ -61,22 +61,17 @@ public final class Reflection {
     try {
       String name = V1ALPHA.replace('.', '/') + "/reflection.proto";
       var text = v1.toBuilder().clearOptions().setName(name).setPackage(V1ALPHA);
-      text.getMessageTypeBuilderList()
-          .forEach(
-              message ->
-                  message.getFieldBuilderList().stream()
-                      .filter(field -> field.hasTypeName())
-                      .forEach(field -> field.setTypeName(renamed(field.getTypeName()))));
-      text.getServiceBuilderList()
-          .forEach(
-              service ->
-                  service
-                      .getMethodBuilderList()
-                      .forEach(
-                          method ->
-                              method
-                                  .setInputType(renamed(method.getInputType()))
-                                  .setOutputType(renamed(method.getOutputType()))));
+      for (var message : text.getMessageTypeBuilderList()) {
+        message.getFieldBuilderList().stream()
+            .filter(field -> field.hasTypeName())
+            .forEach(field -> field.setTypeName(renamed(field.getTypeName())));
+      }
+      for (var service : text.getServiceBuilderList()) {
+        for (var method : service.getMethodBuilderList()) {
+          method.setInputType(renamed(method.getInputType()));
+          method.setOutputType(renamed(method.getOutputType()));
+        }
+      }
       return FileDescriptor.buildFrom(text.build(), new FileDescriptor[0]);
     } catch (DescriptorValidationException e) {
       throw new IllegalStateException("cannot derive the v1alpha reflection descriptor", e);

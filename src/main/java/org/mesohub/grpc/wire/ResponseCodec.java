@@ -141,10 +141,7 @@ public final class ResponseCodec {
 
   /** Encodes a final message with peer outcomes but no sources. */
   public static QueryResponse end(List<org.mesohub.api.PeerOutcome> peers) {
-    return QueryResponse.newBuilder()
-        .setEnd(
-            QueryEnd.newBuilder().addAllPeers(peers.stream().map(FederationCodec::write).toList()))
-        .build();
+    return end(new AnswerSources(), peers);
   }
 
   public static QueryResponse count(NodeApi.Counted counted) {
