@@ -20,8 +20,8 @@ import org.mesohub.catalog.RestoreOverlay;
 import org.mesohub.catalog.Restores;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.catalog.Snapshots;
-import org.mesohub.cluster.LogException;
 import org.mesohub.concurrent.Optimistic;
+import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.RestoreMerge;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.proto.internal.v1.Applied;
@@ -273,21 +273,14 @@ final class LocalRestore implements Backups.Restore {
       }
       var merge =
           new RestoreMerge(queries, parts.store(), parts.leases(), parts.catalogue()::state);
-      boolean settled = true;
-      try {
-        CatalogueState merged = merge.merge(here, backup);
-        byte[] encoded = Snapshots.encode(merged);
-        entries.add(RestoreOverlay.permit(here, encoded));
-        return new Outcome(propose(entries, encoded, epoch), merged);
-      } catch (LogException e) {
-        settled = e.reason() != LogException.Reason.INDETERMINATE;
-        throw e;
-      } finally {
-        // An entry that may still be applied keeps its chunks until the node restarts.
-        if (settled) {
-          merge.release();
-        }
-      }
+      return Leases.releaseAfter(
+          () -> {
+            CatalogueState merged = merge.merge(here, backup);
+            byte[] encoded = Snapshots.encode(merged);
+            entries.add(RestoreOverlay.permit(here, encoded));
+            return new Outcome(propose(entries, encoded, epoch), merged);
+          },
+          merge::release);
     }
   }
 

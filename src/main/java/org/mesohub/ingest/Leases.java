@@ -6,7 +6,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.cluster.LogException;
 import org.mesohub.segment.ChunkId;
 
 /**
@@ -100,5 +103,24 @@ public final class Leases {
   @Internal
   public synchronized boolean keptBetween(long from, long to) {
     return from == to || (from >= safeFromEpoch && to <= safeToEpoch);
+  }
+
+  /**
+   * Runs work that proposes log entries, and then releases the leases on their chunks. If an entry
+   * may still be applied, they stay leased until the node restarts and knows.
+   */
+  @Internal(shared = true)
+  public static <T extends @Nullable Object> T releaseAfter(Supplier<T> work, Runnable release) {
+    boolean outcomeKnown = true;
+    try {
+      return work.get();
+    } catch (LogException e) {
+      outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
+      throw e;
+    } finally {
+      if (outcomeKnown) {
+        release.run();
+      }
+    }
   }
 }

@@ -3,7 +3,7 @@ package org.mesohub.objects;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.ObjectIndex;
 import org.mesohub.catalog.StoredObjects;
-import org.mesohub.cluster.LogException;
+import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.proto.internal.v1.EndUploads;
 import org.mesohub.proto.internal.v1.Entry;
@@ -54,12 +54,14 @@ public final class ObjectIndexKeeper {
 
   /** Makes an index of all changes; gives whether there is room for more of them now. */
   synchronized boolean fold() {
-    Pins.Pinned pinned = parts.pins().pin(parts.catalogue()::state);
-    CatalogueState state = pinned.state();
     var upload =
         new RunUpload(parts.reserve(), parts.leases(), parts.catalogue()::state, Runnable::run);
-    boolean settled = true;
-    try {
+    return Leases.releaseAfter(() -> fold(upload), upload::release);
+  }
+
+  private boolean fold(RunUpload upload) {
+    try (Pins.Pinned pinned = parts.pins().pin(parts.catalogue()::state)) {
+      CatalogueState state = pinned.state();
       StoredObjects objects = state.objects();
       if (objects.changes().isEmpty()) {
         return true;
@@ -73,15 +75,6 @@ public final class ObjectIndexKeeper {
               .setUpTo(state.commit())
               .setCondemnEpoch(state.condemnEpoch());
       return parts.catalogue().propose(Entry.newBuilder().setFoldObjects(command)).hasDone();
-    } catch (LogException e) {
-      settled = e.reason() != LogException.Reason.INDETERMINATE;
-      throw e;
-    } finally {
-      pinned.pin().close();
-      // An entry that may still be applied keeps its pages until the node restarts and knows.
-      if (settled) {
-        upload.release();
-      }
     }
   }
 }

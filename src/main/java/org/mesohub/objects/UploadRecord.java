@@ -18,8 +18,8 @@ import org.mesohub.api.ObjectApi.Stored;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.StoredObject;
 import org.mesohub.catalog.StoredObjects;
-import org.mesohub.cluster.LogException;
 import org.mesohub.concurrent.Optimistic;
+import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.CommitObject;
@@ -254,45 +254,39 @@ final class UploadRecord {
    * state in which all that it names is stored and held.
    */
   private @Nullable Applied settle(List<Block> blocks, Entries entries) {
-    heldPages.clear();
-    long epoch = blocks.isEmpty() ? parts.catalogue().state().condemnEpoch() : blocks.get(0).epoch;
     var upload =
         new RunUpload(parts.store(), parts.leases(), parts.catalogue()::state, Runnable::run);
-    boolean settled = true;
-    try {
-      for (int attempt = 0; attempt < Optimistic.ATTEMPTS_MAX; attempt++) {
-        long known = epoch;
-        Entry.Builder entry = inState(state -> entries.of(state, known, upload));
-        if (entry == null) {
-          return null;
-        }
-        Applied applied = parts.catalogue().propose(entry);
-        switch (applied.getResultCase()) {
-          case DONE, REPLAYED -> {
-            return applied;
-          }
-          case CONFLICT -> {
-            Set<ChunkId> held = new HashSet<>(heldPages);
-            blocks.forEach(block -> held.add(block.id));
-            epoch = epochWith(held);
-          }
-          case REFUSED -> {
-            boolean full = applied.getRefused().getReason().equals(Reason.OVERLOADED.name());
-            if (!full || !(entry.hasSaveUpload() ? endSilent() : index.fold())) {
-              throw new ApiException(
-                  Reason.valueOf(applied.getRefused().getReason()),
-                  applied.getRefused().getMessage());
-            }
-          }
-          case RESULT_NOT_SET -> throw new IllegalStateException("the catalogue did not respond");
-        }
+    return Leases.releaseAfter(() -> propose(blocks, entries, upload), upload::release);
+  }
+
+  private @Nullable Applied propose(List<Block> blocks, Entries entries, RunUpload upload) {
+    heldPages.clear();
+    long epoch = blocks.isEmpty() ? parts.catalogue().state().condemnEpoch() : blocks.get(0).epoch;
+    for (int attempt = 0; attempt < Optimistic.ATTEMPTS_MAX; attempt++) {
+      long known = epoch;
+      Entry.Builder entry = inState(state -> entries.of(state, known, upload));
+      if (entry == null) {
+        return null;
       }
-    } catch (LogException e) {
-      settled = e.reason() != LogException.Reason.INDETERMINATE;
-      throw e;
-    } finally {
-      if (settled) {
-        upload.release();
+      Applied applied = parts.catalogue().propose(entry);
+      switch (applied.getResultCase()) {
+        case DONE, REPLAYED -> {
+          return applied;
+        }
+        case CONFLICT -> {
+          Set<ChunkId> held = new HashSet<>(heldPages);
+          blocks.forEach(block -> held.add(block.id));
+          epoch = epochWith(held);
+        }
+        case REFUSED -> {
+          boolean full = applied.getRefused().getReason().equals(Reason.OVERLOADED.name());
+          if (!full || !(entry.hasSaveUpload() ? endSilent() : index.fold())) {
+            throw new ApiException(
+                Reason.valueOf(applied.getRefused().getReason()),
+                applied.getRefused().getMessage());
+          }
+        }
+        case RESULT_NOT_SET -> throw new IllegalStateException("the catalogue did not respond");
       }
     }
     throw ApiException.overloaded("repeated write conflicts with other object changes; try again");

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.cluster.LogException;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.ingest.Leases;
@@ -106,16 +106,19 @@ final class Compaction {
               stored * CompactionPlan.heapBytes(rows / Math.max(1, stored))
                   + (day.getValue().size() - stored) * CompactionPlan.heapBytes(0));
     }
+    var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
+    Supplier<Boolean> merge = () -> mergeRuns(task, upload, throttled, between, erasure);
     return HeapPool.PROCESS.run(
-        HeapPlan.COMPACTION, bytes, () -> mergeRuns(task, throttled, between, erasure));
+        HeapPlan.COMPACTION, bytes, () -> Leases.releaseAfter(merge, upload::release));
   }
 
   private boolean mergeRuns(
-      CompactionPlan.Task task, boolean throttled, Runnable between, @Nullable Erasure erasure) {
-    Pins.Pinned pinned = pins.pin(catalogue::rows);
-    var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
-    boolean settled = true;
-    try {
+      CompactionPlan.Task task,
+      RunUpload upload,
+      boolean throttled,
+      Runnable between,
+      @Nullable Erasure erasure) {
+    try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
       CatalogueState state = pinned.state();
       for (Map.Entry<Day, List<RunRef>> e : task.inputs().entrySet()) {
         DayEntry day = state.days().get(e.getKey());
@@ -138,16 +141,8 @@ final class Compaction {
         chunks.forget(replaced);
       }
       return applied.hasDone();
-    } catch (LogException e) {
-      settled = e.reason() != LogException.Reason.INDETERMINATE;
-      throw e;
     } finally {
       bytes += upload.bytes();
-      pinned.pin().close();
-      // An entry that may still be applied keeps its chunks until the node restarts and knows.
-      if (settled) {
-        upload.release();
-      }
     }
   }
 

@@ -13,9 +13,9 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunBodies;
 import org.mesohub.catalog.TokenWindow;
 import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.cluster.LogException;
 import org.mesohub.concurrent.Optimistic;
 import org.mesohub.ingest.IngestLimits;
+import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.Space;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.observation.CellLimitException;
@@ -174,18 +174,7 @@ public final class PutGroupCommit {
         return List.of();
       }
       PreparedCommit prepared = prepare(pinned.state(), fresh, attempt);
-      boolean outcomeKnown = true;
-      try {
-        return propose(fresh, prepared, attempt);
-      } catch (LogException e) {
-        outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
-        throw e;
-      } finally {
-        // If the entry may still be applied, its chunks stay leased until the node restarts.
-        if (outcomeKnown) {
-          prepared.release();
-        }
-      }
+      return Leases.releaseAfter(() -> propose(fresh, prepared, attempt), prepared::release);
     }
   }
 
@@ -287,7 +276,10 @@ public final class PutGroupCommit {
    *     much as the puts would alone; the jobs are then left as they were
    */
   public boolean commitPrepared(List<PutJob> jobs, PreparedCommit early) {
-    boolean outcomeKnown = true;
+    return Leases.releaseAfter(() -> submitIfValid(jobs, early), early::release);
+  }
+
+  private boolean submitIfValid(List<PutJob> jobs, PreparedCommit early) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       PreparedCommit prepared = preparer.rebased(early, pinned.state(), REREAD_ROWS_MAX);
       if (prepared == null
@@ -302,13 +294,6 @@ public final class PutGroupCommit {
       }
       storeRejects(jobs);
       return submit(jobs, prepared, repeated).hasDone();
-    } catch (LogException e) {
-      outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
-      throw e;
-    } finally {
-      if (outcomeKnown) {
-        early.release();
-      }
     }
   }
 

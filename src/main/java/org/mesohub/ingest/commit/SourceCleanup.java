@@ -18,7 +18,7 @@ import org.mesohub.catalog.RunBodies;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.catalog.Tombstones;
 import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.cluster.LogException;
+import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.ingest.buffer.PutRows;
@@ -106,7 +106,12 @@ public final class SourceCleanup {
    */
   public @Nullable Long tryRemove(PutInfo put, long lastCommit, PutRows input, Survey survey) {
     RunUpload upload = uploads.get();
-    boolean outcomeKnown = true;
+    return Leases.releaseAfter(
+        () -> remove(put, lastCommit, input, survey, upload), upload::release);
+  }
+
+  private @Nullable Long remove(
+      PutInfo put, long lastCommit, PutRows input, Survey survey, RunUpload upload) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState basis = pinned.state();
       NetworkRules.requireCurrent(basis, input.networks());
@@ -122,14 +127,6 @@ public final class SourceCleanup {
         }
       }
       return commits.last;
-    } catch (LogException e) {
-      outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
-      throw e;
-    } finally {
-      // If the entry may still be applied, its chunks stay leased.
-      if (outcomeKnown) {
-        upload.release();
-      }
     }
   }
 

@@ -23,7 +23,6 @@ import org.mesohub.catalog.EditBatch;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.catalog.StationPages;
 import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.cluster.LogException;
 import org.mesohub.concurrent.Optimistic;
 import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.RunUpload;
@@ -204,24 +203,18 @@ public record EditWriter(
   /** Proposes an entry once the pages that it has added are durable; null on a conflict. */
   public @Nullable Done propose(Function<RunUpload, Entry.Builder> entry) {
     var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
-    boolean outcomeKnown = true;
-    try {
-      Entry.Builder proposal = entry.apply(upload);
-      upload.settle();
-      Applied applied = catalogue.propose(proposal);
-      if (applied.hasRefused()) {
-        throw new ApiException(
-            Reason.valueOf(applied.getRefused().getReason()), applied.getRefused().getMessage());
-      }
-      return applied.hasDone() ? applied.getDone() : null;
-    } catch (LogException e) {
-      outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
-      throw e;
-    } finally {
-      // If the entry may still be applied, its pages stay leased until the node restarts.
-      if (outcomeKnown) {
-        upload.release();
-      }
-    }
+    return Leases.releaseAfter(
+        () -> {
+          Entry.Builder proposal = entry.apply(upload);
+          upload.settle();
+          Applied applied = catalogue.propose(proposal);
+          if (applied.hasRefused()) {
+            throw new ApiException(
+                Reason.valueOf(applied.getRefused().getReason()),
+                applied.getRefused().getMessage());
+          }
+          return applied.hasDone() ? applied.getDone() : null;
+        },
+        upload::release);
   }
 }

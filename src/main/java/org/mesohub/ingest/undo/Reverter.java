@@ -12,9 +12,9 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Commits;
 import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.cluster.LogException;
 import org.mesohub.concurrent.Optimistic;
 import org.mesohub.ingest.Committer;
+import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.ingest.Space;
@@ -98,7 +98,11 @@ public record Reverter(
   private Commits.@Nullable Reverted attempt(
       Commits.Revert request, RevertTarget target, List<Day> days) {
     RunUpload upload = uploads.get();
-    boolean outcomeKnown = true;
+    return Leases.releaseAfter(() -> attempt(request, target, days, upload), upload::release);
+  }
+
+  private Commits.@Nullable Reverted attempt(
+      Commits.Revert request, RevertTarget target, List<Day> days, RunUpload upload) {
     try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
       var stored = new StoredVersions(engine, pinned.state());
       NetworkRules.requireCurrent(pinned.state(), target.networks());
@@ -132,14 +136,6 @@ public record Reverter(
           List.of(),
           prepared.repeated(),
           0);
-    } catch (LogException e) {
-      outcomeKnown = e.reason() != LogException.Reason.INDETERMINATE;
-      throw e;
-    } finally {
-      // If the entry may still be applied, its chunks stay leased.
-      if (outcomeKnown) {
-        upload.release();
-      }
     }
   }
 

@@ -15,7 +15,6 @@ import org.mesohub.api.Repairs;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.cluster.LogException;
 import org.mesohub.ingest.Committer;
 import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.RunUpload;
@@ -148,7 +147,8 @@ public final class Repairer {
         return all;
       }
       requireFeatureLevel();
-      return commit(plan, days)
+      var upload = new RunUpload(parts.store, parts.leases, parts.catalogue::state, Runnable::run);
+      return Leases.releaseAfter(() -> commit(plan, days, upload), upload::release)
           ? new Repairs.Dropped(
               List.copyOf(days),
               all.stationPages(),
@@ -159,45 +159,33 @@ public final class Repairer {
     }
   }
 
-  private boolean commit(DropPlan plan, List<Repairs.DayLoss> days) {
-    var upload = new RunUpload(parts.store, parts.leases, parts.catalogue::state, Runnable::run);
-    boolean settled = true;
-    try {
-      plan.made().values().forEach(upload::addPage);
-      upload.settle();
-      Iterator<Repairs.DayLoss> losses = plan.dropped().days().iterator();
-      for (DropDamaged entry : plan.entries()) {
-        if (!parts.catalogue.propose(Entry.newBuilder().setDropDamaged(entry)).hasDone()) {
-          return false;
-        }
-        for (DayDrop day : entry.getDaysList()) {
-          if (day.getChanged()) {
-            Repairs.DayLoss loss = losses.next();
-            days.add(loss);
-            LOG.warn(
-                "lost chunks of {} were dropped: {} rows are gone, {} are left",
-                loss.day(),
-                loss.rowsLost(),
-                loss.rowsLeft());
-          }
-        }
-        if (entry.getDaysCount() == 0) {
+  private boolean commit(DropPlan plan, List<Repairs.DayLoss> days, RunUpload upload) {
+    plan.made().values().forEach(upload::addPage);
+    upload.settle();
+    Iterator<Repairs.DayLoss> losses = plan.dropped().days().iterator();
+    for (DropDamaged entry : plan.entries()) {
+      if (!parts.catalogue.propose(Entry.newBuilder().setDropDamaged(entry)).hasDone()) {
+        return false;
+      }
+      for (DayDrop day : entry.getDaysList()) {
+        if (day.getChanged()) {
+          Repairs.DayLoss loss = losses.next();
+          days.add(loss);
           LOG.warn(
-              "lost chunks were dropped: {} station pages and {} objects are gone",
-              entry.getStationPagesCount(),
-              entry.hasObjects() ? plan.dropped().objectCount() : 0);
+              "lost chunks of {} were dropped: {} rows are gone, {} are left",
+              loss.day(),
+              loss.rowsLost(),
+              loss.rowsLeft());
         }
       }
-      return true;
-    } catch (LogException e) {
-      settled = e.reason() != LogException.Reason.INDETERMINATE;
-      throw e;
-    } finally {
-      // An entry that may still be applied keeps its manifests until the node restarts and knows.
-      if (settled) {
-        upload.release();
+      if (entry.getDaysCount() == 0) {
+        LOG.warn(
+            "lost chunks were dropped: {} station pages and {} objects are gone",
+            entry.getStationPagesCount(),
+            entry.hasObjects() ? plan.dropped().objectCount() : 0);
       }
     }
+    return true;
   }
 
   private void requireFeatureLevel() {
