@@ -1,5 +1,6 @@
 package org.mesohub.ingest.buffer;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +168,7 @@ public sealed interface PutRows extends AutoCloseable {
     }
     VersionBatch only =
         this instanceof Few few ? Sorter.sort(few.batch, origin).batch() : ((Sorted) this).batch;
-    return SpillRun.once(only);
+    return new ArrayDeque<>(List.of(only))::poll;
   }
 
   /**

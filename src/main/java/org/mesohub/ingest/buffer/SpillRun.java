@@ -127,19 +127,6 @@ public record SpillRun(Path file, List<ChunkSummary> full, @Nullable RowKey afte
     return full.get(chunk).singleVersions() && !full.get(chunk).last().equals(next);
   }
 
-  static VersionCursor once(VersionBatch batch) {
-    return new VersionCursor() {
-      private @Nullable VersionBatch remaining = batch;
-
-      @Override
-      public @Nullable VersionBatch next() {
-        VersionBatch next = remaining;
-        remaining = null;
-        return next;
-      }
-    };
-  }
-
   private static void add(VersionBatch batch, ChunkEncoder encoder) {
     var budget = new ChunkBudget();
     int rows = batch.rows().rows();

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.CellLimits;
@@ -31,6 +32,7 @@ import org.mesohub.query.plan.SortedKeys;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanPipeline;
+import org.mesohub.query.scan.ScanResultCursor;
 import org.mesohub.query.scan.ScanTask;
 import org.mesohub.query.series.SeriesPlanner;
 import org.mesohub.segment.RowKey;
@@ -81,10 +83,7 @@ public final class LatestRead {
                       ? shapes.emptyInNetworks(selection, some)
                       : scans.caches().resultColumns().empty(plan, scope, some));
       boolean keeps = scans.keeps(plan, scope, shape.projection().stored().size());
-      return new LatestResultCursor(
-          shape.header(commit),
-          () -> latestKeys(plan, shape.predicate(), backwards, keeps),
-          page -> rows(page, shape.projection(), keeps));
+      return result(shape, () -> latestKeys(plan, shape.predicate(), backwards, keeps), keeps);
     }
     // The latest rows decide the columns of named stations, whose older days are not read.
     NavigableMap<StationKey, Long> keys = latestKeys(plan, predicate, backwards, /* keeps= */ true);
@@ -98,10 +97,14 @@ public final class LatestRead {
               unlimited, renamed, scans.plan(at, found), found, predicate, some);
         };
     Shape shape = shapes.shape(unlimited, plan, scope, predicate, empty);
-    return new LatestResultCursor(
-        shape.header(commit),
-        () -> keys,
-        page -> rows(page, shape.projection(), /* keeps= */ true));
+    return result(shape, () -> keys, /* keeps= */ true);
+  }
+
+  private Answer result(Shape shape, Supplier<NavigableMap<StationKey, Long>> keys, boolean keeps) {
+    int columns = shape.projection().columns().size();
+    var pages =
+        new LatestResultCursor(columns, keys, page -> rows(page, shape.projection(), keeps));
+    return new ScanResultCursor(shape.header(commit), pages, /* limit= */ 0);
   }
 
   /** The time of each station's latest row. */

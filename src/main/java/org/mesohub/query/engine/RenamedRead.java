@@ -33,7 +33,6 @@ import org.mesohub.query.scan.Cursor;
 import org.mesohub.query.scan.Interleave;
 import org.mesohub.query.scan.MergeGroupCursor;
 import org.mesohub.query.scan.MergeScan;
-import org.mesohub.query.scan.PlanCursor;
 import org.mesohub.query.scan.RetainedVersionCursor;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanTask;
@@ -112,7 +111,7 @@ record RenamedRead(Scans scans, CatalogueState at, RenamedIds ids, ScanContext s
   private VersionCursor existing(KeyScope scope) {
     var plan = new QueryPlan(scans.plan(at, scope).units(), scan.columns());
     return new RetainedVersionCursor(
-        new PlanCursor(plan, scan.withScope(scope)::open),
+        MergeGroupCursor.of(plan, scan.withScope(scope)::open),
         scan.fold(),
         scan.history() ? scan.trim() : new HistoryTrim(0, scans.rank()));
   }

@@ -21,7 +21,7 @@ import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.OpenSlice;
 import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.query.plan.SortedKeys;
-import org.mesohub.query.scan.PlanCursor;
+import org.mesohub.query.scan.MergeGroupCursor;
 import org.mesohub.query.scan.RetainedVersionCursor;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanPipeline;
@@ -144,7 +144,7 @@ public record StoredReads(Scans scans) {
   }
 
   private VersionCursor cursor(QueryPlan plan, KeyScope scope) {
-    return new PlanCursor(
+    return MergeGroupCursor.of(
         plan, slice -> new OpenSlice(slice, scans.chunks(), scope, /* keeps= */ false));
   }
 }

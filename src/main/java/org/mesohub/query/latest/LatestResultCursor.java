@@ -14,31 +14,26 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
 import org.mesohub.query.result.ResultBatches;
-import org.mesohub.query.result.ResultSlicer;
+import org.mesohub.query.scan.Cursor;
 import org.mesohub.query.scan.ScanPipeline;
 
 /**
  * The result cursor of a latest-row query: one row per station, in station order. Rows are found at
  * the first pull, as the order is known only then. Wide rows are read in pages of stations.
  */
-public final class LatestResultCursor implements Answer {
+public final class LatestResultCursor implements Cursor<AnswerBatch> {
   /** Cells of the rows that are sorted at once, unless they are narrow. */
   private static final int PAGE_CELLS_MAX = 1 << 20;
 
-  private final AnswerHeader header;
-  private final AnswerSources sources = new AnswerSources();
+  private final int columns;
   private final Supplier<NavigableMap<StationKey, Long>> keys;
   private final Function<NavigableMap<StationKey, Long>, ScanPipeline<AnswerBatch>> rows;
 
   /** Keys whose rows are not read yet; null before the first pull. */
   private @Nullable NavigableMap<StationKey, Long> left;
 
-  private @Nullable ResultSlicer slices;
   private volatile boolean closed;
 
   /**
@@ -46,23 +41,12 @@ public final class LatestResultCursor implements Answer {
    * @param rows gives the rows of some of these keys in key order
    */
   public LatestResultCursor(
-      AnswerHeader header,
+      int columns,
       Supplier<NavigableMap<StationKey, Long>> keys,
       Function<NavigableMap<StationKey, Long>, ScanPipeline<AnswerBatch>> rows) {
+    this.columns = columns;
     this.keys = keys;
-    this.header = header;
-
     this.rows = rows;
-  }
-
-  @Override
-  public AnswerHeader header() {
-    return header;
-  }
-
-  @Override
-  public AnswerSources sources() {
-    return sources;
   }
 
   @Override
@@ -70,24 +54,19 @@ public final class LatestResultCursor implements Answer {
     NavigableMap<StationKey, Long> pending = left == null ? keys.get() : left;
     left = pending;
     while (!closed) {
-      AnswerBatch batch = slices == null ? null : slices.next();
-      if (batch != null) {
-        sources.add(batch);
-        return batch;
-      }
-      slices = null;
       if (pending.isEmpty()) {
         return null;
       }
-      slices = collect(takePage(pending));
+      AnswerBatch page = collect(takePage(pending));
+      if (page != null) {
+        return page;
+      }
     }
-    slices = null;
     throw new CancellationException("the response was closed");
   }
 
   /** Removes the first stations, as many as a page holds, and returns them. */
   private NavigableMap<StationKey, Long> takePage(NavigableMap<StationKey, Long> pending) {
-    int columns = header.columns().size();
     int size =
         columns <= CellLimits.NARROW_COLUMNS_MAX
             ? pending.size()
@@ -105,7 +84,7 @@ public final class LatestResultCursor implements Answer {
     return page;
   }
 
-  private @Nullable ResultSlicer collect(NavigableMap<StationKey, Long> page) {
+  private @Nullable AnswerBatch collect(NavigableMap<StationKey, Long> page) {
     List<AnswerBatch> batches = new ArrayList<>();
     try (ScanPipeline<AnswerBatch> pipeline = rows.apply(page)) {
       AnswerBatch batch;
@@ -117,7 +96,7 @@ public final class LatestResultCursor implements Answer {
       return null;
     }
     AnswerBatch joined = ResultBatches.concat(batches);
-    return new ResultSlicer(isSorted(joined.rows()) ? joined : sort(joined));
+    return isSorted(joined.rows()) ? joined : sort(joined);
   }
 
   /** Whether stations ascend from row to row, as they do when all rows are of one day. */

@@ -9,6 +9,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.OpenSlice;
+import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.Fold;
 import org.mesohub.segment.Merge;
@@ -27,9 +28,11 @@ public final class MergeGroupCursor {
 
   private MergeGroupCursor() {}
 
-  /** All versions, for rewriting. */
-  static VersionCursor of(MergeGroup unit, Opener open, List<Column> columns) {
-    return of(unit, (slice, inputs) -> cursor(open.open(slice), columns, null, null, inputs));
+  /** All versions of a plan with all its columns, one merge group after the other. */
+  public static VersionCursor of(QueryPlan plan, Opener open) {
+    BiFunction<ChunkSlice, Integer, @Nullable SliceCursor> slices =
+        (slice, inputs) -> cursor(open.open(slice), plan.columns(), null, null, inputs);
+    return new Chain<>(plan.units(), unit -> of(unit, slices));
   }
 
   /**
@@ -62,7 +65,7 @@ public final class MergeGroupCursor {
     List<List<ChunkSlice>> inputs = unit.runs();
     List<VersionCursor> runs = new ArrayList<>();
     for (List<ChunkSlice> slices : inputs) {
-      runs.add(new RunCursor(slices, slice -> open.apply(slice, inputs.size())));
+      runs.add(new Chain<>(slices, slice -> open.apply(slice, inputs.size())));
     }
     return merge(runs);
   }
@@ -85,15 +88,15 @@ public final class MergeGroupCursor {
     return merged;
   }
 
-  /** The slices of one run one after the other, each opened when its turn comes. */
-  private static final class RunCursor implements VersionCursor {
-    private final List<ChunkSlice> slices;
-    private final Function<ChunkSlice, @Nullable SliceCursor> open;
+  /** The cursors of some parts one after the other, each opened when its turn comes. */
+  private static final class Chain<T> implements VersionCursor {
+    private final List<T> parts;
+    private final Function<T, @Nullable VersionCursor> open;
     private int next;
-    private @Nullable SliceCursor current;
+    private @Nullable VersionCursor current;
 
-    RunCursor(List<ChunkSlice> slices, Function<ChunkSlice, @Nullable SliceCursor> open) {
-      this.slices = slices;
+    Chain(List<T> parts, Function<T, @Nullable VersionCursor> open) {
+      this.parts = parts;
       this.open = open;
     }
 
@@ -104,22 +107,22 @@ public final class MergeGroupCursor {
           VersionBatch batch = current.next();
           if (batch != null) {
             // Releases the chunk early: a merge may have hundreds of small runs open.
-            current = current.isDone() ? null : current;
+            current = current instanceof SliceCursor slice && slice.isDone() ? null : current;
             return batch;
           }
           current = null;
         }
-        if (next == slices.size()) {
+        if (next == parts.size()) {
           return null;
         }
-        current = open.apply(slices.get(next++));
+        current = open.apply(parts.get(next++));
       }
     }
 
     @Override
     public void close() {
       current = null;
-      next = slices.size();
+      next = parts.size();
     }
   }
 }

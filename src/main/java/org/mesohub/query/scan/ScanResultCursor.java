@@ -9,9 +9,7 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.ResultSlicer;
 
-/**
- * The result cursor of a range query: the output of its {@code ScanPipeline}, up to the row limit.
- */
+/** The result of a query: the output of its scan in slices, up to the row limit. */
 public final class ScanResultCursor implements Answer {
   private final AnswerHeader header;
   private final AnswerSources sources = new AnswerSources();
