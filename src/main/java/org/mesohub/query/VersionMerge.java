@@ -34,7 +34,6 @@ import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.ResultSlicer;
 import org.mesohub.query.result.Review;
 import org.mesohub.query.result.SelectionVector;
-import org.mesohub.query.scan.MergeScan;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.Fold;
 import org.mesohub.segment.Origin;
@@ -374,15 +373,7 @@ public final class VersionMerge implements RowMerge {
     VersionBatch result = folds ? fold.stamped(versions) : versions;
     ObservationBatch rows = result.rows();
     boolean[] keep = predicate.matches(BatchHits.cells(rows), rows.rows());
-    Hits hits =
-        BatchHits.of(
-            rows,
-            SelectionVector.of(keep, rows.rows()),
-            MergeScan.flags(result),
-            result.origins(),
-            result.origin(),
-            versions,
-            folds ? fold : null);
+    Hits hits = BatchHits.of(result, keep, versions, folds ? fold : null);
     if (hits == null) {
       return null;
     }

@@ -240,9 +240,7 @@ public final class Derivation {
     if (predicate.isTrue()) {
       return all;
     }
-    var keep = new boolean[filled.rows()];
-    Arrays.fill(keep, true);
-    predicate.narrow(BatchHits.cells(filled), keep.length, keep);
+    boolean[] keep = predicate.matches(BatchHits.cells(filled), filled.rows());
     int[] picks = SelectionVector.of(keep, keep.length);
     return picks == null ? all : ResultBatches.gather(all, picks);
   }

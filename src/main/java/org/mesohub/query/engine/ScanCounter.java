@@ -11,7 +11,6 @@ import org.mesohub.query.ReadProfile;
 import org.mesohub.query.ReadProfile.Count;
 import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.KeyScope;
-import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.query.scan.ScanTask;
 
@@ -24,16 +23,14 @@ public record ScanCounter(ObjLongConsumer<Count> counts) {
     long days = 0;
     long chunks = 0;
     int uncounted = Integer.MIN_VALUE;
-    for (MergeGroup group : plan.units()) {
-      for (ChunkSlice slice : group.slices()) {
-        int first = Math.max(uncounted, Day.epochDayOf(slice.first().timeMicros()));
-        int last = Day.epochDayOf(slice.last().timeMicros());
-        if (first <= last) {
-          days += at.daysBetween(new Day(first), new Day(last)).size();
-          uncounted = last + 1;
-        }
-        chunks++;
+    for (ChunkSlice slice : plan.slices()) {
+      int first = Math.max(uncounted, Day.epochDayOf(slice.first().timeMicros()));
+      int last = Day.epochDayOf(slice.last().timeMicros());
+      if (first <= last) {
+        days += at.daysBetween(new Day(first), new Day(last)).size();
+        uncounted = last + 1;
       }
+      chunks++;
     }
     counts.accept(Count.CHUNK_DAYS, days);
     counts.accept(Count.CHUNKS, chunks);

@@ -32,7 +32,6 @@ import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.DayHashCache;
 import org.mesohub.query.plan.KeyScope;
-import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.PlanColumns;
 import org.mesohub.query.plan.Planner;
 import org.mesohub.query.plan.QueryPlan;
@@ -275,10 +274,8 @@ public record Scans(
       return true;
     }
     long cells = 0;
-    for (MergeGroup unit : plan.units()) {
-      for (ChunkSlice slice : unit.slices()) {
-        cells += (long) slice.part().summary().rows() * (columns + 1);
-      }
+    for (ChunkSlice slice : plan.slices()) {
+      cells += (long) slice.part().summary().rows() * (columns + 1);
     }
     return cells * PACKED_CELL_BYTES <= chunks.decodedBytesMax();
   }

@@ -17,7 +17,6 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.KeyScope;
-import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.OpenSlice;
 import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.query.plan.SortedKeys;
@@ -124,13 +123,11 @@ public record StoredReads(Scans scans) {
   /** Whether a chunk with such keys and commits after one lists some origin; decodes no rows. */
   public boolean listsOrigin(
       CatalogueState at, Selection keys, long after, Predicate<Origin> wanted) {
-    for (MergeGroup unit : scans.caches().planner().plan(at, KeyScope.of(keys), after).units()) {
-      for (ChunkSlice slice : unit.slices()) {
-        RunRef run = slice.part().ref();
-        Chunk chunk = slice.part().open(scans.chunks());
-        if (chunk.origins(run.commit(), run.commitTimeMicros()).list().stream().anyMatch(wanted)) {
-          return true;
-        }
+    for (ChunkSlice slice : scans.caches().planner().plan(at, KeyScope.of(keys), after).slices()) {
+      RunRef run = slice.part().ref();
+      Chunk chunk = slice.part().open(scans.chunks());
+      if (chunk.origins(run.commit(), run.commitTimeMicros()).list().stream().anyMatch(wanted)) {
+        return true;
       }
     }
     return false;

@@ -1,6 +1,5 @@
 package org.mesohub.query.latest;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -33,8 +32,7 @@ public final class LatestKeyScan {
   }
 
   public NavigableMap<StationKey, Long> find(QueryPlan plan) {
-    List<ChunkSlice> slices = new ArrayList<>();
-    plan.units().forEach(unit -> slices.addAll(unit.slices()));
+    List<ChunkSlice> slices = plan.slices();
     slices.sort(Comparator.comparingLong(ChunkSlice::lastMicros).reversed());
     for (ChunkSlice slice : slices) {
       if (!isSettled(slice)) {

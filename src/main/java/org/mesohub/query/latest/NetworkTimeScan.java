@@ -73,8 +73,7 @@ public final class NetworkTimeScan {
   }
 
   private static List<ChunkSlice> latestFirst(Planner planner, CatalogueState at, KeyScope scope) {
-    return planner.plan(at, scope).units().stream()
-        .flatMap(unit -> unit.slices().stream())
+    return planner.plan(at, scope).slices().stream()
         .sorted(Comparator.comparingLong(ChunkSlice::lastMicros).reversed())
         .toList();
   }

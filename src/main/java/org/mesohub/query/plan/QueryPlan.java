@@ -1,5 +1,6 @@
 package org.mesohub.query.plan;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
@@ -30,5 +31,12 @@ public record QueryPlan(List<MergeGroup> units, List<Column> columns) {
       }
     }
     return ColumnList.of(found.stream().mapToObj(columns::get).toList());
+  }
+
+  /** The slices of all merge groups, in a new list. */
+  public List<ChunkSlice> slices() {
+    var slices = new ArrayList<ChunkSlice>(units.size());
+    units.forEach(unit -> slices.addAll(unit.slices()));
+    return slices;
   }
 }

@@ -12,6 +12,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.RowSources;
 import org.mesohub.segment.Fold;
+import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.VersionBatch;
 
@@ -44,6 +45,29 @@ public record BatchHits(
     return picks != null && picks.length == 0
         ? null
         : new BatchHits(rows, picks, flags, origins, origin, cells(rows), versions, fold);
+  }
+
+  /** The kept rows of a stamped batch, with their origins and flags; null for none. */
+  public static @Nullable Hits of(
+      VersionBatch stamped, boolean @Nullable [] keep, VersionBatch versions, @Nullable Fold fold) {
+    ObservationBatch rows = stamped.rows();
+    int[] picks = SelectionVector.of(keep, rows.rows());
+    return of(rows, picks, flags(stamped), stamped.origins(), stamped.origin(), versions, fold);
+  }
+
+  /** Each version's flags against its own commit time. */
+  private static byte @Nullable [] flags(VersionBatch versions) {
+    byte[] flags = null;
+    int[] origin = versions.origin();
+    long[] time = versions.rows().timeMicros();
+    for (int row = 0; row < versions.rows().rows(); row++) {
+      long committed = versions.origins().get(origin[row]).originTimeMicros();
+      if (time[row] > committed && committed != Origin.UNKNOWN) {
+        flags = flags == null ? new byte[versions.rows().rows()] : flags;
+        flags[row] = FoldedBatch.FUTURE;
+      }
+    }
+    return flags;
   }
 
   public static ColumnarRows cells(ObservationBatch rows) {

@@ -8,7 +8,6 @@ import org.mesohub.query.result.HitCursor;
 import org.mesohub.query.result.Hits;
 import org.mesohub.query.result.SelectionVector;
 import org.mesohub.segment.FoldedBatch;
-import org.mesohub.segment.Origin;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
@@ -40,16 +39,7 @@ public final class MergeScan implements HitCursor {
   private @Nullable Hits stamped(VersionBatch batch) {
     VersionBatch folded = scan.fold().stamped(batch);
     ObservationBatch rows = folded.rows();
-    return rows.rows() == 0
-        ? null
-        : BatchHits.of(
-            rows,
-            SelectionVector.of(matches(rows), rows.rows()),
-            flags(folded),
-            folded.origins(),
-            folded.origin(),
-            batch,
-            scan.fold());
+    return rows.rows() == 0 ? null : BatchHits.of(folded, matches(rows), batch, scan.fold());
   }
 
   private @Nullable Hits folded(VersionBatch batch) {
@@ -95,14 +85,7 @@ public final class MergeScan implements HitCursor {
         keep[row] = matches == null || matches[key];
       }
     }
-    return BatchHits.of(
-        rows,
-        SelectionVector.of(keep, rows.rows()),
-        flags(existing),
-        existing.origins(),
-        existing.origin(),
-        existing,
-        null);
+    return BatchHits.of(existing, keep, existing, null);
   }
 
   private boolean @Nullable [] matches(ObservationBatch rows) {
@@ -114,20 +97,5 @@ public final class MergeScan implements HitCursor {
 
   private static boolean sameKey(ObservationBatch rows, int a, int b) {
     return rows.timeMicros()[a] == rows.timeMicros()[b] && rows.station()[a] == rows.station()[b];
-  }
-
-  /** Each version's flags against its own commit time. */
-  public static byte @Nullable [] flags(VersionBatch versions) {
-    byte[] flags = null;
-    int[] origin = versions.origin();
-    long[] time = versions.rows().timeMicros();
-    for (int row = 0; row < versions.rows().rows(); row++) {
-      long committed = versions.origins().get(origin[row]).originTimeMicros();
-      if (time[row] > committed && committed != Origin.UNKNOWN) {
-        flags = flags == null ? new byte[versions.rows().rows()] : flags;
-        flags[row] = FoldedBatch.FUTURE;
-      }
-    }
-    return flags;
   }
 }

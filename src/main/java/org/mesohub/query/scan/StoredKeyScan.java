@@ -9,7 +9,6 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.plan.ChunkSlice;
-import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.Planner;
 import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.segment.Chunk;
@@ -34,8 +33,7 @@ public final class StoredKeyScan {
     DayEntry entry = at.days().get(day);
     return entry == null
         ? Long.MIN_VALUE
-        : planner.plan(entry.runs(), day.range()).units().stream()
-            .flatMap(unit -> unit.slices().stream())
+        : planner.plan(entry.runs(), day.range()).slices().stream()
             .mapToLong(ChunkSlice::lastMicros)
             .max()
             .orElse(Long.MIN_VALUE);
@@ -54,11 +52,9 @@ public final class StoredKeyScan {
     List<RunRef> runs = entry.runs().stream().filter(run -> run.commit() > after).toList();
     TimeRange range = day.range();
     QueryPlan plan = planner.plan(runs, range);
-    for (MergeGroup unit : plan.units()) {
-      for (ChunkSlice slice : unit.slices()) {
-        if (!forEach(slice.part().open(chunks), range, visitor)) {
-          return false;
-        }
+    for (ChunkSlice slice : plan.slices()) {
+      if (!forEach(slice.part().open(chunks), range, visitor)) {
+        return false;
       }
     }
     return true;

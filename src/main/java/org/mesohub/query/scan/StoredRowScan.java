@@ -30,10 +30,7 @@ public final class StoredRowScan {
 
   /** Every slice of a plan by itself. */
   public static List<ScanTask> parts(QueryPlan plan, ScanContext scan) {
-    return plan.units().stream()
-        .flatMap(unit -> unit.slices().stream())
-        .map(slice -> whole(slice, scan))
-        .toList();
+    return plan.slices().stream().map(slice -> whole(slice, scan)).toList();
   }
 
   /** The work of a plan: chunks that share no time share no key and are read one by one. */

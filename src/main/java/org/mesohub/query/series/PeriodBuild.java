@@ -77,11 +77,7 @@ final class PeriodBuild {
     this.period = period;
     this.earlier = earlier;
     TimeRange range = period.range();
-    List<ChunkSlice> slices =
-        new Planner(parts.chunks())
-            .plan(at, KeyScope.of(range)).units().stream()
-                .flatMap(unit -> unit.slices().stream())
-                .toList();
+    List<ChunkSlice> slices = new Planner(parts.chunks()).plan(at, KeyScope.of(range)).slices();
     stored = byImportance(slices);
     stamps = DayStamps.of(at, range, null).stamps;
     List<TimeRange> valid = earlier == null ? List.of() : earlier.validRanges(at);
