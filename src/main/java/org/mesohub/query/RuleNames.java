@@ -69,6 +69,6 @@ public final class RuleNames {
 
   /** The message for a name that neither the dictionary nor some stored columns have. */
   public static String unknown(String name, List<Column> stored) {
-    return VariableResolver.unknown(name, stored);
+    return Suggestions.unknownVariable(name, stored);
   }
 }

@@ -1,34 +1,93 @@
 package org.mesohub.query;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Variable;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.filter.CommonNames;
 import org.mesohub.query.filter.VariableResolver;
 
 /** Known names near to one that is not known, for messages. */
 public final class Suggestions {
+  /** Names suggested for an unknown one. */
+  private static final int SUGGESTIONS = 3;
+
+  /** Characters of a text that are compared, so that a long one costs nothing. */
+  private static final int COMPARED_CHARS = 64;
+
   private Suggestions() {}
 
-  /** The three nearest: other names of the same variable, then those with the fewest edits. */
-  public static List<String> nearest(String name, List<String> known) {
-    return VariableResolver.nearest(name, known);
-  }
-
-  /** Whether a text is probably meant to be a name. */
-  @Internal(shared = true)
-  public static boolean isMisspelling(String text, String name) {
-    return VariableResolver.isMisspelling(text, name);
-  }
-
-  /** The message for an unknown variable; it also suggests the variables of some columns. */
+  /** The message for an unknown name, with the nearest of the dictionary and of some columns. */
   @Internal(shared = true)
   public static String unknownVariable(String name, List<Column> stored) {
-    return VariableResolver.unknown(name, stored);
+    var known = new LinkedHashSet<String>();
+    VariableDictionary.mesowest().forEach(c -> known.add(VariableDictionary.label(c)));
+    VariableDictionary.variables().stream().map(Variable::id).forEach(known::add);
+    stored.stream().map(Column::variable).forEach(known::add);
+    return "unknown variable '%s'; the nearest known names are %s"
+        .formatted(name, String.join(", ", nearest(name, List.copyOf(known))));
   }
 
-  /** The Levenshtein distance. */
+  /**
+   * At most three known texts: those that name the variable which a text means, then those that it
+   * abbreviates, then those with the fewest edits from it, case aside.
+   */
+  public static List<String> nearest(String text, List<String> known) {
+    String folded = fold(text);
+    var meant = new ArrayList<>(CommonNames.variables(text));
+    VariableDictionary.named(text).ifPresent(named -> meant.add(named.variable().id()));
+    return known.stream()
+        .sorted(
+            Comparator.<String>comparingInt(k -> rank(k, meant))
+                .thenComparing(k -> folded.length() < 4 || !fold(k).startsWith(folded))
+                .thenComparingInt(k -> editDistance(folded, k.toLowerCase(Locale.ROOT))))
+        .limit(SUGGESTIONS)
+        .toList();
+  }
+
+  private static int rank(String name, List<String> meant) {
+    int index =
+        meant.isEmpty()
+            ? -1
+            : VariableResolver.inCondition(name)
+                .map(named -> meant.indexOf(named.variable().id()))
+                .orElse(-1);
+    return index < 0 ? meant.size() : index;
+  }
+
+  /** Whether a text extends or abbreviates a name, or is one or two edits from it, case aside. */
+  @Internal(shared = true)
+  public static boolean isMisspelling(String text, String name) {
+    String given = fold(text);
+    String right = fold(name);
+    return given.startsWith(right)
+        || (given.length() >= 4 && right.startsWith(given))
+        || editDistance(given, right) <= (right.length() < 5 ? 1 : 2);
+  }
+
+  private static String fold(String text) {
+    return text.substring(0, Math.min(text.length(), COMPARED_CHARS)).toLowerCase(Locale.ROOT);
+  }
+
+  /** Levenshtein distance, one row of the matrix at a time. */
   @Internal(shared = true)
   public static int editDistance(String a, String b) {
-    return VariableResolver.edits(a, b);
+    int[] row = IntStream.rangeClosed(0, b.length()).toArray();
+    for (int i = 1; i <= a.length(); i++) {
+      int diagonal = row[0];
+      row[0] = i;
+      for (int j = 1; j <= b.length(); j++) {
+        int replace = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+        diagonal = row[j];
+        row[j] = Math.min(replace, 1 + Math.min(row[j], row[j - 1]));
+      }
+    }
+    return row[b.length()];
   }
 }
