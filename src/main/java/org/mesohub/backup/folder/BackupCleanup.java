@@ -18,18 +18,8 @@ import org.mesohub.segment.ChunkId;
  * crash every generation that is still listed is whole. The caller holds the folder's write lock.
  */
 @Internal(shared = true)
-public final class BackupCleanup {
+public record BackupCleanup(Path folder, DurableFiles disk, Consumer<String> report) {
   private static final String HASH = "[0-9a-f]{64}";
-
-  private final Path folder;
-  private final DurableFiles disk;
-  private final Consumer<String> report;
-
-  public BackupCleanup(Path folder, DurableFiles disk, Consumer<String> report) {
-    this.folder = folder;
-    this.disk = disk;
-    this.report = report;
-  }
 
   /**
    * @param keep the number of generations to keep, at least 1

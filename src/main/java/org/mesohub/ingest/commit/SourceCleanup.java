@@ -49,7 +49,8 @@ import org.mesohub.segment.VersionCursor;
  * deletes each range of rows. Every commit is conditional on the days that were examined, and a
  * retry resumes where an earlier attempt stopped. Blocks.
  */
-public final class SourceCleanup {
+public record SourceCleanup(
+    CatalogueLog catalogue, QueryEngine engine, Pins pins, Supplier<RunUpload> uploads) {
   /** Most tombstones per replacement, since every read checks the tombstones of its days. */
   private static final int TOMBSTONES_MAX = 1_000;
 
@@ -68,19 +69,6 @@ public final class SourceCleanup {
 
   private record Plan(
       Survey survey, DayTally corrected, SortedMap<TimeRange, List<StationKey>> deleted) {}
-
-  private final CatalogueLog catalogue;
-  private final QueryEngine engine;
-  private final Pins pins;
-  private final Supplier<RunUpload> uploads;
-
-  public SourceCleanup(
-      CatalogueLog catalogue, QueryEngine engine, Pins pins, Supplier<RunUpload> uploads) {
-    this.catalogue = catalogue;
-    this.engine = engine;
-    this.pins = pins;
-    this.uploads = uploads;
-  }
 
   /** Returns the latest commit, after confirming leadership. */
   public long confirmedCommit() {

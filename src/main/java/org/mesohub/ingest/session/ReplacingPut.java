@@ -23,30 +23,17 @@ import org.mesohub.ingest.commit.SourceCleanup.Survey;
  * A put that replaces what its source stored before. It is not one commit: the rows are stored
  * first and obsolete values are removed afterwards, so no correct value is ever absent, and
  * repeating an interrupted put completes it.
+ *
+ * @param puts commits an ordinary put
+ * @param workers threads that may block for minutes
  */
-public final class ReplacingPut {
+public record ReplacingPut(
+    BiFunction<PutInfo, PutRows, CompletableFuture<PutOutcome>> puts,
+    SourceCleanup cleanup,
+    Committer committer,
+    Executor workers) {
   /** Attempts that run concurrently with other commits, before falling back to excluding them. */
   private static final int CONCURRENT_ATTEMPTS = 3;
-
-  private final BiFunction<PutInfo, PutRows, CompletableFuture<PutOutcome>> puts;
-  private final SourceCleanup cleanup;
-  private final Committer committer;
-  private final Executor workers;
-
-  /**
-   * @param puts commits an ordinary put
-   * @param workers threads that may block for minutes
-   */
-  public ReplacingPut(
-      BiFunction<PutInfo, PutRows, CompletableFuture<PutOutcome>> puts,
-      SourceCleanup cleanup,
-      Committer committer,
-      Executor workers) {
-    this.puts = puts;
-    this.cleanup = cleanup;
-    this.committer = committer;
-    this.workers = workers;
-  }
 
   /** Stores the rows, removes the source's obsolete values and closes the rows. */
   public CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows) {

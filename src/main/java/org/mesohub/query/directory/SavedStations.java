@@ -23,7 +23,7 @@ import org.mesohub.segment.ChunkId;
  * of it, and {@code FIRST-COUNT-HASH} for a segment, after the {@link Entry#name}s of its chunks.
  * Thread-safe.
  */
-public final class SavedStations {
+public record SavedStations(SummaryStore store) {
   /** A smaller chunk is decoded about as quickly as a file is read, and soon compacted. */
   private static final int CHUNK_ROWS_MIN = 8_192;
 
@@ -32,12 +32,6 @@ public final class SavedStations {
 
   /** Spares the segments of a live feed's newest rows, which change all the time. */
   private static final int SEGMENT_ROWS_MIN = 32_768;
-
-  private final SummaryStore store;
-
-  public SavedStations(SummaryStore store) {
-    this.store = store;
-  }
 
   public boolean isEmpty() {
     return store.names().isEmpty();

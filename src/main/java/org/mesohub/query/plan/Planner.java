@@ -33,15 +33,9 @@ import org.mesohub.segment.ChunkSummary;
  * chunk counts only on days that list the chunk's reference: after a compaction other days may
  * still list the old manifest.
  */
-public final class Planner {
+public record Planner(ChunkSource source) {
   /** Distinct columns in the chunks of a plan; each takes some 256 bytes until the plan is done. */
   private static final long COLUMNS_MAX = Math.max(1 << 18, HeapPlan.ONE_PLAN.bytes() / 256);
-
-  private final ChunkSource source;
-
-  public Planner(ChunkSource source) {
-    this.source = source;
-  }
 
   /** The plan for some keys at a catalogue. */
   public QueryPlan plan(CatalogueState at, KeyScope scope) {

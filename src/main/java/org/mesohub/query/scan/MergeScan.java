@@ -15,15 +15,7 @@ import org.mesohub.segment.VersionCursor;
  * A merge-on-read scan: resolves versions, then filters the rows. Its input must have all versions
  * of a key in one batch.
  */
-public final class MergeScan implements HitCursor {
-  private final ScanContext scan;
-  private final VersionCursor versions;
-
-  public MergeScan(ScanContext scan, VersionCursor versions) {
-    this.scan = scan;
-    this.versions = versions;
-  }
-
+public record MergeScan(ScanContext scan, VersionCursor versions) implements HitCursor {
   @Override
   public @Nullable Hits next() {
     VersionBatch batch;

@@ -9,21 +9,11 @@ import org.mesohub.segment.VersionCursor;
 /**
  * A cursor that keeps only the versions that are visible in some readable snapshot. Its input must
  * have all versions of a key in one batch.
+ *
+ * @param fold knows the deletions at or below the floor, and only those
  */
-public final class RetainedVersionCursor implements VersionCursor {
-  private final VersionCursor all;
-  private final Fold fold;
-  private final HistoryTrim trim;
-
-  /**
-   * @param fold knows the deletions at or below the floor, and only those
-   */
-  public RetainedVersionCursor(VersionCursor all, Fold fold, HistoryTrim trim) {
-    this.all = all;
-    this.fold = fold;
-    this.trim = trim;
-  }
-
+public record RetainedVersionCursor(VersionCursor all, Fold fold, HistoryTrim trim)
+    implements VersionCursor {
   @Override
   public @Nullable VersionBatch next() {
     for (VersionBatch batch = all.next(); batch != null; batch = all.next()) {

@@ -14,18 +14,10 @@ import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.segment.Chunk;
 
 /** A key-only scan of stored rows. */
-public final class StoredKeyScan {
+public record StoredKeyScan(Planner planner, ChunkSource chunks) {
   /** Takes a key; false: no more of them. */
   public interface Visitor {
     boolean key(StationKey station, long timeMicros);
-  }
-
-  private final Planner planner;
-  private final ChunkSource chunks;
-
-  public StoredKeyScan(Planner planner, ChunkSource chunks) {
-    this.planner = planner;
-    this.chunks = chunks;
   }
 
   /** A time after which a day has no row, by its manifests; Long.MIN_VALUE when it has none. */

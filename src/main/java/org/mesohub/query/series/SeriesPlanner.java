@@ -22,7 +22,7 @@ import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanTask;
 
 /** Decides whether a query reads tiles, and makes the tasks of its scan. Thread-safe. */
-public final class SeriesPlanner {
+public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
   /** Each column is a file per period. */
   private static final int COLUMNS_MAX = 64;
 
@@ -37,18 +37,6 @@ public final class SeriesPlanner {
    * handoff.
    */
   private static final int REDUCED_TILES = 8;
-
-  private final PeriodFiles files;
-  private final TileSettings settings;
-
-  public SeriesPlanner(PeriodFiles files, TileSettings settings) {
-    this.files = files;
-    this.settings = settings;
-  }
-
-  public PeriodFiles files() {
-    return files;
-  }
 
   /** Whether tiles can answer some of a query, and faster than chunks. */
   public boolean suits(CatalogueState at, Query query, KeyScope scope) {
