@@ -91,12 +91,18 @@ public record MemberFolder(Path data) {
     write(AUTHORITY_KEY, ByteString.copyFromUtf8(keyPem));
   }
 
-  /** Gives this member a new key and certificate. */
+  /**
+   * Gives this member a new key and a certificate, which is backdated in case the clock is ahead.
+   */
   public void issueCertificate(Member self, Instant now) throws IOException {
     String key = Files.readString(file(AUTHORITY_KEY));
     Certified issued =
         Authority.of(Files.readString(tls().authority()), key, new SecureRandom())
-            .node(self.id(), List.of(self.host()), now, CERTIFICATE_VALIDITY);
+            .node(
+                self.id(),
+                List.of(self.host()),
+                now.minus(CERTIFICATE_VALIDITY),
+                CERTIFICATE_VALIDITY.multipliedBy(2));
     write("node-key.pem", ByteString.copyFromUtf8(issued.keyPem()));
     write("node.pem", ByteString.copyFromUtf8(issued.certificatePem()));
   }

@@ -224,8 +224,7 @@ final class ManagedMember implements AutoCloseable {
   }
 
   private void renew(Node node, Membership membership, Instant now) throws IOException {
-    // A clock that was ahead has issued a certificate that is not valid yet.
-    if (now.isAfter(renewed.plus(RENEWAL)) || now.isBefore(renewed.minus(Duration.ofHours(1)))) {
+    if (Duration.between(renewed, now).abs().compareTo(RENEWAL) > 0) {
       folder.issueCertificate(membership.now().self(), now);
       node.security().renewMember(supervisor.config());
       renewed = now;

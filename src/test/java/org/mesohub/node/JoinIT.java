@@ -76,7 +76,17 @@ class JoinIT {
       assertThat(certificate).hasContent(before);
       member.poll(Instant.now().plus(Duration.ofDays(31)));
       assertThat(Validity.end(certificate)).isAfter(Instant.now().plus(Duration.ofDays(120)));
-      member.poll(Instant.now());
+      assertThat(
+              nodes
+                  .get("b")
+                  .node()
+                  .registry()
+                  .get("mesohub.certificate.left.seconds")
+                  .tag("file", certificate.toString())
+                  .gauge()
+                  .value())
+          .as("loaded")
+          .isGreaterThan(Duration.ofDays(120).toSeconds());
     }
 
     join("c", run("b", "node", "invite").strip(), "");

@@ -48,7 +48,6 @@ final class PeerBlocks implements Blocks {
   /**
    * @param holders at least one, all with identical content
    * @param end the exclusive end index, which is capped at the number of blocks
-   * @param budgets supplies the wait budget for each message
    */
   PeerBlocks(ObjectLocator peers, Requester requester, List<Holder> holders, long first, long end) {
     this.peers = peers;
