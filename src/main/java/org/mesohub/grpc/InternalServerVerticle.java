@@ -1,5 +1,6 @@
 package org.mesohub.grpc;
 
+import io.netty.util.AsciiString;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -21,6 +22,7 @@ import org.mesohub.grpc.call.PauseSafeRequest;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.proxy.InternalPortLimits;
+import org.mesohub.placement.Member;
 import org.mesohub.tls.PeerTls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,7 +115,15 @@ public final class InternalServerVerticle extends VerticleBase {
 
   private void handle(HttpServerRequest request, GrpcHandler grpc) {
     guard.connections().requested(request);
-    if (!GrpcHandler.isGrpc(request)) {
+    if (isFromFormerMember(request)) {
+      String text =
+          "this node is not a member of the cluster; nothing was stored, use another node";
+      if (GrpcHandler.isGrpc(request)) {
+        RawStatus.end(request, ApiException.unavailable(text));
+      } else {
+        request.response().setStatusCode(503).end(text);
+      }
+    } else if (!GrpcHandler.isGrpc(request)) {
       if (request.headers().contains(ProxyHeaders.PROXIED_BY)) {
         httpRoutes.handle(request);
       } else {
@@ -132,6 +142,16 @@ public final class InternalServerVerticle extends VerticleBase {
     } else {
       awaitLeader(new PauseSafeRequest(request), grpc);
     }
+  }
+
+  /** A removed node authenticates clients by outdated tokens. It may only learn of its removal. */
+  private boolean isFromFormerMember(HttpServerRequest request) {
+    String proxy = request.getHeader(ProxyHeaders.PROXIED_BY);
+    List<Member> members = leadership.members();
+    return proxy != null
+        && !members.isEmpty()
+        && members.stream().noneMatch(one -> AsciiString.of(one.id()).toString().equals(proxy))
+        && !"/mesohub.v1.ClusterService/RemoveNode".equals(request.path());
   }
 
   /** Serves a leader-only call, or refuses it as moved if this node is not the leader. */

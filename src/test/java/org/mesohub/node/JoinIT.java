@@ -156,6 +156,10 @@ class JoinIT {
     assertThat(folder.resolve("b")).isEmptyDirectory();
     join("b", invitation, "");
     assertThat(members("a")).containsExactly("node1", "b");
+
+    put("b", "open,ROOF");
+    run("a", "node", "remove", "b");
+    assertThat(get("b", null)).as("a removed node that still runs").startsWith("503");
   }
 
   private final int port = FreePorts.one();
