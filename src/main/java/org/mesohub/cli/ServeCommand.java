@@ -89,8 +89,8 @@ final class ServeCommand implements Callable<Integer> {
       TrainingRun.play(Path.of(System.getProperty("java.io.tmpdir")));
       return ExitCode.OK;
     }
-    ConfigSource source = config.source(listen);
     try {
+      ConfigSource source = config.source(listen);
       return check ? check(source.read().config()) : serve(source);
     } catch (ConfigException e) {
       throw CliException.of(e);

@@ -69,6 +69,24 @@ public record ConfigSource(@Nullable Path file, Map<String, String> options) {
         new Section("", own, new ArrayList<>()).value("data", Path.of("data"), ValueSyntax.PATH));
   }
 
+  /**
+   * This source, or else one with the file that a member had: without it, the cluster would lose
+   * its tokens.
+   */
+  public ConfigSource orLastFile() throws ConfigException {
+    try {
+      MemberRecord record = file == null ? member().read() : null;
+      if (record == null || record.getConfigFile().isEmpty()) {
+        return this;
+      }
+      var sameFolder = new HashMap<>(options);
+      sameFolder.put("data", member().data().toString());
+      return new ConfigSource(Path.of(record.getConfigFile()), sameFolder);
+    } catch (IOException e) {
+      return this; // reading it reports the cause
+    }
+  }
+
   /** Reads the layers, and changes nothing. */
   public Loaded read() throws ConfigException {
     return read(false);
@@ -134,11 +152,14 @@ public record ConfigSource(@Nullable Path file, Map<String, String> options) {
   private void renew(MemberFolder folder, MemberRecord record) {
     try {
       folder.issueCertificate(MemberFolder.members(record).self(), Instant.now());
-      if (HostPort.parse(options.getOrDefault("listen", ""))
+      MemberRecord.Builder next = record.toBuilder();
+      HostPort.parse(options.getOrDefault("listen", ""))
           .filter(at -> at.port() > 0)
-          .isPresent()) {
-        folder.writeRecord(record.toBuilder().setListen(options.get("listen")).build());
+          .ifPresent(at -> next.setListen(at.toString()));
+      if (file != null) {
+        next.setConfigFile(file.toAbsolutePath().toString());
       }
+      folder.writeRecord(next.build());
     } catch (IOException | IllegalArgumentException e) { // a full disk must not prevent the start
       LoggerFactory.getLogger(ConfigSource.class)
           .warn("the certificate in {} was not renewed: {}", folder.file(""), e.toString());

@@ -177,7 +177,12 @@ public final class GrpcServerVerticle extends VerticleBase {
               leaderWaitMillis);
       grpcProxy = proxy;
       httpProxy =
-          new HttpLeaderProxy(vertx.getOrCreateContext(), proxyOptions, proxy.client(), guard);
+          new HttpLeaderProxy(
+              vertx.getOrCreateContext(),
+              proxyOptions,
+              proxy.client(),
+              guard,
+              services.principals());
       calls = proxy::handle;
     }
     Handler<HttpServerRequest> grpc = calls;
@@ -229,12 +234,9 @@ public final class GrpcServerVerticle extends VerticleBase {
       CallTranscoder web,
       UploadTranscoder uploads,
       InfluxTranscoder influx) {
-    if (request.headers().contains("mesohub-require-tokens")
-        && !services.principals().requiresTokens()) {
+    if (HostGuard.lacksTokens(request, services.principals())) {
       guard.connections().requested(request);
-      HostGuard.reject(
-          request,
-          "this proxy publishes only nodes with tokens: run 'mesohub token create' at the node, or configure security.tokens");
+      HostGuard.reject(request, HostGuard.NO_TOKENS);
       return;
     }
     var hosts =

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.web.JsonResponse;
 import org.mesohub.http.Responses;
@@ -100,6 +101,14 @@ public final class HostGuard {
       hosts.add(authority.host());
     }
     return hosts;
+  }
+
+  static final String NO_TOKENS =
+      "this address publishes only nodes with tokens: run 'mesohub token create' at the node, or configure security.tokens";
+
+  /** Whether a proxy relies on tokens that this node does not require. */
+  static boolean lacksTokens(HttpServerRequest request, Principals principals) {
+    return request.headers().contains(ProxyHeaders.REQUIRE_TOKENS) && !principals.requiresTokens();
   }
 
   static void reject(HttpServerRequest request, String message) {

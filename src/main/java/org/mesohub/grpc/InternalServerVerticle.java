@@ -123,6 +123,8 @@ public final class InternalServerVerticle extends VerticleBase {
       } else {
         request.response().setStatusCode(503).end(text);
       }
+    } else if (HostGuard.lacksTokens(request, services.principals())) {
+      HostGuard.reject(request, HostGuard.NO_TOKENS);
     } else if (!GrpcHandler.isGrpc(request)) {
       if (request.headers().contains(ProxyHeaders.PROXIED_BY)) {
         httpRoutes.handle(request);

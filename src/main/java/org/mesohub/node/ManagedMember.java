@@ -321,6 +321,10 @@ final class ManagedMember implements AutoCloseable {
   }
 
   private boolean needsRestart(Node node, NodeConfig next) {
+    if (next.isOpen() && !supervisor.config().isOpen() && !node.security().hasStoredAdmin()) {
+      throw new IllegalStateException(
+          "it has no tokens, which would give everyone all rights; if that is intended, edit member/shared.yaml");
+    }
     try {
       return !Reconfiguration.of(supervisor.config(), next, node.security().hasStoredAdmin())
           .needRestart()

@@ -178,4 +178,14 @@ class ConfigSourceTest {
     }
     assertThat(record.getListen()).isEqualTo("192.0.2.2:8080");
   }
+
+  @Test
+  void a_member_started_without_its_file_still_reads_it() throws Exception {
+    ConfigSource.Loaded first = first("secret-in-a-file");
+    var bare =
+        new ConfigSource(null, Map.of("data", first.config().data().toString())).orLastFile();
+    assertThat(bare.readForStart().shared().getYaml()).isEqualTo(first.shared().getYaml());
+    Files.delete(folder.resolve("a/node.yaml"));
+    assertThatThrownBy(bare::readForStart).hasMessageContaining("check --config");
+  }
 }

@@ -154,10 +154,13 @@ class JoinIT {
     }
     assertThat(members("a")).containsExactly("node1");
     assertThat(folder.resolve("b")).isEmptyDirectory();
-    join("b", invitation, "");
+    join("b", invitation, "listen: 0.0.0.0:" + port);
     assertThat(members("a")).containsExactly("node1", "b");
 
-    put("b", "open,ROOF");
+    put("a", "open,ROOF");
+    assertThat(get("b", null))
+        .as("an exposed follower of a leader without tokens")
+        .startsWith("403");
     run("a", "node", "remove", "b");
     assertThat(get("b", null)).as("a removed node that still runs").startsWith("503");
   }

@@ -26,11 +26,11 @@ public final class ConfigOptions {
   /**
    * @param listen overrides the key of that name
    */
-  public ConfigSource source(@Nullable String listen) {
+  public ConfigSource source(@Nullable String listen) throws ConfigException {
     var options = new HashMap<String, String>();
     options.compute("data", (key, absent) -> data);
     options.compute("listen", (key, absent) -> listen);
-    return new ConfigSource(config, options);
+    return new ConfigSource(config, options).orLastFile();
   }
 
   public NodeConfig read() {

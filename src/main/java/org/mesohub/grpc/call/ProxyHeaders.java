@@ -43,6 +43,9 @@ public final class ProxyHeaders {
   /** The value of {@link #REDIRECT} with which a client chooses to query other clusters itself. */
   public static final String PEERS = "peers";
 
+  /** From a proxy or a follower that must not publish a node without tokens. */
+  @Internal public static final String REQUIRE_TOKENS = "mesohub-require-tokens";
+
   /** Trailer with the leader's public address. */
   public static final String LEADER = "mesohub-leader";
 

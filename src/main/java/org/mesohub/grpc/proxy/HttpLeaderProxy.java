@@ -12,6 +12,7 @@ import java.util.Set;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Refusal;
 import org.mesohub.grpc.PortGuard;
+import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.RelayOptions;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.http.HttpVerticle;
@@ -26,7 +27,11 @@ import org.mesohub.placement.Member;
  * instance of the public port and its event loop.
  */
 public record HttpLeaderProxy(
-    Context context, RelayOptions options, LeaderProxyClient client, PortGuard guard) {
+    Context context,
+    RelayOptions options,
+    LeaderProxyClient client,
+    PortGuard guard,
+    Principals principals) {
   /** Request headers that apply only to the client's connection. */
   private static final Set<String> DROPPED_HEADERS =
       Set.of("content-type", "content-length", "proxy-connection");
@@ -82,6 +87,9 @@ public record HttpLeaderProxy(
             });
     out.putHeader(ProxyHeaders.PROXIED_BY, options.nodeId());
     out.putHeader(ProxyHeaders.HOST, ProxyHeaders.host(request));
+    if (principals.requiresTokens()) {
+      out.putHeader(ProxyHeaders.REQUIRE_TOKENS, "true");
+    }
     out.putHeader("x-forwarded-proto", PublicUrl.scheme(request));
     out.putHeader("x-forwarded-host", PublicUrl.host(request));
     if (PartialPolicy.readsTrailers(request)) {
