@@ -113,14 +113,7 @@ public final class AlertService implements Alerts {
     this.context = parts.vertx().getOrCreateContext();
     this.time = new Timeline(parts.clockMicros(), System::nanoTime, this::lastCommitBefore);
     this.store = new LedgerStore(() -> catalogue.state().registers(), catalogue::propose);
-    this.evaluator =
-        new Evaluator(
-            context,
-            parts.node(),
-            parts.health(),
-            parts.federation(),
-            parts.holdings(),
-            parts.cluster().get());
+    this.evaluator = new Evaluator(context, parts);
     this.courier = new Courier(parts.vertx(), parts.cluster());
     this.metrics = new AlertMetrics(parts.registry(), this::rules);
     publish();
@@ -244,9 +237,7 @@ public final class AlertService implements Alerts {
           "a member does not respond, or runs a release that cannot store alerts; see status");
     }
     try {
-      var round =
-          evaluator.begin(
-              parts.untracked(), () -> parts.catalogue().state().edits().ledger().renames());
+      var round = evaluator.begin();
       for (Rule rule : settings.rules()) {
         try {
           AlertLedger ledger = store.load(rule.name());

@@ -3,7 +3,6 @@ package org.mesohub.alerts;
 import static java.util.concurrent.TimeUnit.MINUTES;
 
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,9 +53,7 @@ final class Evaluator {
 
   private final NodeCalls calls;
   private final NodeApi node;
-  private final Supplier<Future<List<Health>>> health;
-  private final Supplier<FederationHealth> federation;
-  private final Supplier<List<KnownHoldings>> holdings;
+  private final AlertService.Parts parts;
   private final String cluster;
 
   /** The destinations and clusters for which an earlier rule of this round reports an outage. */
@@ -68,19 +64,11 @@ final class Evaluator {
   private final Map<String, Evaluation> evaluations = new HashMap<>();
   private final Map<String, Set<String>> coveredNetworks = new HashMap<>();
 
-  Evaluator(
-      Context context,
-      NodeApi node,
-      Supplier<Future<List<Health>>> health,
-      Supplier<FederationHealth> federation,
-      Supplier<List<KnownHoldings>> holdings,
-      String cluster) {
-    this.federation = federation;
-    this.holdings = holdings;
+  Evaluator(Context context, AlertService.Parts parts) {
+    this.parts = parts;
     this.calls = new NodeCalls(context);
-    this.node = node;
-    this.health = health;
-    this.cluster = cluster;
+    this.node = parts.node();
+    this.cluster = parts.cluster().get();
   }
 
   /** Forgets the candidates and readings of all other rules. */
@@ -91,10 +79,13 @@ final class Evaluator {
     coveredNetworks.keySet().retainAll(rules);
   }
 
-  Round begin(Supplier<Set<String>> untracked, Supplier<Renames> renames) {
+  Round begin() {
     announced.clear();
     return new Round(
-        calls.await(node::version), calls.await(health), untracked.get(), renames.get());
+        calls.await(node::version),
+        calls.await(parts.health()),
+        parts.untracked().get(),
+        parts.catalogue().state().edits().ledger().renames());
   }
 
   AlertLedger step(Rule rule, AlertLedger ledger, Round round, Timeline time) {
@@ -102,7 +93,7 @@ final class Evaluator {
     Selection selection = asked.withAllIds(round.renames());
     FederationHealth seen =
         coversPeers(rule, asked, round)
-            ? federation.get()
+            ? parts.federation().get()
             : new FederationHealth(round.stations(), Set.of());
     List<Health> covered =
         seen.stations().stream().filter(one -> selection.covers(one.station())).toList();
@@ -151,8 +142,7 @@ final class Evaluator {
   }
 
   private StationKey withCurrentNetwork(StationKey key) {
-    var named =
-        Selection.ALL.withStations(List.of(new StationSelector(key.network(), key.station())));
+    Selection named = named(List.of(key));
     try {
       return new StationKey(node.canonical(named).stations().get(0).network(), key.station());
     } catch (ApiException ambiguous) {
@@ -171,7 +161,7 @@ final class Evaluator {
   /** Whether a peer may hold a selected station, by what it last announced. */
   private boolean peersHold(Selection selection) {
     Set<String> named = selection.namedNetworks();
-    for (KnownHoldings held : holdings.get()) {
+    for (KnownHoldings held : parts.holdings().get()) {
       for (String network : Objects.requireNonNullElse(held.networks(), Set.<String>of())) {
         Set<String> ids = held.stations().get(network);
         if ((named.isEmpty() || named.contains(network))
@@ -204,16 +194,13 @@ final class Evaluator {
         .filter(key -> round.untracked().contains(key.network()))
         .forEach(key -> causes.put(key, UNTRACKED));
     gone.removeAll(causes.keySet());
-    causes.putAll(calls.isolate(gone, this::list));
+    causes.putAll(calls.isolate(gone, some -> node.stations(named(some))));
     return causes;
   }
 
-  private Future<List<NodeApi.StationInfo>> list(List<StationKey> stations) {
-    return node.stations(
-        Selection.ALL.withStations(
-            stations.stream()
-                .map(key -> new StationSelector(key.network(), key.station()))
-                .toList()));
+  private static Selection named(List<StationKey> stations) {
+    return Selection.ALL.withStations(
+        stations.stream().map(key -> new StationSelector(key.network(), key.station())).toList());
   }
 
   /**
@@ -260,7 +247,7 @@ final class Evaluator {
           .stream();
     } catch (ApiException ambiguous) {
       List<String> all =
-          holdings.get().stream()
+          parts.holdings().get().stream()
               .flatMap(held -> Stream.ofNullable(held.networks()))
               .flatMap(Set::stream)
               .filter(network -> QualifiedName.bare(network).equals(name))
