@@ -111,7 +111,7 @@ public final class CheckSuite {
     for (ReadPlan plan : plans) {
       var sensors = checkValues(plan, variables, stored, rules, forHistory, outcomes).gauges();
       if (withGauges && plan.checked().stream().anyMatch(CheckedSite::hasGauge)) {
-        readGauges(plan, stored).check(plan.checked(), sensors, stored, rules, outcomes);
+        readGauges(plan, stored, rules, outcomes).check(plan.checked(), sensors);
       }
     }
   }
@@ -167,14 +167,14 @@ public final class CheckSuite {
     return rows;
   }
 
-  private Gauges readGauges(ReadPlan plan, TimeRange range) {
+  private Gauges readGauges(ReadPlan plan, TimeRange range, Rules rules, Outcomes outcomes) {
     List<CheckedSite> needed = plan.needed().stream().filter(CheckedSite::hasGauge).toList();
     TimeRange days =
         new TimeRange(
                 range.firstDay().startMicros() - Gauges.HISTORY_DAYS * Day.MICROS,
                 range.lastDay().endMicros() + Day.MICROS)
             .intersect(plan.context());
-    var gauges = new Gauges(needed, days);
+    var gauges = new Gauges(needed, days, range, rules, outcomes);
     FailedRead.<Observations.DailyTotal>guard(
         stations(needed), gauges::add, (some, to) -> observations.readTotals(some, days, to));
     return gauges;

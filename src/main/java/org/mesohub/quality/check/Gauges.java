@@ -70,8 +70,19 @@ final class Gauges {
   private final Map<CheckedSite, float[]> totals = new LinkedHashMap<>();
   private final int firstDay;
   private final int days;
+  private final TimeRange range;
+  private final Rules rules;
+  private final CheckSuite.Outcomes outcomes;
 
-  Gauges(Collection<CheckedSite> sites, TimeRange context) {
+  Gauges(
+      Collection<CheckedSite> sites,
+      TimeRange context,
+      TimeRange range,
+      Rules rules,
+      CheckSuite.Outcomes outcomes) {
+    this.range = range;
+    this.rules = rules;
+    this.outcomes = outcomes;
     this.sites = sites.stream().collect(Collectors.groupingBy(CheckedSite::station));
     firstDay = context.firstDay().epochDay();
     days = context.lastDay().epochDay() + 1 - firstDay;
@@ -99,19 +110,14 @@ final class Gauges {
   /**
    * @param sensors as {@link RowChecks#gauges}
    */
-  void check(
-      Set<CheckedSite> checked,
-      Map<CheckedSite, SortedMap<Integer, TimeRange>> sensors,
-      TimeRange range,
-      Rules rules,
-      CheckSuite.Outcomes outcomes) {
+  void check(Set<CheckedSite> checked, Map<CheckedSite, SortedMap<Integer, TimeRange>> sensors) {
     var index = new NearestSites<>(totals.keySet().stream(), site -> site);
     for (CheckedSite site : checked) {
       SortedMap<Integer, TimeRange> own = sensors.getOrDefault(site, new TreeMap<>());
       float[] daily = totals.get(site);
       if (daily != null) {
         List<CheckedSite> near = index.near(site, Background.NEIGHBOURS_MAX, RADIUS_KM);
-        new Gauge(site, daily, own, near, range, rules, outcomes).check();
+        new Gauge(site, daily, own, near).check();
       } else if (!own.isEmpty()) {
         // Its reports give no totals, as rates do not.
         TimeRange period = own.values().stream().reduce(TimeRange::span).orElseThrow();
@@ -119,16 +125,12 @@ final class Gauges {
             IntStream.rangeClosed(period.firstDay().epochDay(), period.lastDay().epochDay())
                 .mapToObj(day -> day - firstDay)
                 .toList();
-        omit(site, Unchecked.Reason.TOO_FEW_REPORTS, omitted, outcomes);
+        omit(site, Unchecked.Reason.TOO_FEW_REPORTS, omitted);
       }
     }
   }
 
-  private void omit(
-      CheckedSite site,
-      Unchecked.Reason reason,
-      List<Integer> omitted,
-      CheckSuite.Outcomes outcomes) {
+  private void omit(CheckedSite site, Unchecked.Reason reason, List<Integer> omitted) {
     long from = start(omitted.get(0));
     long to = start(omitted.get(omitted.size() - 1) + 1);
     for (Check check : List.of(Check.DRY_GAUGE, Check.WET_GAUGE)) {
@@ -153,33 +155,26 @@ final class Gauges {
     private final float[] own;
     private final SortedMap<Integer, TimeRange> sensors;
     private final List<CheckedSite> near;
-    private final TimeRange range;
 
     /** Those of good or bad that concern its precipitation. */
     private final List<Edit> flags;
 
-    private final CheckSuite.Outcomes outcomes;
     private final @Nullable Around[] around = new @Nullable Around[days];
 
     Gauge(
         CheckedSite site,
         float[] own,
         SortedMap<Integer, TimeRange> sensors,
-        List<CheckedSite> near,
-        TimeRange range,
-        Rules rules,
-        CheckSuite.Outcomes outcomes) {
+        List<CheckedSite> near) {
       this.site = site;
       this.own = own;
       this.sensors = sensors;
       this.near = near;
-      this.range = range;
       var station = new StationSelector(site.station().network(), site.station().station());
       flags =
           rules.select(TimeRange.ALL, List.of(station), Set.of()).edits().stream()
               .filter(Gauges::settles)
               .toList();
-      this.outcomes = outcomes;
     }
 
     void check() {
@@ -198,7 +193,7 @@ final class Gauges {
           }
         }
       }
-      omitted.forEach((reason, some) -> omit(site, reason, some, outcomes));
+      omitted.forEach((reason, some) -> omit(site, reason, some));
       forEachSpell(day -> own[day] < DRY, this::checkDry);
       forEachSpell(day -> own[day] >= WET + WET_FACTOR * wettestAround(day), this::checkWet);
     }
