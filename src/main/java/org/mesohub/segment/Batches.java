@@ -40,7 +40,8 @@ public final class Batches {
   }
 
   /** The keys of some rows, with columns that are already gathered. */
-  static ObservationBatch gatherKeys(
+  @Internal
+  public static ObservationBatch gatherKeys(
       ObservationBatch batch, int[] rows, int count, List<ColumnVector> columns) {
     return new ObservationBatch(
         count,

@@ -2,6 +2,7 @@ package org.mesohub.segment;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * Checks blocks of an object as they come from elsewhere, any part of it, against its tree hash
@@ -92,11 +93,7 @@ public final class BlockProof {
       throw new CorruptChunkException(
           "received %d bytes of hashes, expected %d hashes".formatted(packed.length, count));
     }
-    var tree = new TreeHash();
-    for (long i = 0; i < count; i++) {
-      tree.add(at(packed, i));
-    }
-    if (!tree.hash().equals(joined)) {
+    if (!join(LongStream.range(0, count).mapToObj(i -> at(packed, i)).toList()).equals(joined)) {
       throw new CorruptChunkException("the received hashes do not combine to " + joined);
     }
   }

@@ -230,7 +230,6 @@ public final class DiffState {
 
   /** Some groups as rows, their keys and origins taken from {@code row}. */
   private VersionBatch changed(int[] kept, int[] row, int count) {
-    ObservationBatch rows = incoming.rows();
     var vectors = new ArrayList<ColumnVector>(columns.size());
     for (int c = 0; c < written.length; c++) {
       ColumnVector vector =
@@ -239,13 +238,7 @@ public final class DiffState {
         vectors.add(vector);
       }
     }
-    var changed =
-        new ObservationBatch(
-            count,
-            rows.stations(),
-            ColumnGather.ints(rows.station(), row, count),
-            ColumnGather.longs(rows.timeMicros(), row, count),
-            vectors);
+    ObservationBatch changed = Batches.gatherKeys(incoming.rows(), row, count, vectors);
     return new VersionBatch(
         changed, incoming.origins(), ColumnGather.ints(incoming.origin(), row, count));
   }

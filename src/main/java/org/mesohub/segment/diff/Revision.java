@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Bisection;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
@@ -58,20 +59,8 @@ public final class Revision {
 
   /** The group of rows with a key; negative if there is none. */
   public int group(RowKey key) {
-    int low = 0;
-    int high = groups.count() - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      int order = key(middle).compareTo(key);
-      if (order == 0) {
-        return middle;
-      } else if (order < 0) {
-        low = middle + 1;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return -1;
+    int group = Bisection.first(0, keys(), at -> key(at).compareTo(key) >= 0);
+    return group < keys() && key(group).compareTo(key) == 0 ? group : -1;
   }
 
   @Nullable ColumnVector cells(Column column) {

@@ -3,6 +3,7 @@ package org.mesohub.segment.diff;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Bisection;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -65,20 +66,15 @@ public final class StoredJoin {
 
   /** First group whose key is not below that of the first stored row. */
   private int firstGroup(ObservationBatch stored) {
-    int low = 0;
-    int high = groups.count();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      int inRow = groups.start(middle);
-      long time = incoming.timeMicros()[inRow];
-      int code = 2 * incoming.station()[inRow] + 1;
-      if (compare(stored, 0, Day.epochDayOf(time), code, time) > 0) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return Bisection.first(
+        0,
+        groups.count(),
+        group -> {
+          int inRow = groups.start(group);
+          long time = incoming.timeMicros()[inRow];
+          int code = 2 * incoming.station()[inRow] + 1;
+          return compare(stored, 0, Day.epochDayOf(time), code, time) <= 0;
+        });
   }
 
   /** Per match the group of incoming rows. */
