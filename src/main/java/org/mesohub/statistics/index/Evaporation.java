@@ -256,12 +256,9 @@ final class Evaporation {
   private Daily solar() {
     int sum = days.request.position(Measure.SUM);
     int mean = days.request.position(Measure.MEAN);
-    Daily totals =
-        days.read(
-            INTEGRAL,
-            "J/m2",
-            any -> true,
-            (track, entry) -> isWhole(track, entry) ? track.value(entry, sum) : Double.NaN);
+    StationDays.Reading wholeSum =
+        (track, entry) -> isWhole(track, entry) ? track.value(entry, sum) : Double.NaN;
+    Daily totals = days.read(INTEGRAL, "J/m2", any -> true, wholeSum);
     Daily fluxes =
         days.read(
             PlainNames.RADIATION,
@@ -272,12 +269,7 @@ final class Evaporation {
                     ? track.value(entry, mean)
                         * (restsAtNight(track, entry) ? track.coverage(entry) : 1)
                     : Double.NaN);
-    Daily sunshine =
-        days.read(
-            SUNSHINE,
-            "s",
-            any -> !isHourly,
-            (track, entry) -> isWhole(track, entry) ? track.value(entry, sum) : Double.NaN);
+    Daily sunshine = days.read(SUNSHINE, "s", any -> !isHourly, wholeSum);
     var result = new Daily(days.span());
     for (int step = result.span.from(); step < result.span.to(); step++) {
       Sky sky = sky(step);

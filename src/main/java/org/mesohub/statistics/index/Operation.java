@@ -2,6 +2,7 @@ package org.mesohub.statistics.index;
 
 import java.util.Locale;
 import java.util.function.DoubleBinaryOperator;
+import java.util.function.ToDoubleBiFunction;
 
 /** What an index does with the days of a period. A missing day meets no criterion. */
 enum Operation {
@@ -43,10 +44,6 @@ enum Operation {
     PERCENT,
     /** A day since 1970, or {@link IndexColumn#NEVER}. */
     DATE
-  }
-
-  private interface Formula {
-    double of(Input input, Span days);
   }
 
   /**
@@ -127,9 +124,9 @@ enum Operation {
   final Result result;
 
   @SuppressWarnings("ImmutableEnumChecker") // a function without state
-  private final Formula formula;
+  private final ToDoubleBiFunction<Input, Span> formula;
 
-  Operation(Result result, Formula formula) {
+  Operation(Result result, ToDoubleBiFunction<Input, Span> formula) {
     this.result = result;
     this.formula = formula;
   }
@@ -157,7 +154,7 @@ enum Operation {
 
   /** Whatever days are missing. */
   double apply(Input input, Span days) {
-    return formula.of(input, days);
+    return formula.applyAsDouble(input, days);
   }
 
   private static double greater(double known, double value) {
