@@ -18,37 +18,18 @@ import org.slf4j.LoggerFactory;
 /**
  * A node's own store as garbage collection sees it. Pinned chunks are neither listed nor deleted,
  * the newest checkpoint stays restorable, and every deletion is logged.
+ *
+ * @param beforeDelete completes when the newest checkpoint names no condemned chunk
+ * @param sizes the lengths of those of some chunks that are stored
  */
-final class GuardedChunkStore implements ChunkStore.Forwarding {
+record GuardedChunkStore(
+    Vertx vertx,
+    ChunkStore store,
+    PinnedChunks pinned,
+    Supplier<Future<Void>> beforeDelete,
+    Function<Collection<ChunkId>, Future<List<Integer>>> sizes)
+    implements ChunkStore.Forwarding {
   private static final Logger LOG = LoggerFactory.getLogger(GuardedChunkStore.class);
-
-  private final Vertx vertx;
-  private final ChunkStore store;
-  private final PinnedChunks pinned;
-  private final Supplier<Future<Void>> beforeDelete;
-  private final Function<Collection<ChunkId>, Future<List<Integer>>> sizes;
-
-  /**
-   * @param beforeDelete completes when the newest checkpoint names no condemned chunk
-   * @param sizes the lengths of those of some chunks that are stored
-   */
-  GuardedChunkStore(
-      Vertx vertx,
-      ChunkStore store,
-      PinnedChunks pinned,
-      Supplier<Future<Void>> beforeDelete,
-      Function<Collection<ChunkId>, Future<List<Integer>>> sizes) {
-    this.vertx = vertx;
-    this.store = store;
-    this.pinned = pinned;
-    this.beforeDelete = beforeDelete;
-    this.sizes = sizes;
-  }
-
-  @Override
-  public ChunkStore store() {
-    return store;
-  }
 
   @Override
   public Future<Void> delete(Collection<ChunkId> ids) {

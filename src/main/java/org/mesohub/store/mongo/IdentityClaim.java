@@ -9,16 +9,10 @@ import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
 
 /** The identity document, which keeps two nodes from sharing a database. */
-public final class IdentityClaim {
+public record IdentityClaim(MongoCommands database) {
   static final String COLLECTION = "meta";
   static final String ID = "identity";
   private static final String LOCATION = "location";
-
-  private final MongoCommands database;
-
-  public IdentityClaim(MongoCommands database) {
-    this.database = database;
-  }
 
   /**
    * Takes an empty database for its owner or accepts the one it has; any other fails as FOREIGN.

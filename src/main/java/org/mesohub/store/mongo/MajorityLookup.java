@@ -18,18 +18,8 @@ import org.mesohub.store.StoreException;
  * lack acknowledged writes until its first own commit. An id is therefore absent only if a local
  * read misses it too. While the two disagree, the look-up waits.
  */
-public final class MajorityLookup {
+public record MajorityLookup(Vertx vertx, MongoClient client, long timeoutMs) {
   private static final long PAUSE_MS = 50;
-
-  private final Vertx vertx;
-  private final MongoClient client;
-  private final long timeoutMs;
-
-  public MajorityLookup(Vertx vertx, MongoClient client, long timeoutMs) {
-    this.vertx = vertx;
-    this.client = client;
-    this.timeoutMs = timeoutMs;
-  }
 
   /** For at most {@link MongoChunkStore#LIST_MAX} ids, which fit into one response. */
   Future<List<String>> present(String collection, Collection<String> ids) {

@@ -25,27 +25,16 @@ import org.mesohub.store.DatabaseSpace;
  *
  * <p>Documents are found by {@code _id} only: one, some of a list, or a range in order. {@code
  * _id}s are strings.
+ *
+ * @param majority null for the embedded engine, whose look-ups wait for its commit in flight
  */
-public final class MongoCommands {
+public record MongoCommands(MongoClient client, Bulkhead gate, @Nullable MajorityLookup majority) {
   public static final String ID = "_id";
 
   private static final JsonObject ONLY_ID = new JsonObject().put(ID, 1);
 
-  private final MongoClient client;
-  private final Bulkhead gate;
-  private final @Nullable MajorityLookup majority;
-
   public MongoCommands(MongoClient client, Bulkhead gate) {
     this(client, gate, null);
-  }
-
-  /**
-   * @param majority null for the embedded engine, whose look-ups wait for its commit in flight
-   */
-  public MongoCommands(MongoClient client, Bulkhead gate, @Nullable MajorityLookup majority) {
-    this.majority = majority;
-    this.client = client;
-    this.gate = gate;
   }
 
   /** Runs in turn an operation made of several calls of the client. */
