@@ -1,11 +1,10 @@
 package org.mesohub.cache;
 
 import net.rubyeye.xmemcached.transcoders.CachedData;
-import net.rubyeye.xmemcached.transcoders.CompressionMode;
-import net.rubyeye.xmemcached.transcoders.Transcoder;
+import net.rubyeye.xmemcached.transcoders.PrimitiveTypeTranscoder;
 
 /** Passes bytes to memcached unchanged; the client's default transcoder compresses large values. */
-final class RawBytesTranscoder implements Transcoder<byte[]> {
+final class RawBytesTranscoder extends PrimitiveTypeTranscoder<byte[]> {
   static final RawBytesTranscoder TRANSCODER = new RawBytesTranscoder();
 
   private RawBytesTranscoder() {}
@@ -19,26 +18,4 @@ final class RawBytesTranscoder implements Transcoder<byte[]> {
   public byte[] decode(CachedData data) {
     return data.getData();
   }
-
-  @Override
-  public void setPrimitiveAsString(boolean asString) {}
-
-  @Override
-  public void setPackZeros(boolean pack) {}
-
-  @Override
-  public void setCompressionThreshold(int bytes) {}
-
-  @Override
-  public boolean isPrimitiveAsString() {
-    return false;
-  }
-
-  @Override
-  public boolean isPackZeros() {
-    return false;
-  }
-
-  @Override
-  public void setCompressionMode(CompressionMode mode) {}
 }
