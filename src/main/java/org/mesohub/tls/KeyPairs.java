@@ -10,7 +10,6 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -19,7 +18,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Private keys, and whether they belong to a certificate. */
 final class KeyPairs {
@@ -33,12 +31,7 @@ final class KeyPairs {
 
   /** Reads a certificate and its key; throws IllegalStateException unless they belong together. */
   static RotatingKeyManager.Material load(Path certificate, Path key) {
-    List<X509Certificate> chain;
-    try {
-      chain = Stream.of(chain(certificate)).map(X509Certificate.class::cast).toList();
-    } catch (IOException | GeneralSecurityException e) {
-      throw new IllegalStateException(certificate + " holds no certificate in PEM: " + e, e);
-    }
+    List<X509Certificate> chain = chain(certificate);
     PublicKey shown = chain.get(0).getPublicKey();
     try {
       PrivateKey own = key(key, shown);
@@ -52,16 +45,15 @@ final class KeyPairs {
   }
 
   /** Reads a certificate and the ones behind it that signed it; at least one. */
-  static Certificate[] chain(Path file) throws IOException, GeneralSecurityException {
+  static List<X509Certificate> chain(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      Certificate[] chain =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(in)
-              .toArray(Certificate[]::new);
-      if (chain.length == 0) {
+      var chain = CertificateFactory.getInstance("X.509").generateCertificates(in);
+      if (chain.isEmpty()) {
         throw new CertificateException("there is none in " + file);
       }
-      return chain;
+      return chain.stream().map(X509Certificate.class::cast).toList();
+    } catch (IOException | CertificateException e) {
+      throw new IllegalStateException(file + " holds no certificate in PEM: " + e, e);
     }
   }
 

@@ -5,11 +5,8 @@ import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.TrustOptions;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -55,14 +52,14 @@ public record PublicTls(Path certificate, Path key) {
   /** The DNS names that the certificate is for; throws IllegalStateException if unreadable. */
   public List<String> hostNames() {
     try {
-      var names = ((X509Certificate) KeyPairs.chain(certificate)[0]).getSubjectAlternativeNames();
+      var names = KeyPairs.chain(certificate).get(0).getSubjectAlternativeNames();
       return names == null
           ? List.of()
           : names.stream()
               .filter(name -> name.get(0).equals(DNS_NAME))
               .map(name -> (String) name.get(1))
               .toList();
-    } catch (IOException | GeneralSecurityException e) {
+    } catch (CertificateException e) {
       throw new IllegalStateException(certificate + " holds no certificate in PEM: " + e, e);
     }
   }
