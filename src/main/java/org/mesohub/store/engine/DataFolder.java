@@ -159,39 +159,23 @@ public final class DataFolder implements AutoCloseable {
     Path file = folder.resolve(FORMAT_FILE);
     if (!Files.exists(file)) {
       if (!isFresh(folder)) {
-        throw new StoreException(
-            StoreException.Reason.FOREIGN,
-            "the data folder "
-                + folder
-                + " contains unrelated files (no "
-                + FORMAT_FILE
-                + " file). Choose an empty folder.",
-            null);
+        throw foreign(
+            folder,
+            "contains unrelated files (no " + FORMAT_FILE + " file). Choose an empty folder.");
       }
       writeFormat(folder);
       return;
     }
     String found = readFormat(file);
     if (!found.matches(MAGIC + " [0-9]{1,6}")) {
-      throw new StoreException(
-          StoreException.Reason.FOREIGN,
-          "the data folder " + folder + " is not a Mesohub data folder. Choose another folder.",
-          null);
+      throw foreign(folder, "is not a Mesohub data folder. Choose another folder.");
     }
     int format = Integer.parseInt(found.substring(MAGIC.length() + 1));
     if (format > FORMAT) {
-      throw new StoreException(
-          StoreException.Reason.FOREIGN,
-          "the data folder "
-              + folder
-              + " has format "
-              + format
-              + ", this release reads up to "
-              + FORMAT
-              + ". Start the newer release that wrote it; if there was none, remove the damaged file "
-              + FORMAT_FILE
-              + ".",
-          null);
+      throw foreign(
+          folder,
+          "has format %s, this release reads up to %s. Start the newer release that wrote it; if there was none, remove the damaged file %s."
+              .formatted(format, FORMAT, FORMAT_FILE));
     }
   }
 
@@ -201,5 +185,10 @@ public final class DataFolder implements AutoCloseable {
           .map(path -> path.getFileName().toString())
           .allMatch(name -> name.equals(LOCK_FILE) || name.equals(FORMAT_FILE + ".new"));
     }
+  }
+
+  private static StoreException foreign(Path folder, String problem) {
+    return new StoreException(
+        StoreException.Reason.FOREIGN, "the data folder " + folder + " " + problem, null);
   }
 }

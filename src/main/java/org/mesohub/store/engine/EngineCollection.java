@@ -108,7 +108,7 @@ public final class EngineCollection extends AbstractMongoCollection<Object> {
     }
     Document named = new Document(ID, id);
     @Nullable Object position = index.getPosition(named);
-    if (position != null && !holds(position, id)) {
+    if (position != null && at(position, id) == null) {
       index.remove(named);
     }
   }
@@ -202,7 +202,11 @@ public final class EngineCollection extends AbstractMongoCollection<Object> {
 
   private @Nullable Document lookUp(String id) {
     EngineIndex index = idIndex;
-    @Nullable Object position = index == null ? null : index.getPosition(new Document(ID, id));
+    return index == null ? null : at(index.getPosition(new Document(ID, id)), id);
+  }
+
+  /** The document at a position, provided that it has this id. */
+  private @Nullable Document at(@Nullable Object position, String id) {
     @Nullable Document document = position == null ? null : documents.get((Long) position);
     return document != null && id.equals(document.get(ID)) ? document : null;
   }
@@ -224,11 +228,6 @@ public final class EngineCollection extends AbstractMongoCollection<Object> {
         handleUpdate(Objects.requireNonNull(index.getPosition(stored)), stored, document);
       }
     }
-  }
-
-  private boolean holds(Object position, String id) {
-    @Nullable Document document = documents.get((Long) position);
-    return document != null && id.equals(document.get(ID));
   }
 
   @Override
@@ -274,13 +273,12 @@ public final class EngineCollection extends AbstractMongoCollection<Object> {
   private boolean delete(EngineIndex index, String id, Document conditions) {
     Document named = new Document(ID, id);
     @Nullable Object position = index.getPosition(named);
-    @Nullable Document document = position == null ? null : documents.get((Long) position);
-    boolean isThere = document != null && id.equals(document.get(ID));
-    if (isThere && !documentMatchesQuery(document, conditions)) {
+    @Nullable Document document = at(position, id);
+    if (document != null && !documentMatchesQuery(document, conditions)) {
       return false;
     }
     index.remove(named);
-    if (isThere) {
+    if (document != null) {
       removeDocument(position);
     }
     return true;

@@ -130,21 +130,11 @@ public final class MongoChunkStore implements ChunkStore {
     if (near != null && near.isOpen()) {
       return database
           .run("a read of " + COLLECTION, () -> near.get(id))
-          .compose(bytes -> bytes == null ? Future.failedFuture(absent(id)) : verified(id, bytes));
+          .compose(bytes -> bytes == null ? absent(id) : verified(id, bytes));
     }
     return database
         .find(COLLECTION, id.hex())
-        .compose(
-            document -> {
-              if (document == null) {
-                return Future.failedFuture(absent(id));
-              }
-              byte @Nullable [] bytes = bytes(document);
-              if (bytes == null) {
-                return Future.failedFuture(corrupt(id));
-              }
-              return verified(id, bytes);
-            });
+        .compose(document -> document == null ? absent(id) : verified(id, bytes(document)));
   }
 
   @Override
@@ -241,24 +231,21 @@ public final class MongoChunkStore implements ChunkStore {
         : null;
   }
 
-  private Future<byte[]> verified(ChunkId id, byte[] bytes) {
-    return bytes.length <= VERIFY_INLINE_BYTES_MAX
-        ? verify(id, bytes)
-        : verifiers
-            .executeBlocking(() -> ChunkId.of(bytes).equals(id), false)
-            .compose(
-                same -> same ? Future.succeededFuture(bytes) : Future.failedFuture(corrupt(id)));
+  private Future<byte[]> verified(ChunkId id, byte @Nullable [] bytes) {
+    if (bytes == null) {
+      return Future.failedFuture(corrupt(id));
+    }
+    Future<ChunkId> hashed =
+        bytes.length <= VERIFY_INLINE_BYTES_MAX
+            ? Future.succeededFuture(ChunkId.of(bytes))
+            : verifiers.executeBlocking(() -> ChunkId.of(bytes), false);
+    return hashed.compose(
+        hash -> hash.equals(id) ? Future.succeededFuture(bytes) : Future.failedFuture(corrupt(id)));
   }
 
-  private static Future<byte[]> verify(ChunkId id, byte[] bytes) {
-    return ChunkId.of(bytes).equals(id)
-        ? Future.succeededFuture(bytes)
-        : Future.failedFuture(corrupt(id));
-  }
-
-  private static StoreException absent(ChunkId id) {
-    return new StoreException(
-        Reason.NOT_FOUND, "chunk " + id + " is not stored on this node", null);
+  private static Future<byte[]> absent(ChunkId id) {
+    return Future.failedFuture(
+        new StoreException(Reason.NOT_FOUND, "chunk " + id + " is not stored on this node", null));
   }
 
   private static StoreException corrupt(ChunkId id) {

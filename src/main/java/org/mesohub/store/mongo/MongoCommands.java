@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -143,34 +144,28 @@ public record MongoCommands(MongoClient client, Bulkhead gate, @Nullable Majorit
 
   /** The different values of a field among documents; of those without it null. */
   Future<Set<Object>> values(String collection, Collection<String> ids, String field) {
-    FindOptions options = new FindOptions().setFields(new JsonObject().put(field, 1));
-    return gate.run(
-        "a check of " + ids.size() + " documents of " + collection,
-        () ->
-            client
-                .findWithOptions(collection, in(ids), options)
-                .map(
-                    found -> {
-                      Set<Object> values = new HashSet<>();
-                      found.forEach(document -> values.add(document.getValue(field)));
-                      return values;
-                    }));
+    return project(collection, ids, new JsonObject().put(field, 1), one -> one.getValue(field))
+        .map(values -> new HashSet<>(values));
   }
 
   /** The lengths of a binary field among documents, computed by a MongoDB server. */
   public Future<List<Integer>> lengths(String collection, Collection<String> ids, String field) {
     JsonObject length = new JsonObject().put("$binarySize", "$" + field);
-    FindOptions options = new FindOptions().setFields(new JsonObject().put("n", length));
+    return project(
+        collection,
+        ids,
+        new JsonObject().put("n", length),
+        one -> one.getValue("n") instanceof Integer n ? n : 0);
+  }
+
+  private <T> Future<List<T>> project(
+      String collection, Collection<String> ids, JsonObject fields, Function<JsonObject, T> value) {
     return gate.run(
         "a check of " + ids.size() + " documents of " + collection,
         () ->
             client
-                .findWithOptions(collection, in(ids), options)
-                .map(
-                    found ->
-                        found.stream()
-                            .map(one -> one.getValue("n") instanceof Integer n ? n : 0)
-                            .toList()));
+                .findWithOptions(collection, in(ids), new FindOptions().setFields(fields))
+                .map(found -> found.stream().map(value).toList()));
   }
 
   /** Removes those of the ids whose field has one of some values. */
