@@ -146,7 +146,7 @@ public final class LogFiles {
             .equals(MD5FileUtil.readStoredMd5ForFile(snapshot.toFile()));
   }
 
-  private static List<Path> files(Path folder) throws IOException {
+  static List<Path> files(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }

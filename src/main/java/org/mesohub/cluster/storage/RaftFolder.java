@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cluster.LogBootstrap;
+import org.mesohub.cluster.LogBootstrap.Owner;
 import org.mesohub.cluster.LogWitness;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.disk.DurableFile;
@@ -174,14 +174,15 @@ public final class RaftFolder implements AutoCloseable {
       // A new folder, or a first start that was interrupted before anything was acknowledged.
       return Optional.empty();
     }
-    Identity found = Identity.parse(file, text.get());
+    Owner found = parseIdentity(file, text.get());
     if (found == null) {
       return Optional.of("file %s is damaged".formatted(file));
     }
-    if (!found.cluster.equals(config.clusterId()) || !found.node.equals(config.nodeId())) {
+    if (!found.cluster().equals(config.clusterId()) || !found.node().equals(config.nodeId())) {
       return Optional.of(
           "log folder %s belongs to node '%s' of cluster '%s', not to node '%s' of cluster '%s': correct the ids or configure another data folder"
-              .formatted(folder, found.node, found.cluster, config.nodeId(), config.clusterId()));
+              .formatted(
+                  folder, found.node(), found.cluster(), config.nodeId(), config.clusterId()));
     }
     return Files.isDirectory(group)
         ? Optional.empty()
@@ -189,11 +190,9 @@ public final class RaftFolder implements AutoCloseable {
   }
 
   /** Returns the owner in a folder's identity file; empty if the file is missing or damaged. */
-  public static Optional<LogBootstrap.Owner> owner(Path folder) throws IOException {
+  public static Optional<Owner> owner(Path folder) throws IOException {
     Path file = folder.resolve(IDENTITY);
-    return read(file)
-        .map(text -> Identity.parse(file, text))
-        .map(found -> new LogBootstrap.Owner(found.cluster, found.node));
+    return read(file).map(text -> parseIdentity(file, text));
   }
 
   /**
@@ -215,12 +214,10 @@ public final class RaftFolder implements AutoCloseable {
 
   /** The folders of Ratis groups in a folder, which may be absent. */
   public static List<Path> groups(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (var entries = Files.list(folder)) {
-      return entries.filter(Files::isDirectory).filter(RaftFolder::isGroup).toList();
-    }
+    return LogFiles.files(folder).stream()
+        .filter(Files::isDirectory)
+        .filter(RaftFolder::isGroup)
+        .toList();
   }
 
   private static boolean isGroup(Path folder) {
@@ -240,7 +237,9 @@ public final class RaftFolder implements AutoCloseable {
   }
 
   public static void writeIdentity(RaftConfig config) throws IOException {
-    String text = new Identity(config.clusterId(), config.nodeId()).format();
+    String text =
+        "format=%d%ncluster=%s%nnode=%s%n"
+            .formatted(RaftConfig.FOLDER_FORMAT, config.clusterId(), config.nodeId());
     DurableFile.write(
         config.raftFolder().resolve(IDENTITY),
         ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
@@ -251,34 +250,28 @@ public final class RaftFolder implements AutoCloseable {
     lockChannel.close();
   }
 
-  private record Identity(String cluster, String node) {
-    String format() {
-      return "format=%d%ncluster=%s%nnode=%s%n".formatted(RaftConfig.FOLDER_FORMAT, cluster, node);
+  /** Null for a damaged file; fails for the format of a later release. */
+  private static @Nullable Owner parseIdentity(Path file, String text) {
+    String format = value(text, "format");
+    String cluster = value(text, "cluster");
+    String node = value(text, "node");
+    if (format == null || cluster == null || node == null || !format.matches("[1-9][0-9]*")) {
+      return null;
     }
+    if (!format.equals(Integer.toString(RaftConfig.FOLDER_FORMAT))) {
+      throw new IllegalStateException(
+          "log folder %s has format %s, this release supports format %d: start a newer release on this folder. If none has used it, %s is damaged: remove that file"
+              .formatted(file.getParent(), format, RaftConfig.FOLDER_FORMAT, file));
+    }
+    return new Owner(cluster, node);
+  }
 
-    /** Null for a damaged file; fails for the format of a later release. */
-    static @Nullable Identity parse(Path file, String text) {
-      String format = value(text, "format");
-      String cluster = value(text, "cluster");
-      String node = value(text, "node");
-      if (format == null || cluster == null || node == null || !format.matches("[1-9][0-9]*")) {
-        return null;
-      }
-      if (!format.equals(Integer.toString(RaftConfig.FOLDER_FORMAT))) {
-        throw new IllegalStateException(
-            "log folder %s has format %s, this release supports format %d: start a newer release on this folder. If none has used it, %s is damaged: remove that file"
-                .formatted(file.getParent(), format, RaftConfig.FOLDER_FORMAT, file));
-      }
-      return new Identity(cluster, node);
-    }
-
-    private static @Nullable String value(String text, String key) {
-      return text.lines()
-          .filter(line -> line.startsWith(key + "="))
-          .map(line -> line.substring(key.length() + 1))
-          .findFirst()
-          .orElse(null);
-    }
+  private static @Nullable String value(String text, String key) {
+    return text.lines()
+        .filter(line -> line.startsWith(key + "="))
+        .map(line -> line.substring(key.length() + 1))
+        .findFirst()
+        .orElse(null);
   }
 
   /**
