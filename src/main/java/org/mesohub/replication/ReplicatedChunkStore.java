@@ -6,12 +6,14 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -305,20 +307,9 @@ public final class ReplicatedChunkStore implements ChunkStore {
       throw new IllegalArgumentException(
           "limit " + limit + " is not in 1.." + ReplicationLimits.IDS_MAX);
     }
-    TreeSet<ChunkId> union = new TreeSet<>();
+    SortedSet<ChunkId> union = Collections.synchronizedSortedSet(new TreeSet<>());
     return onCallerContext(
-        broadcast(
-                channel ->
-                    channel
-                        .replica()
-                        .list(after, limit)
-                        .map(
-                            ids -> {
-                              synchronized (union) {
-                                union.addAll(ids);
-                              }
-                              return null;
-                            }))
+        broadcast(channel -> channel.replica().list(after, limit).map(union::addAll).mapEmpty())
             .compose(
                 failures -> {
                   StoreException localFailure = failures.get(channels.members().selfId());
@@ -347,9 +338,8 @@ public final class ReplicatedChunkStore implements ChunkStore {
   private Future<Map<String, StoreException>> broadcast(
       Function<ReplicaChannel, Future<Void>> request) {
     Map<String, StoreException> failures = new ConcurrentHashMap<>();
-    List<ReplicaChannel> targets = channels.all();
     List<Future<Void>> responses =
-        targets.stream()
+        channels.all().stream()
             .map(
                 channel ->
                     Futures.attempt(() -> request.apply(channel))

@@ -1,6 +1,7 @@
 package org.mesohub.replication;
 
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,7 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.placement.Member;
@@ -126,31 +129,24 @@ public final class Surplus {
       }
     }
     Map<String, Set<ChunkId>> present = new ConcurrentHashMap<>();
-    List<Future<?>> responses =
-        store.replicas().stream()
-            .filter(replica -> idsByMember.containsKey(replica.member().id()))
-            .<Future<?>>map(
-                replica -> {
-                  String id = replica.member().id();
-                  Set<ChunkId> expected = idsByMember.getOrDefault(id, Set.of());
-                  return Futures.attempt(() -> replica.present(expected))
-                      .map(stored -> present.put(id, stored));
-                })
-            .toList();
+    List<Future<?>> responses = new ArrayList<>();
+    for (Replica replica : store.replicas()) {
+      String id = replica.member().id();
+      Set<ChunkId> expected = idsByMember.get(id);
+      if (expected != null) {
+        responses.add(
+            Futures.attempt(() -> replica.present(expected)).map(ids -> present.put(id, ids)));
+      }
+    }
+    Predicate<ChunkId> isOnAll =
+        id -> {
+          List<Member> all = holders.getOrDefault(id, List.of());
+          return !all.isEmpty()
+              && all.stream().allMatch(m -> present.getOrDefault(m.id(), Set.of()).contains(id));
+        };
     return Future.join(responses)
-        .transform(
-            ended -> {
-              Set<ChunkId> replicated = new HashSet<>();
-              for (ChunkId id : holders.keySet()) {
-                List<Member> all = holders.getOrDefault(id, List.of());
-                if (!all.isEmpty()
-                    && all.stream()
-                        .allMatch(m -> present.getOrDefault(m.id(), Set.of()).contains(id))) {
-                  replicated.add(id);
-                }
-              }
-              return Future.succeededFuture(replicated);
-            });
+        .otherwiseEmpty()
+        .map(ended -> holders.keySet().stream().filter(isOnAll).collect(Collectors.toSet()));
   }
 
   private long timeoutMs() {
