@@ -149,9 +149,8 @@ public final class RestoreOverlay {
 
   /** The entry that lets a snapshot replace a catalogue until its next commit. */
   public static Entry.Builder permit(CatalogueState here, byte[] snapshot) {
-    Registers.Value before = here.registers().get(REGISTER);
-    return Registers.entry(
-        REGISTER, before == null ? 0 : before.version(), value(here, ChunkId.of(snapshot)));
+    return Entry.newBuilder()
+        .setSetRegister(here.registers().change(REGISTER, value(here, ChunkId.of(snapshot))));
   }
 
   static boolean isPermitted(CatalogueState here, ChunkId snapshot) {

@@ -123,14 +123,11 @@ public final class Restores {
           "the snapshot parts do not match the declared hash");
     }
     CatalogueState next = state.replacedBy(Snapshots.decode(snapshot));
-    Registers.Value identity = next.registers().get(Registers.CLUSTER_IDENTITY);
-    if (state.commit() == 0 || identity == null) {
+    if (state.commit() == 0 || next.registers().get(Registers.CLUSTER_IDENTITY) == null) {
       return Catalogue.done(next);
     }
     // The replication cursors of peers count the commits that were replaced.
     return Registers.set(
-        next,
-        Registers.entry(Registers.CLUSTER_IDENTITY, identity.version(), ByteString.EMPTY)
-            .getSetRegister());
+        next, next.registers().change(Registers.CLUSTER_IDENTITY, ByteString.EMPTY));
   }
 }

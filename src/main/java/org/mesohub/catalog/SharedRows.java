@@ -80,11 +80,8 @@ public final class SharedRows {
     if (!exist(state) || last.epochDay() <= recordedExpiry(state)) {
       return null;
     }
-    Registers.Value before = state.registers().get(EXPIRED);
-    return Registers.entry(
-        EXPIRED,
-        before == null ? 0 : before.version(),
-        ByteString.copyFromUtf8(Integer.toString(last.epochDay())));
+    ByteString day = ByteString.copyFromUtf8(Integer.toString(last.epochDay()));
+    return Entry.newBuilder().setSetRegister(state.registers().change(EXPIRED, day));
   }
 
   /** The last epoch day from which retention is known to have dropped rows. */
