@@ -23,7 +23,6 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Ticket;
@@ -100,7 +99,7 @@ public record NetworkView(
         .distinct()
         .forEach(
             name -> {
-              var alone = new Selection(TimeRange.ALL, List.of(), Set.of(name), null, List.of());
+              var alone = Selection.ALL.withNetworks(Set.of(name));
               if (!canonical.apply(alone).networks().stream().allMatch(this::shows)) {
                 throw scope.forbidden("network '" + name + "'");
               }
@@ -111,12 +110,7 @@ public record NetworkView(
   /** The selection with the visible ones of some networks in place of its own. */
   public Selection select(Selection selection, Collection<String> candidates) {
     Set<String> networks = visible(candidates);
-    return new Selection(
-        selection.range(),
-        selection.stations(),
-        networks.isEmpty() ? NO_NETWORK : networks,
-        selection.bbox(),
-        selection.where());
+    return selection.withNetworks(networks.isEmpty() ? NO_NETWORK : networks);
   }
 
   SortedSet<String> visible(Collection<String> networks) {

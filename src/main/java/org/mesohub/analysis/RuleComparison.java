@@ -279,7 +279,7 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
 
   private static Selection rows(StationKey station, TimeRange range) {
     var selector = new StationSelector(station.network(), station.station());
-    return new Selection(range, List.of(selector), Set.of(), null, List.of());
+    return Selection.ALL.withRange(range).withStations(List.of(selector));
   }
 
   private Future<List<Column>> columns(StationKey station, TimeRange range) {

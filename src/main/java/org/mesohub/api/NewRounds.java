@@ -87,13 +87,7 @@ public final class NewRounds {
     var range =
         new TimeRange(changed.get(0).startMicros(), changed.get(changed.size() - 1).endMicros());
     Selection subscribed = query.selection();
-    var changedOnly =
-        new Selection(
-            subscribed.range().intersect(range),
-            subscribed.stations(),
-            subscribed.networks(),
-            subscribed.bbox(),
-            subscribed.where());
+    Selection changedOnly = subscribed.withRange(subscribed.range().intersect(range));
     long after = delivered;
     return node.query(query.of(changedOnly, 0)).map(rows -> new Round(rows, after, newest));
   }

@@ -68,7 +68,7 @@ public interface StationEdits {
     var reached =
         new TimeRange(
             Math.max(range.fromMicros(), TimeRange.TIME_MIN_MICROS) - Day.MICROS, range.toMicros());
-    var rows = new Selection(reached, List.of(), Set.of(), null, List.of());
+    var rows = Selection.ALL.withRange(reached);
     var kinds = new HashSet<>(Set.of("flag", "adjust", "rename", "release"));
     if (withRecords) {
       kinds.addAll(Set.of("describe", "remove"));

@@ -54,8 +54,7 @@ public final class NewestObservations {
         omitted.addAll(pending);
         continue;
       }
-      var rows =
-          new Selection(day.getKey().range(), List.of(), Set.copyOf(pending), null, List.of());
+      var rows = Selection.ALL.withRange(day.getKey().range()).withNetworks(Set.copyOf(pending));
       String fingerprint = engine.fingerprint(at, Query.of(rows), true);
       NetworkTimeScan scan = cached.get(fingerprint);
       if (scan == null || !scan.isValidAt(nowMicros)) {

@@ -3,7 +3,6 @@ package org.mesohub.query;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -76,7 +75,7 @@ record OverlapPlaces(ChunkSource chunks, CatalogueState state, long commit) {
   private long read(StationKey id, TimeRange range, long end, List<StationPlace> places) {
     var station = List.of(new StationSelector(id.network(), id.station()));
     Query query =
-        Query.builder(new Selection(range, station, Set.of(), null, List.of()))
+        Query.builder(Selection.ALL.withRange(range).withStations(station))
             .variables(StationSummaryCollector.POSITION)
             .rules(RuleMode.RAW)
             .asOfCommit(commit < state.commit() ? commit : 0)

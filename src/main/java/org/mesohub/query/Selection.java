@@ -70,6 +70,12 @@ public record Selection(
     return new Selection(range, others, networks, bbox, where);
   }
 
+  /** Returns a copy with other networks. */
+  @Internal(shared = true)
+  public Selection withNetworks(Set<String> others) {
+    return new Selection(range, stations, others, bbox, where);
+  }
+
   @Internal(shared = true)
   public Selection withRange(TimeRange other) {
     return new Selection(other, stations, networks, bbox, where);

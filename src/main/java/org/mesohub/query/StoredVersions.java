@@ -1,6 +1,5 @@
 package org.mesohub.query;
 
-import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -35,7 +34,7 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
 
   /** False only if a day has no version of some origins; decodes little but the keys. */
   public boolean mayHave(Day day, Predicate<Origin> wanted) {
-    var rows = new Selection(day.range(), List.of(), Set.of(), null, List.of());
+    var rows = Selection.ALL.withRange(day.range());
     try (Answer history =
         engine.open(at, Query.builder(rows).variables(Query.KEYS_ONLY).history(true).build())) {
       for (AnswerBatch batch = history.next(); batch != null; batch = history.next()) {
@@ -64,7 +63,7 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
   }
 
   private static Selection keys(Day day, Set<String> networks) {
-    return new Selection(day.range(), List.of(), networks, null, List.of());
+    return Selection.ALL.withRange(day.range()).withNetworks(networks);
   }
 
   /** Reads rows under the other ids of their stations; null if no station is renamed. */

@@ -267,7 +267,7 @@ public final class Retrieval {
   }
 
   private DayFingerprints.Entry fingerprint(CatalogueState state, Day day, DayEntry entry) {
-    Query all = Query.of(new Selection(day.range(), List.of(), Set.of(), null, List.of()));
+    Query all = Query.of(Selection.ALL.withRange(day.range()));
     // Flags change an export with quality control. A day without rules keeps its fingerprint.
     if (!state.edits().rules().select(day.range(), List.of(), Set.of()).isEmpty()) {
       all = all.with(Quality.MARK);

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
+import org.mesohub.Internal;
 
 /**
  * The summary of its holdings that a cluster publishes to peers.
@@ -53,16 +54,14 @@ public record Digest(
 
   /** Returns a copy that uses an equivalent filter instance. */
   public Digest with(DayFilter equivalent) {
+    return holding(networks, equivalent, objects);
+  }
+
+  /** Returns a copy of the same version and range of days with other holdings. */
+  @Internal(shared = true)
+  public Digest holding(SortedSet<String> names, DayFilter days, boolean hasObjects) {
     return new Digest(
-        cluster,
-        generation,
-        version,
-        completeToMicros,
-        firstDay,
-        lastDay,
-        networks,
-        equivalent,
-        objects);
+        cluster, generation, version, completeToMicros, firstDay, lastDay, names, days, hasObjects);
   }
 
   /** Returns a copy that does not list the hidden networks. Their bits stay in the filter. */
@@ -73,16 +72,7 @@ public record Digest(
     }
     var visible = new TreeSet<>(networks);
     visible.removeAll(hidden);
-    return new Digest(
-        cluster,
-        generation,
-        version,
-        completeToMicros,
-        firstDay,
-        lastDay,
-        Collections.unmodifiableSortedSet(visible),
-        filter,
-        objectsVisible);
+    return holding(Collections.unmodifiableSortedSet(visible), filter, objectsVisible);
   }
 
   /**

@@ -22,7 +22,6 @@ import org.mesohub.config.ConfigFile;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.Principals;
 import org.mesohub.hash.Sha256;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.ListTokensRequest;
@@ -104,9 +103,7 @@ public record StoredTokens(
   /** A bare name may mean a partner's network, except that puts always go to an own one. */
   private Set<String> resolved(NodeConfig.Token token) {
     NodeApi names = token.rights().contains(Right.PUT) ? node : node.calledBy(Caller.ANYBODY);
-    return names
-        .canonical(new Selection(TimeRange.ALL, List.of(), token.networks(), null, List.of()))
-        .networks();
+    return names.canonical(Selection.ALL.withNetworks(token.networks())).networks();
   }
 
   private void requireUsable(TokenInfo token) {

@@ -63,18 +63,7 @@ final class DigestTranslation {
       inUse.add(renamed);
       filter = filters.computeIfAbsent(renamed, this::build).result();
     }
-    return filter == null
-        ? null
-        : new Digest(
-            remote.cluster(),
-            remote.generation(),
-            remote.version(),
-            remote.completeToMicros(),
-            remote.firstDay(),
-            remote.lastDay(),
-            networks,
-            filter,
-            remote.objects());
+    return filter == null ? null : remote.holding(networks, filter, remote.objects());
   }
 
   private Future<DayFilter> build(RenamedFilter filter) {

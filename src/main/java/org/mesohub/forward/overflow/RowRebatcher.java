@@ -72,8 +72,7 @@ final class RowRebatcher implements AutoCloseable {
       ColumnVector cells = present.get(column);
       all.add(cells == null ? EmptyVectors.absent(column, batch.rows()) : cells);
     }
-    return new ObservationBatch(
-        batch.rows(), batch.stations(), batch.station(), batch.timeMicros(), all);
+    return batch.withColumns(all);
   }
 
   @Override

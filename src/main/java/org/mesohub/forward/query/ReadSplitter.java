@@ -122,7 +122,7 @@ record ReadSplitter(
   }
 
   private static Selection of(Selection all, Set<String> networks) {
-    return new Selection(all.range(), all.stations(), networks, all.bbox(), all.where());
+    return all.withNetworks(networks);
   }
 
   private final class Split implements SplitRead {

@@ -72,14 +72,7 @@ public final class LegacyAccessPolicy {
               if (!canonical.networks().isEmpty()) {
                 visible.retainAll(canonical.networks());
               }
-              return visible.isEmpty()
-                  ? null
-                  : new Selection(
-                      canonical.range(),
-                      canonical.stations(),
-                      visible,
-                      canonical.bbox(),
-                      canonical.where());
+              return visible.isEmpty() ? null : canonical.withNetworks(visible);
             });
   }
 

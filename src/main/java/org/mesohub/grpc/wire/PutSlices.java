@@ -70,7 +70,6 @@ public final class PutSlices {
               rows));
     }
     ObservationBatch keys = Batches.slice(allRows, from, next);
-    return new ObservationBatch(
-        keys.rows(), keys.stations(), keys.station(), keys.timeMicros(), vectors);
+    return keys.withColumns(vectors);
   }
 }

@@ -117,7 +117,7 @@ final class TableCall {
 
   private Selection selection() {
     Set<String> networks = Dataset.ofNetworkId(id).map(Dataset::networks).orElse(Set.of());
-    return new Selection(TimeRange.ALL, List.of(), networks, null, List.of());
+    return Selection.ALL.withNetworks(networks);
   }
 
   /** Queries no peer; a network that is unknown here is assumed to be at one. */

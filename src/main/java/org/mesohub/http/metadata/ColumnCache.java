@@ -117,7 +117,7 @@ public final class ColumnCache {
   }
 
   private static Future<Header> plan(NodeApi from, Set<String> networks, TimeRange range) {
-    var selection = new Selection(range, List.of(), networks, null, List.of());
+    var selection = Selection.ALL.withRange(range).withNetworks(networks);
     // Raw: the cached columns are the stored ones, which no rule changes.
     return from.query(Query.builder(selection).limit(1).rules(RuleMode.RAW).build())
         .map(ColumnCache::header);

@@ -23,7 +23,6 @@ import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
@@ -75,7 +74,7 @@ public final class PlotRoute {
       serve(exchange, named);
       return;
     }
-    var anyNetwork = new Selection(TimeRange.ALL, List.of(named), Set.of(), null, List.of());
+    var anyNetwork = Selection.ALL.withStations(List.of(named));
     exchange.then(
         PageRoutes.sites(
             exchange,
@@ -108,7 +107,7 @@ public final class PlotRoute {
     int width = width(exchange.params());
     StationKey key = SeriesRequest.key(exchange.params(), named);
     Scope scope = exchange.scope();
-    var station = new Selection(TimeRange.ALL, List.of(named), Set.of(), null, List.of());
+    var station = Selection.ALL.withStations(List.of(named));
     Future<StationCache.Known> known =
         caches.stations(
             exchange,

@@ -210,7 +210,7 @@ final class RevertSurvey {
 
   /** Bounds of the rows concerned. */
   Selection rows() {
-    return new Selection(affected.range(), List.of(), affected.networks(), null, List.of());
+    return Selection.ALL.withRange(affected.range()).withNetworks(affected.networks());
   }
 
   int droppedDays() {

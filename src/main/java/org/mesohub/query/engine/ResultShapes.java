@@ -136,7 +136,7 @@ record ResultShapes(Scans scans, CatalogueState at) {
    * days, so it is made only if the selection lists networks, as it does wherever some are hidden.
    */
   Set<Column> emptyInNetworks(Selection selection, Set<Column> some) {
-    var all = new Selection(selection.range(), List.of(), selection.networks(), null, List.of());
+    var all = Selection.ALL.withRange(selection.range()).withNetworks(selection.networks());
     return all.networks().isEmpty() ? Set.of() : emptyByWindows(KeyScope.of(all), some);
   }
 

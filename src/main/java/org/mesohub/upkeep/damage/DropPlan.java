@@ -279,7 +279,7 @@ public final class DropPlan {
   }
 
   private long count(CatalogueState at, Day day, Set<String> networks) {
-    return engine.count(at, new Selection(day.range(), List.of(), networks, null, List.of()), 0);
+    return engine.count(at, Selection.ALL.withRange(day.range()).withNetworks(networks), 0);
   }
 
   private void stations(Set<ChunkId> chosen) {

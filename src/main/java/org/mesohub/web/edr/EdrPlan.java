@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationSelector;
@@ -149,7 +148,7 @@ public final class EdrPlan {
         group.stream()
             .map(one -> new StationSelector(one.site().key().network(), one.site().key().station()))
             .toList();
-    return new Selection(request.range(), stations, Set.of(), null, List.of());
+    return Selection.ALL.withRange(request.range()).withStations(stations);
   }
 
   /** All that the response depends on beside its URL and its rows. */

@@ -251,7 +251,7 @@ public final class MesonetPlan {
     TimeRange range = new TimeRange(from, TimeRange.TIME_END_MICROS).intersect(TimeRange.ALL);
     List<StationSelector> selectors = stations.stream().map(MesonetPlan::selector).toList();
     return new Step(
-        request.query(new Selection(range, selectors, Set.of(), null, List.of())), false, null);
+        request.query(Selection.ALL.withRange(range).withStations(selectors)), false, null);
   }
 
   /**
@@ -307,7 +307,7 @@ public final class MesonetPlan {
   }
 
   private static Selection of(MesonetRequest request, List<StationSelector> stations) {
-    return new Selection(request.readRange(), List.copyOf(stations), Set.of(), null, List.of());
+    return Selection.ALL.withRange(request.readRange()).withStations(List.copyOf(stations));
   }
 
   /** A guess from how many there are over all times. */

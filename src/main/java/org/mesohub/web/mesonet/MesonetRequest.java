@@ -241,7 +241,7 @@ public record MesonetRequest(
   /** The days and networks whose stations the station list must have. */
   public Selection listing() {
     TimeRange days = showEmpty || kind == Kind.METADATA ? TimeRange.ALL : readRange();
-    return new Selection(days, List.of(), filter.networkIds(), null, List.of());
+    return Selection.ALL.withRange(days).withNetworks(filter.networkIds());
   }
 
   /** Its networks, or else its station ids in every letter case; all if those do not limit it. */

@@ -4,7 +4,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -47,7 +46,7 @@ final class SeriesStatistics {
   static StatisticsOptions options(
       TimeRange range, String every, ZoneId zone, List<String> statistics) {
     var options = new StatisticsOptions();
-    options.selection = new Selection(range, List.of(), Set.of(), null, List.of());
+    options.selection = Selection.ALL.withRange(range);
     options.every = every;
     options.zone = zone.getId();
     options.statistics = statistics;

@@ -195,7 +195,7 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
     if (variable.equals("wind_speed_of_gust")) {
       names.add("wind_speed"); // identifies calms
     }
-    var selection = new Selection(range(), List.of(), Set.of(), null, List.of());
+    var selection = Selection.ALL.withRange(range());
     return Query.builder(selection).variables(names).quality(Quality.REMOVE).build();
   }
 

@@ -156,7 +156,7 @@ public record SeriesRequest(
    */
   public Query query(boolean history) {
     var selector = new StationSelector(station.network(), station.station());
-    var selection = new Selection(range, List.of(selector), Set.of(), null, List.of());
+    var selection = Selection.ALL.withRange(range).withStations(List.of(selector));
     var query =
         Query.builder(selection)
             .variables(variables)
