@@ -111,17 +111,8 @@ public record Copies(List<Share> shares, @Nullable List<DaysPart> own) {
   private static SortedMap<Integer, SortedSet<String>> intersect(
       @Nullable SortedMap<Integer, SortedSet<String>> pairs,
       SortedMap<Integer, SortedSet<String>> overlap) {
-    SortedMap<Integer, SortedSet<String>> common = new TreeMap<>();
-    if (pairs != null) {
-      overlap.forEach(
-          (day, networks) -> {
-            SortedSet<String> both = new TreeSet<>(networks);
-            both.retainAll(pairs.getOrDefault(day, new TreeSet<>()));
-            if (!both.isEmpty()) {
-              common.put(day, both);
-            }
-          });
-    }
-    return common;
+    return pairs == null
+        ? NotedDays.NONE.days()
+        : new NotedDays(overlap).filter(new NotedDays(pairs)::has).days();
   }
 }

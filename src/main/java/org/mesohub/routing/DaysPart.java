@@ -34,11 +34,7 @@ public record DaysPart(int firstDay, int lastDay, SortedSet<String> networks) {
    * @param byDay networks of each epoch day, none of them empty
    */
   public static List<DaysPart> of(SortedMap<Integer, SortedSet<String>> byDay) {
-    List<DaysPart> parts = runs(byDay);
-    while (parts.size() > PARTS_MAX) {
-      parts = mergePairs(parts);
-    }
-    return List.copyOf(parts);
+    return limited(runs(byDay));
   }
 
   /** Covers the input's days with at most {@link #PARTS_MAX} ascending parts of all networks. */
@@ -50,10 +46,11 @@ public record DaysPart(int firstDay, int lastDay, SortedSet<String> networks) {
       DaysPart start = overlaps ? parts.remove(parts.size() - 1) : next;
       parts.add(days(start.firstDay, Math.max(start.lastDay, next.lastDay)));
     }
-    while (parts.size() > PARTS_MAX) {
-      parts = mergePairs(parts);
-    }
-    return List.copyOf(parts);
+    return limited(parts);
+  }
+
+  private static List<DaysPart> limited(List<DaysPart> parts) {
+    return parts.size() > PARTS_MAX ? limited(mergePairs(parts)) : List.copyOf(parts);
   }
 
   /** A part with all networks on an inclusive range of days. */

@@ -94,18 +94,9 @@ public record Forwarding(List<Share> shares, int avoided) {
 
   /** By epoch day, the networks that are held locally and also queried at a peer. */
   public SortedMap<Integer, SortedSet<String>> both(Held held) {
-    var both = new TreeMap<Integer, SortedSet<String>>();
-    held.days()
-        .forEach(
-            (day, networks) -> {
-              var queried = new TreeSet<>(networks);
-              queried.removeIf(
-                  network -> shares.stream().noneMatch(share -> share.has(day, network)));
-              if (!queried.isEmpty()) {
-                both.put(day, queried);
-              }
-            });
-    return both;
+    BiPredicate<Integer, String> queried =
+        (day, network) -> shares.stream().anyMatch(share -> share.has(day, network));
+    return new TreeMap<>(new NotedDays(held.days()).filter(queried).days());
   }
 
   private static Held owned(Wanted wanted, Held held, Set<String> networks) {

@@ -145,7 +145,8 @@ public record NotedDays(SortedMap<Integer, SortedSet<String>> days) {
     return filter(digest::mayHold);
   }
 
-  private NotedDays filter(BiPredicate<Integer, String> predicate) {
+  /** The pairs of epoch day and network that pass a test; days without any are left out. */
+  NotedDays filter(BiPredicate<Integer, String> predicate) {
     var matching = new TreeMap<Integer, SortedSet<String>>();
     days.forEach(
         (day, networks) -> {
