@@ -162,7 +162,7 @@ class RebindingIT {
                     NodeFixture.config(
                         folder.resolve(self.id()), new Members(self.id(), members))));
     try {
-      String relayed = "GET /erddap/version HTTP/1.0\r\nmesohub-relayed: x\r\nHost: ";
+      String relayed = "GET /erddap/version HTTP/1.0\r\nmesohub-relayed: node1\r\nHost: ";
       for (Member member : members) {
         assertThat(raw(member.internalPort(), relayed + EVIL)).contains(" 403 ", KEY);
         assertThat(raw(member.internalPort(), relayed + member.host())).contains(" 200 ");
