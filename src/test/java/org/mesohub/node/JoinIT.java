@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,14 @@ class JoinIT {
 
   @AfterEach
   void stop() {
-    nodes.values().stream().map(Supervisor::close).toList().forEach(NodeFixture::await);
+    try {
+      nodes.values().stream()
+          .map(Supervisor::node)
+          .filter(Objects::nonNull)
+          .forEach(node -> LeakCheck.assertReleased(node, LeakCheck.PATIENCE));
+    } finally {
+      nodes.values().stream().map(Supervisor::close).toList().forEach(NodeFixture::await);
+    }
   }
 
   @Test
@@ -139,6 +147,20 @@ class JoinIT {
     await(nodes.remove("a").close());
     eventually(
         "the new policy", () -> assertThat(get("c", null)).contains("MAST").doesNotContain("ROOF"));
+
+    run("b", "node", "remove", "node1");
+    Path copy = folder.resolve("b/member/shared.yaml");
+    Files.writeString(copy, Files.readString(copy).replace("open: private", "secret: private"));
+    await(nodes.remove("b").close());
+    start("b", source("b", ""));
+    run("b", "node", "add", "--no-wait", folder.resolve("a").toString());
+    start("a", founder("open"));
+    eventually(
+        "a founder that is added again",
+        () -> {
+          assertThat(nodes.get("a").config().federation().closed()).containsOnlyKeys("secret");
+          return assertThat(nodes.values()).allMatch(one -> one.node() != null);
+        });
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.mesohub.node;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,12 +39,7 @@ public final class NodeProcess implements AutoCloseable {
     this.data = data;
     Path config = data.resolveSibling(data.getFileName() + ".yaml");
     Files.writeString(config, "data: " + data + "\nlisten: 127.0.0.1:" + listen + "\n" + more);
-    var command = new ArrayList<String>();
-    command.add("-Xmx512m");
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(jvm));
-    command.addAll(List.of("org.mesohub.Mesohub", "serve", "--config", config.toString()));
-    process = ChildJvm.of(command).redirectErrorStream(true).start();
+    process = serve(config, jvm);
     BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
     try {
       port = port(output);
@@ -55,6 +51,28 @@ public final class NodeProcess implements AutoCloseable {
     Thread drain = new Thread(() -> output.lines().forEach(line -> {}), "drain");
     drain.setDaemon(true);
     drain.start();
+  }
+
+  private static Process serve(Path config, String... jvm) throws IOException {
+    var command = new ArrayList<String>();
+    command.add("-Xmx512m");
+    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.addAll(List.of(jvm));
+    command.addAll(List.of("org.mesohub.Mesohub", "serve", "--config", config.toString()));
+    return ChildJvm.of(command).redirectErrorStream(true).start();
+  }
+
+  /** Kills a starting node when it logs a text; returns false if it has exited before. */
+  public static boolean killAt(String text, Path config, String... jvm) throws Exception {
+    Process starting = serve(config, jvm);
+    try {
+      return starting
+          .inputReader(StandardCharsets.UTF_8)
+          .lines()
+          .anyMatch(line -> line.contains(text));
+    } finally {
+      starting.destroyForcibly().waitFor();
+    }
   }
 
   private static int port(BufferedReader output) throws Exception {

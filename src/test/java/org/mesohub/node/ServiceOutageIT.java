@@ -68,6 +68,7 @@ class ServiceOutageIT {
         cache.start();
         mongo.start();
         await(node, 200);
+        LeakCheck.assertReleased(process.pid(), port, folder.resolve("data"));
       } finally {
         process.destroyForcibly().waitFor();
       }

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.ChildJvm;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.NodeProcess;
 import org.mesohub.node.ObjectClient;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.placement.Member;
@@ -218,28 +218,7 @@ class StoreMoveIT {
 
   private void killWhileCopying(String settings) throws Exception {
     String before = Files.readString(record());
-    Process process =
-        ChildJvm.of(
-                List.of(
-                    "-Xmx256m",
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    "org.mesohub.Mesohub",
-                    "serve",
-                    "--config",
-                    config(settings).toString()))
-            .redirectErrorStream(true)
-            .start();
-    try {
-      assertThat(
-              process
-                  .inputReader(StandardCharsets.UTF_8)
-                  .lines()
-                  .anyMatch(line -> line.contains("chunks verified")))
-          .isTrue();
-    } finally {
-      process.destroyForcibly().waitFor();
-    }
+    assertThat(NodeProcess.killAt("chunks verified", config(settings), "-Xmx256m")).isTrue();
     assertThat(record()).hasContent(before);
   }
 
