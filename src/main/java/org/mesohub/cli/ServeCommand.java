@@ -89,6 +89,10 @@ final class ServeCommand implements Callable<Integer> {
       TrainingRun.play(Path.of(System.getProperty("java.io.tmpdir")));
       return ExitCode.OK;
     }
+    if (check && (join != null || host != null)) {
+      throw CliException.usage(
+          "--check does not test --join or --host: omit them, or omit --check");
+    }
     try {
       ConfigSource source = config.source(listen);
       return check ? check(source.read().config()) : serve(source);

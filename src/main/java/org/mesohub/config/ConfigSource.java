@@ -2,6 +2,7 @@ package org.mesohub.config;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,9 +32,11 @@ import org.yaml.snakeyaml.nodes.Tag;
  * MemberFolder}. The methods block.
  *
  * @param options top-level keys from the command line
+ * @param piped the text of a file that can be read only once; null for a regular file
  */
 @Internal(shared = true)
-public record ConfigSource(@Nullable Path file, Map<String, String> options) {
+public record ConfigSource(
+    @Nullable Path file, Map<String, String> options, @Nullable String piped) {
   /** The discovery port of a member that has its machine to itself. */
   public static final int DISCOVERY_PORT = 5701;
 
@@ -44,6 +47,17 @@ public record ConfigSource(@Nullable Path file, Map<String, String> options) {
    * @param shared what other members inherit from this one
    */
   public record Loaded(NodeConfig config, SharedConfiguration shared) {}
+
+  public ConfigSource(@Nullable Path file, Map<String, String> options) {
+    this(file, options, null);
+  }
+
+  /** The source of a command, whose file may be absent or a pipe. */
+  public static ConfigSource open(@Nullable Path file, Map<String, String> options)
+      throws ConfigException {
+    String piped = file == null || Files.isRegularFile(file) ? null : ConfigFile.text(file);
+    return new ConfigSource(file, options, piped).orLastFile();
+  }
 
   /** The value of a dotted key in the file or the options; empty if it has none. */
   public String own(String key) throws ConfigException {
@@ -73,15 +87,20 @@ public record ConfigSource(@Nullable Path file, Map<String, String> options) {
    * This source, or else one with the file that a member had: without it, the cluster would lose
    * its tokens.
    */
-  public ConfigSource orLastFile() throws ConfigException {
+  private ConfigSource orLastFile() throws ConfigException {
     try {
       MemberRecord record = file == null ? member().read() : null;
       if (record == null || record.getConfigFile().isEmpty()) {
         return this;
       }
+      Path last = Path.of(record.getConfigFile());
+      if (!Files.isRegularFile(last)) {
+        throw ConfigFile.problem(
+            last, "was this member's configuration, and is no file now; give --config");
+      }
       var sameFolder = new HashMap<>(options);
       sameFolder.put("data", member().data().toString());
-      return new ConfigSource(Path.of(record.getConfigFile()), sameFolder);
+      return new ConfigSource(last, sameFolder);
     } catch (IOException e) {
       return this; // reading it reports the cause
     }
@@ -215,7 +234,10 @@ public record ConfigSource(@Nullable Path file, Map<String, String> options) {
 
   private Node ownTree() throws ConfigException {
     Node tree =
-        file == null ? null : ConfigFile.tree(toString(), ConfigFile.text(file), System.getenv());
+        file == null
+            ? null
+            : ConfigFile.tree(
+                toString(), piped == null ? ConfigFile.text(file) : piped, System.getenv());
     boolean isMalformed =
         tree != null && !(tree instanceof MappingNode) && !Tag.NULL.equals(tree.getTag());
     return tree != null && (options.isEmpty() || isMalformed)

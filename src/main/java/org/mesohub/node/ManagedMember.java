@@ -50,7 +50,7 @@ final class ManagedMember implements AutoCloseable {
   private final ConfigSource source;
   private final MemberFolder folder;
   private final ScheduledExecutorService thread = Threads.scheduler("mesohub-member");
-  private Instant renewed = Instant.now();
+  private Instant renewed;
   private long recordedEpoch;
   private String lastFailure = "";
   private boolean polling;
@@ -67,13 +67,18 @@ final class ManagedMember implements AutoCloseable {
   /** When the rejected YAML is tried again. */
   private volatile Instant retry = Instant.MIN;
 
-  /** Why this member does not have the configuration of the first; empty if it has. */
+  /** Why this member does not have the latest shared configuration; empty if it has. */
   private volatile String problem = "";
 
   ManagedMember(Supervisor supervisor, ConfigSource source) {
     this.supervisor = supervisor;
     this.source = source;
     this.folder = new MemberFolder(supervisor.config().data());
+    // The start does not fail if it cannot renew the certificate.
+    this.renewed =
+        isManaged()
+            ? Instant.ofEpochMilli(folder.tls().certificate().toFile().lastModified())
+            : Instant.now();
   }
 
   /** Called with the supervisor's lock whenever a node has started. */

@@ -182,10 +182,26 @@ class ConfigSourceTest {
   @Test
   void a_member_started_without_its_file_still_reads_it() throws Exception {
     ConfigSource.Loaded first = first("secret-in-a-file");
-    var bare =
-        new ConfigSource(null, Map.of("data", first.config().data().toString())).orLastFile();
+    var bare = ConfigSource.open(null, Map.of("data", first.config().data().toString()));
     assertThat(bare.readForStart().shared().getYaml()).isEqualTo(first.shared().getYaml());
     Files.delete(folder.resolve("a/node.yaml"));
     assertThatThrownBy(bare::readForStart).hasMessageContaining("check --config");
+    assertThatThrownBy(() -> ConfigSource.open(null, bare.options()))
+        .hasMessageContaining("give --config");
+  }
+
+  @Test
+  void a_pipe_is_read_once() throws Exception {
+    Path pipe = folder.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    Process writer =
+        new ProcessBuilder("sh", "-c", "echo 'retention: 9d' >pipe")
+            .directory(folder.toFile())
+            .start();
+    ConfigSource source = ConfigSource.open(pipe, Map.of("data", folder.toString()));
+    Files.delete(pipe);
+    writer.destroy();
+    assertThat(source.own("retention")).isEqualTo("9d");
+    assertThat(source.readForStart().config().retention()).isEqualTo(Duration.ofDays(9));
   }
 }

@@ -30,7 +30,7 @@ public final class ConfigOptions {
     var options = new HashMap<String, String>();
     options.compute("data", (key, absent) -> data);
     options.compute("listen", (key, absent) -> listen);
-    return new ConfigSource(config, options).orLastFile();
+    return ConfigSource.open(config, options);
   }
 
   public NodeConfig read() {
