@@ -20,8 +20,8 @@ public final class CellMethods {
           PlainNames.PRECIPITATION,
           "thickness_of_snowfall_amount",
           "thickness_of_ice_accretion",
-          "duration_of_sunshine",
-          "integral_wrt_time_of_" + PlainNames.RADIATION);
+          PlainNames.SUNSHINE,
+          PlainNames.RADIATION_TOTAL);
 
   public static final Set<String> MAXIMA = Set.of("wind_speed_of_gust", "peak_wind_speed");
 

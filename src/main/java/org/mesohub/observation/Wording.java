@@ -1,0 +1,130 @@
+package org.mesohub.observation;
+
+import java.util.Locale;
+import java.util.Map;
+import org.mesohub.Internal;
+
+/** Variables and values in everyday words and units, for text that people read. */
+@Internal(shared = true)
+public final class Wording {
+  /** Variables whose ids do not read well. */
+  private static final Map<String, String> NAMES =
+      Map.ofEntries(
+          Map.entry(PlainNames.PRECIPITATION, "precipitation"),
+          Map.entry(PlainNames.SINCE_0000_UTC, "precipitation since 00 UTC"),
+          Map.entry(VariableDictionary.CLOUD_BASE, "cloud base height"),
+          Map.entry("lwe_precipitation_rate", "precipitation rate"),
+          Map.entry("surface_altitude", "elevation"),
+          Map.entry("dew_point_temperature", "dew point"),
+          Map.entry("wind_from_direction", "wind direction"),
+          Map.entry("wind_speed_of_gust", "wind gust"),
+          Map.entry("air_pressure_at_mean_sea_level", "sea-level pressure"),
+          Map.entry("surface_air_pressure", "station pressure"),
+          Map.entry("surface_downwelling_shortwave_flux_in_air", "solar radiation"),
+          Map.entry(PlainNames.DIRECT_RADIATION, "direct solar radiation"),
+          Map.entry(PlainNames.DIFFUSE_RADIATION, "diffuse solar radiation"),
+          Map.entry(PlainNames.RADIATION_TOTAL, "solar radiation total"),
+          Map.entry("volume_fraction_of_water_in_soil", "soil moisture"),
+          Map.entry("cloud_area_fraction", "cloud cover"),
+          Map.entry("visibility_in_air", "visibility"),
+          Map.entry("surface_snow_thickness", "snow depth"),
+          Map.entry("thickness_of_snowfall_amount", "snowfall"),
+          Map.entry("heat_index_of_air_temperature", "heat index"),
+          Map.entry("wind_chill_of_air_temperature", "wind chill"));
+
+  private static final Map<String, String> UNITS =
+      Map.of("Pa", "hPa", "mbar", "hPa", "J/m2", "MJ/m2");
+
+  /** The decimals of the units that do not have one. */
+  private static final Map<String, Integer> DECIMALS =
+      Map.of("%", 0, "deg", 0, "W/m2", 0, "V", 2, "[in_i]", 2, "[in_i'Hg]", 2, "kPa", 2);
+
+  private Wording() {}
+
+  /** A variable in a sentence: {@code temperature}, {@code rain}, {@code solar radiation}. */
+  public static String label(String variable) {
+    return name(variable)
+        .replace("air temperature", "temperature")
+        .replaceFirst("^precipitation\\b", "rain");
+  }
+
+  /** Adds the level and the sensor, but not the interval: {@code soil temperature, at -0.05 m}. */
+  public static String label(Column column) {
+    return qualified(label(column.variable()), column.withInterval(0));
+  }
+
+  /** A column in a table: {@code precipitation, 1 h, sensor 2 (mm)}. */
+  public static String heading(Column column) {
+    String unit = column.unit().isEmpty() ? "" : " (" + UnitSymbols.of(column.unit()) + ")";
+    return qualified(name(column.variable()), column) + unit;
+  }
+
+  /** The UCUM code of the unit in which people read a variable. */
+  public static String unit(Variable variable, UnitSystem system) {
+    String unit = VariableDictionary.unit(variable, system);
+    return variable.id().equals(PlainNames.SUNSHINE) ? "h" : UNITS.getOrDefault(unit, unit);
+  }
+
+  /** A value of a column in metric units: {@code 992.3 hPa} for 99230 Pa. */
+  public static String value(Column column, double value) {
+    String unit = metricUnit(column);
+    return Trace.is(column, value)
+        ? "a trace"
+        : rounded(Units.convert(value, column.unit(), unit), unit);
+  }
+
+  /** A difference between values of a column in metric units: {@code 10.0 °C} for 18 °F. */
+  public static String difference(Column column, double difference) {
+    String unit = metricUnit(column);
+    Units.Conversion conversion = Units.conversion(column.unit(), unit);
+    return rounded(conversion.apply(difference) - conversion.apply(0), unit);
+  }
+
+  /** A number with the usual decimals and the symbol of its UCUM unit: {@code 28.4 °F}. */
+  public static String rounded(double value, String unit) {
+    String number = String.format(Locale.ROOT, "%." + DECIMALS.getOrDefault(unit, 1) + "f", value);
+    String space = unit.isEmpty() || unit.equals("deg") ? "" : " ";
+    return number.replaceFirst("^-(?=[0.]+$)", "")
+        + space
+        + UnitSymbols.of(unit).replace("m2", "m²");
+  }
+
+  private static String metricUnit(Column column) {
+    return VariableDictionary.variable(column.variable())
+        .map(variable -> unit(variable, UnitSystem.METRIC))
+        .filter(unit -> Units.convertible(column.unit(), unit))
+        .orElse(column.unit());
+  }
+
+  private static String qualified(String name, Column column) {
+    var text = new StringBuilder(name);
+    if (column.intervalSeconds() != 0) {
+      text.append(", ").append(interval(column.intervalSeconds()));
+    }
+    if (!column.level().isEmpty()) {
+      text.append(", at ").append(column.level()).append(" m");
+    }
+    if (column.sensor() != 0) {
+      text.append(", sensor ").append(column.sensor() + 1);
+    }
+    return text.toString();
+  }
+
+  /** A file's own column keeps its spelling. */
+  private static String name(String variable) {
+    if (VariableDictionary.variable(variable).isEmpty()) {
+      return variable;
+    }
+    String flagged = PlainNames.flagged(variable);
+    return flagged != null
+        ? name(flagged) + " flags"
+        : NAMES.getOrDefault(variable, variable.replace('_', ' '));
+  }
+
+  private static String interval(int seconds) {
+    if (seconds % 3_600 == 0) {
+      return seconds / 3_600 + " h";
+    }
+    return seconds % 60 == 0 ? seconds / 60 + " min" : seconds + " s";
+  }
+}

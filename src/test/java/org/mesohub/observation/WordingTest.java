@@ -1,0 +1,36 @@
+package org.mesohub.observation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WordingTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    air_temperature[K] | 271.15 | temperature | -2.0 °C
+    air_temperature[Cel] | -0.01 | temperature | 0.0 °C
+    surface_air_pressure[Pa] | 99230 | station pressure | 992.3 hPa
+    P24I | 2.504 | rain | 63.6 mm
+    P24I | 0.0001 | rain | a trace
+    DRCT | 270 | wind direction | 270°
+    surface_downwelling_shortwave_flux_in_air[W/m2]#1 | 812.4 | solar radiation, sensor 2 | 812 W/m²
+    BattV_Min[V] | 11.456 | BattV_Min | 11.46 V
+    """)
+  void value_ofAColumn_hasEverydayWordsAndUnits(
+      String name, double value, String label, String text) {
+    Column column = VariableDictionary.byLabel(name).orElseThrow();
+    assertThat(Wording.label(column)).isEqualTo(label);
+    assertThat(Wording.value(column, value)).isEqualTo(text);
+  }
+
+  @Test
+  void difference_ofTemperatures_hasNoOffset() {
+    assertThat(Wording.difference(Column.decimal("air_temperature", 0, "[degF]"), 18))
+        .isEqualTo("10.0 °C");
+  }
+}
