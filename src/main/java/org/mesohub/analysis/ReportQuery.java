@@ -170,10 +170,9 @@ public final class ReportQuery {
               rules,
               statistics.sources().list(),
               statistics.removedValues(),
-              peers().stream()
-                  .filter(PeerOutcome::isIncomplete)
-                  .map(PeerOutcome::cluster)
-                  .toList());
+              peers().stream().filter(PeerOutcome::isIncomplete).map(PeerOutcome::cluster).toList(),
+              statistics.notices(),
+              List.of());
       try {
         return found(() -> Report.of(subject.request, rows, provenance));
       } finally {
