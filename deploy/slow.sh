@@ -13,6 +13,7 @@ install_mongod
 install_erddapy
 install_js_clients
 install_windninja
+install_alert_receivers
 install_parquet_readers
 install_forged spark bin/python MESOHUB_SPARK_PYTHON python=3.12 pyspark
 install_forged jdk21 bin/java '' openjdk=21

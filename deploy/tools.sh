@@ -127,19 +127,31 @@ install_mongod() {
   [ -x /usr/bin/mongod ] || install_forged mongodb bin/mongod MESOHUB_MONGOD mongodb=8.0
 }
 
-# From Debian, because conda-forge's build lacks promtool. It is only unpacked: installing it would start a service.
-install_prometheus() {
-  local home="$PWD/target/tools/prometheus"
-  if [ -x "$home/bin/promtool" ] || [ -n "${MESOHUB_PROMETHEUS:-}" ]; then
+# Unpacks those of some packages that Debian has below target/tools; installing them would start a service.
+#   unpack_debian NAME PROGRAM VARIABLE PACKAGE...     as for install_forged
+unpack_debian() {
+  local name=$1 program=$2 variable=$3 home="$PWD/target/tools/$1" package
+  if [ -x "$home/$program" ] || [[ -n $variable && -n ${!variable:-} ]]; then
     return 0
   fi
-  echo "$(basename "$0"): unpacking prometheus in target/tools" >&2
+  echo "$(basename "$0"): unpacking $name in target/tools" >&2
   rm -rf "$home"
   mkdir -p "$home"
-  (cd "$home" && as_root apt-get update -q && apt-get download -q prometheus &&
-    { ! apt-cache show promtool >/dev/null 2>&1 || apt-get download -q promtool; } &&
-    find . -maxdepth 1 -name '*.deb' -exec dpkg -x {} . \; -delete && ln -s usr/bin bin) >&2 ||
-    echo "$(basename "$0"): could not unpack prometheus; tests that need it are skipped unless MESOHUB_PROMETHEUS is set to its path" >&2
+  (cd "$home" && as_root apt-get update -q &&
+    for package in "${@:4}"; do
+      ! apt-cache show "$package" >/dev/null 2>&1 || apt-get download -q "$package" || exit
+    done &&
+    find . -maxdepth 1 -name '*.deb' -exec dpkg -x {} . \; -delete && ln -s usr/bin bin && [ -x "$program" ]) >&2 ||
+    echo "$(basename "$0"): could not unpack $name; tests that need it are skipped${variable:+ unless $variable is set to its path}" >&2
+}
+
+# From Debian, because conda-forge's build lacks promtool.
+install_prometheus() { unpack_debian prometheus bin/promtool MESOHUB_PROMETHEUS prometheus promtool; }
+
+# For the slow suite: services that receive alerts.
+install_alert_receivers() {
+  unpack_debian alertmanager bin/prometheus-alertmanager '' prometheus-alertmanager
+  install_forged ntfy bin/ntfy '' ntfy=2.21
 }
 
 # What meteorologists read data with: erddapy, pandas, xarray, MetPy and OWSLib. And a client made of openapi.json.

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.AlertMessage;
+import org.mesohub.proto.internal.v1.AlertProgress;
 import org.mesohub.proto.internal.v1.AlertState;
 import org.mesohub.proto.internal.v1.AlertStation;
 
@@ -22,11 +23,23 @@ import org.mesohub.proto.internal.v1.AlertStation;
  * @param firing the start of each station's alert, in microseconds
  */
 record AlertLedger(
-    String subject, long sequence, SortedMap<StationKey, Long> firing, List<AlertMessage> outbox) {
+    String subject,
+    long sequence,
+    SortedMap<StationKey, Long> firing,
+    List<AlertMessage> outbox,
+    AlertProgress progress) {
   static final AlertLedger EMPTY = new AlertLedger("", 0, Collections.emptySortedMap(), List.of());
 
   /** Stations that one message lists. */
   static final int LISTED_MAX = 5_000;
+
+  AlertLedger(
+      String subject,
+      long sequence,
+      SortedMap<StationKey, Long> firing,
+      List<AlertMessage> outbox) {
+    this(subject, sequence, firing, outbox, AlertProgress.getDefaultInstance());
+  }
 
   /** A copy of {@link #firing} without the peers. */
   Map<StationKey, Long> firingStations() {
@@ -36,11 +49,15 @@ record AlertLedger(
   }
 
   AlertLedger withFiring(SortedMap<StationKey, Long> other) {
-    return new AlertLedger(subject, sequence, other, outbox);
+    return new AlertLedger(subject, sequence, other, outbox, progress);
   }
 
   AlertLedger withOutbox(List<AlertMessage> other) {
-    return new AlertLedger(subject, sequence, firing, other);
+    return new AlertLedger(subject, sequence, firing, other, progress);
+  }
+
+  AlertLedger withProgress(AlertProgress other) {
+    return new AlertLedger(subject, sequence, firing, outbox, other);
   }
 
   /** With one more message, which gets its id and its stations. */
@@ -56,7 +73,7 @@ record AlertLedger(
             .setCount(stations.size())
             .addAllStations(stations.subList(0, Math.min(stations.size(), LISTED_MAX)))
             .build());
-    return new AlertLedger(subject, sequence + 1, firing, longer);
+    return new AlertLedger(subject, sequence + 1, firing, longer, progress);
   }
 
   static String hash(byte[] bytes) {
@@ -74,7 +91,7 @@ record AlertLedger(
     var state =
         AlertState.newBuilder().setSubject(subject).setSequence(sequence).addAllOutbox(outbox);
     firing.forEach((key, since) -> state.addFiring(entry(key, since)));
-    return state.build();
+    return state.setProgress(progress).build();
   }
 
   static AlertLedger of(AlertState state) {
@@ -82,6 +99,11 @@ record AlertLedger(
     for (AlertStation one : state.getFiringList()) {
       firing.put(new StationKey(one.getNetwork(), one.getStation()), one.getTimeUs());
     }
-    return new AlertLedger(state.getSubject(), state.getSequence(), firing, state.getOutboxList());
+    return new AlertLedger(
+        state.getSubject(),
+        state.getSequence(),
+        firing,
+        state.getOutboxList(),
+        state.getProgress());
   }
 }
