@@ -87,7 +87,8 @@ final class ClimateFigures {
                 orNull(normal(one)),
                 orNull(departure(one)),
                 days(one).size(),
-                hasTrace(one)));
+                hasTrace(one),
+                isIncomplete(one)));
       }
       return new Report.Period(label, length(), values);
     }
@@ -114,7 +115,7 @@ final class ClimateFigures {
       return known(record.subMap(label, label + "~").values().stream(), figure);
     }
 
-    boolean lacksDays(Figure figure) {
+    boolean isIncomplete(Figure figure) {
       return days(figure).size() < length();
     }
 

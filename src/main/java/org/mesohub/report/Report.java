@@ -39,6 +39,8 @@ public record Report(
    * @param rules the station's flags and adjustments; null if the reader may not list them
    * @param removedValues by checks and flags
    * @param missingClusters those without a complete response
+   * @param notices of the statistics
+   * @param findings sentences on what the checks find in the period, and nobody has reviewed
    */
   @Internal(shared = true)
   public record Provenance(
@@ -47,7 +49,9 @@ public record Report(
       @Nullable List<Edit> rules,
       List<AnswerSources.Source> sources,
       long removedValues,
-      List<String> missingClusters) {}
+      List<String> missingClusters,
+      List<String> notices,
+      List<String> findings) {}
 
   /**
    * A day, month or year.
@@ -65,7 +69,8 @@ public record Report(
       @Nullable Double normal,
       @Nullable Double departure,
       int daysWithData,
-      boolean hasTrace) {}
+      boolean hasTrace,
+      boolean isIncomplete) {}
 
   @Internal(shared = true)
   public record Row(List<Cell> cells) {}

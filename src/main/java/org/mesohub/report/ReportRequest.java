@@ -134,7 +134,7 @@ public record ReportRequest(
   }
 
   /** The month or year. */
-  private TimeRange range(ZoneId local) {
+  public TimeRange range(ZoneId local) {
     var start =
         YearMonth.parse(period(local) + (isYear() ? "-01" : "")).atDay(1).atStartOfDay(local);
     return new TimeRange(

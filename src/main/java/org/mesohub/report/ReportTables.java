@@ -231,7 +231,7 @@ final class ReportTables {
     if (Double.isNaN(value)) {
       return MISSING;
     }
-    String mark = period.lacksDays(figure) ? INCOMPLETE : "";
+    String mark = period.isIncomplete(figure) ? INCOMPLETE : "";
     BigDecimal rounded = rounded(value, figure.kind() == Kind.COUNT ? 0 : decimals(figure));
     boolean isTrace =
         rounded.signum() == 0
@@ -274,7 +274,7 @@ final class ReportTables {
     return cell(
         (rounded.signum() > 0 ? "+" : "")
             + rounded.toPlainString()
-            + (period.lacksDays(figure) ? INCOMPLETE : ""),
+            + (period.isIncomplete(figure) ? INCOMPLETE : ""),
         departure,
         figure);
   }
@@ -344,7 +344,7 @@ final class ReportTables {
             + ordinal(Math.min(above, below) + 1)
             + (above <= below ? "highest of " : "lowest of ")
             + years.size()
-            + (whole.lacksDays(figure) ? INCOMPLETE : ""));
+            + (whole.isIncomplete(figure) ? INCOMPLETE : ""));
   }
 
   /** With a space after it; empty for the first. */

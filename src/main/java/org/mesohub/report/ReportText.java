@@ -139,6 +139,10 @@ final class ReportText {
           "No day of this %s has enough reports. 'mesohub stats' shows their coverage; reports of whole days may need the option zone or day-starts."
               .formatted(unitOfTime));
     }
+    if (!provenance.findings().isEmpty()) {
+      warnings.add(
+          "The figures may include faulty values that nobody has reviewed: see Unreviewed below.");
+    }
     return warnings;
   }
 
@@ -156,6 +160,8 @@ final class ReportText {
                 new Note("Normals", normals()),
                 new Note("Records", records()),
                 new Note("Quality", quality())),
+            provenance.notices().stream().map(text -> new Note("Notice", text)),
+            provenance.findings().stream().map(text -> new Note("Unreviewed", text)),
             rules().stream(),
             Stream.of(
                 new Note("Sources", sources()),

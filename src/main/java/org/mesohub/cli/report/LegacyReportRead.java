@@ -65,6 +65,7 @@ final class LegacyReportRead {
   Report report(ReportRequest request) {
     ReportStation site = ReportQuery.station(request, sites(request.station()));
     var rows = new ArrayList<StatisticsRow>();
+    var notices = new ArrayList<String>();
     long removed = 0;
     QueryEnd end = null;
     long commit;
@@ -73,6 +74,7 @@ final class LegacyReportRead {
             client, ObservationServiceGrpcClient.Stats, statistics(request, site))) {
       for (StatsResponse message = messages.next(); message != null; message = messages.next()) {
         removed += message.getHeader().getRemovedValues();
+        notices.addAll(message.getHeader().getNoticesList());
         message.getRows().getRowsList().forEach(row -> rows.add(StatisticsCodec.read(row)));
         end = message.hasEnd() ? message.getEnd() : end;
       }
@@ -100,7 +102,9 @@ final class LegacyReportRead {
             peers().stream()
                 .filter(LegacyReportRead::hasFailed)
                 .map(PeerOutcome::getCluster)
-                .toList()));
+                .toList(),
+            notices,
+            List.of()));
   }
 
   private List<NodeApi.StationInfo> sites(String station) {

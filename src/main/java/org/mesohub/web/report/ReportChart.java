@@ -28,7 +28,7 @@ final class ReportChart {
   private static final String MAXIMUM = "TX";
   private static final String MINIMUM = "TN";
   private static final String PRECIPITATION = "RR";
-  private static final Value UNKNOWN = new Value("", null, null, null, 0, false);
+  private static final Value UNKNOWN = new Value("", null, null, null, 0, false, true);
 
   private final List<Period> parts;
   private final boolean isYear;
@@ -143,7 +143,7 @@ final class ReportChart {
   private void symbol(int position, Period part, List<String> figures) {
     if (figures.stream().anyMatch(one -> Double.isNaN(value(part, one)))) {
       text("middle", middle(position), bottom - 3, "M");
-    } else if (figures.stream().anyMatch(one -> figure(part, one).daysWithData() < part.days())) {
+    } else if (figures.stream().anyMatch(one -> figure(part, one).isIncomplete())) {
       text("middle", middle(position) + 0.3 * step, bottom - 3, "*");
     }
   }

@@ -101,7 +101,8 @@ function periodForm(selection, context, onClose) {
   let columns = [];
 
   /** @type {HTMLInputElement[]} */
-  const [from, to] = /** @type {const} */ (["from", "to"]).map((name) => h("input", { name, type: "datetime-local", required: true, onchange: () => onTime(name) }));
+  const [from, to] = /** @type {const} */ (["from", "to"]).map((name) => h("input", { name, type: "datetime-local", required: name === "from", onchange: () => onTime(name) }));
+  const openEnd = h("button", { type: "button", className: "open-end", onclick: () => { to.value = ""; onTime("to"); } }, "Until further notice");
   const nameOf = (/** @type {Measurand} */ { station, label }) => (context.stations.length > 1 ? `${station.key} ${label}` : label);
   const names = measurands.map((one) => `${nameOf(one)}${one.hidden ? " (not drawn)" : ""}`);
   const variable = h("select", { name: "variable", onchange: () => recount() }, optionList(Object.fromEntries(names.entries())));
@@ -116,7 +117,7 @@ function periodForm(selection, context, onClose) {
   const rule = h("div", { className: "inputs", hidden: true });
   const actions = toggleGroup("Action", [["zoom", "Zoom in"], ["flag", "Flag…"], ["adjust", "Adjust…"], ["cancel", "Cancel"]], "", choose);
   const form = h("form", { className: "period", ariaLabel: "Selected period", tabIndex: -1, onsubmit: submit, oninput: forgetWarnings, onkeydown },
-    h("div", { className: "inputs" }, field("From", from), field("To, included", to), field("Variable", variable)), extent, actions, rule, problems);
+    h("div", { className: "inputs" }, field("From", from), field("To, included", to), openEnd, field("Variable", variable)), extent, actions, rule, problems);
 
   const chosen = () => measurands[variable.value];
   /** @returns {Measurand} */
@@ -124,8 +125,11 @@ function periodForm(selection, context, onClose) {
 
   const affected = () => (action === "adjust" && chosen().gauge ? ofOneGauge(columns, chosen()) : columns);
 
+  /** An open period is drawn to the end of the chart. */
+  const drawn = () => (range.to === Infinity ? { ...range, to: Math.max(range.from, context.range.to) } : range);
+
   function showExtent() {
-    extent.textContent = `${periodText(range, zone)}, ${zone.label}: ${countText(affected())}`;
+    extent.textContent = `${periodText(range, zone)}, ${zone.label}: ${countText(affected())}${range.to === Infinity ? " Later reports are included until the rule is withdrawn." : ""}`;
   }
 
   function showTimes() {
@@ -135,9 +139,9 @@ function periodForm(selection, context, onClose) {
 
   /** @param {"from" | "to"} name only this end is read, since the other may be in the repeated hour of a clock change */
   function onTime(name) {
-    range = { ...range, [name]: parseLocal({ from, to }[name].value, zone) };
+    range = { ...range, [name]: name === "to" && !to.value ? Infinity : parseLocal({ from, to }[name].value, zone) };
     aggregated = false;
-    selection.highlight(range.from <= range.to ? range : null);
+    selection.highlight(range.from <= range.to ? drawn() : null);
     recount();
   }
 
@@ -180,7 +184,7 @@ function periodForm(selection, context, onClose) {
   }
 
   function zoom() {
-    const shown = aggregated ? selection.range : range;
+    const shown = aggregated ? selection.range : drawn();
     if (!(shown.from <= shown.to)) return;
     const margin = Math.max(0, ZOOM_SECONDS_MIN - (shown.to - shown.from)) / 2;
     close("");
@@ -205,7 +209,7 @@ function periodForm(selection, context, onClose) {
     event.preventDefault();
     if (!action || save.disabled || form.ariaBusy) return;
     const { station } = target();
-    const edits = [{ network: station.network, station: station.id, fromUs: String(range.from * MICROS), toUs: String((range.to + 1) * MICROS), reason: reason.value.trim(), ...change() }];
+    const edits = [{ network: station.network, station: station.id, fromUs: String(range.from * MICROS), toUs: range.to === Infinity ? undefined : String((range.to + 1) * MICROS), reason: reason.value.trim(), ...change() }];
     const done = `${nameOf(target())} ${action === "flag" ? `flagged ${grade.value.toLowerCase()}` : "adjusted"}: ${periodText(range, zone)}.`;
     form.ariaBusy = "true";
     try {
