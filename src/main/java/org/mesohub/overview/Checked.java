@@ -8,15 +8,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
-import org.mesohub.quality.RulePeriod;
-import org.mesohub.quality.Target;
 import org.mesohub.quality.check.Check;
 import org.mesohub.quality.check.Finding;
+import org.mesohub.quality.check.Reviews;
 import org.mesohub.query.VariableNames;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
 
 /**
  * The outcome of the last check of a station.
@@ -122,19 +118,11 @@ public record Checked(
     return findings.isEmpty()
         ? List.of()
         : findings.stream()
-            .filter(finding -> station.flags().stream().noneMatch(flag -> covers(flag, finding)))
+            .filter(
+                finding ->
+                    !Reviews.isReviewed(finding, station.flags(), station.listing().history()))
             .map(finding -> phrase(finding, networks))
             .toList();
-  }
-
-  private static boolean covers(Edit flag, Finding finding) {
-    Target target = Target.parse(((Change.Flag) flag.change()).variable());
-    TimeRange period = RulePeriod.rows(flag.period(), false, finding.column());
-    // A gauge's finding ends with its last day, and a step lies between two rows.
-    boolean end = period.contains(finding.toMicros()) || flag.period().equals(finding.wrong());
-    return target != null
-        && target.covers(finding.column())
-        && (finding.check() == Check.STEP ? end || period.contains(finding.fromMicros()) : end);
   }
 
   private String phrase(Finding finding, Predicate<String> networks) {

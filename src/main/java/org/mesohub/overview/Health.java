@@ -3,17 +3,26 @@ package org.mesohub.overview;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 
 /**
  * How a station that has rows, and is not retired, is reporting.
  *
  * @param name empty if it has none
- * @param lastMicros time of its newest row that is not in the future
+ * @param lastMicros time of its newest report, which is a row with a measured value
  * @param intervalMicros its usual time between reports; 0 if unknown
- * @param findings the open ones, each as a phrase; null while it has not been checked
+ * @param findings the open ones of about the last day, each as a phrase; null while it has not been
+ *     checked
  * @param unreadable whether its last rows cannot be read, so that its silence is unknown
  * @param cluster the peer at which it reports; empty for this cluster
+ * @param lastRowMicros of its newest row, which may have only a battery's voltage
+ * @param maintenanceEndMicros the end of its present maintenance, else of its last; Long.MIN_VALUE
+ *     for none
+ * @param zone its recorded time zone; empty for none
+ * @param changed see {@link Status#changed}
+ * @param battery the column of its battery; null without a current value
+ * @param noticedMicros the start of the newest event among the findings; 0 if none is known
  */
 @Internal(shared = true)
 public record Health(
@@ -23,8 +32,46 @@ public record Health(
     long intervalMicros,
     @Nullable List<String> findings,
     boolean unreadable,
-    String cluster) {
+    String cluster,
+    long lastRowMicros,
+    long maintenanceEndMicros,
+    String zone,
+    long changed,
+    @Nullable Column battery,
+    long noticedMicros) {
+
+  public Health(
+      StationKey station,
+      String name,
+      long lastMicros,
+      long intervalMicros,
+      @Nullable List<String> findings,
+      boolean unreadable,
+      String cluster) {
+    this(
+        station,
+        name,
+        lastMicros,
+        intervalMicros,
+        findings,
+        unreadable,
+        cluster,
+        lastMicros,
+        Long.MIN_VALUE,
+        "",
+        0,
+        null,
+        0);
+  }
+
+  public boolean inMaintenance(long nowMicros) {
+    return nowMicros < maintenanceEndMicros;
+  }
+
   public State stateAt(long nowMicros) {
+    if (inMaintenance(nowMicros)) {
+      return State.MAINTENANCE;
+    }
     return unreadable
         ? State.SUSPECT
         : State.of(nowMicros - lastMicros, intervalMicros, findings != null && !findings.isEmpty());

@@ -3,9 +3,7 @@ package org.mesohub.overview;
 import java.util.Locale;
 import org.mesohub.Internal;
 
-/**
- * The state of a station. Where several apply, silent comes before suspect, and that before late.
- */
+/** The state of a station. Where several apply, the order is maintenance, silent, suspect, late. */
 @Internal(shared = true)
 public enum State {
   OK,
@@ -13,7 +11,9 @@ public enum State {
   SILENT,
   SUSPECT,
   /** Its cluster does not respond, or it is known only from a copy that is no longer updated. */
-  UNAVAILABLE;
+  UNAVAILABLE,
+  /** Somebody has announced work on it, so that it raises no alerts. */
+  MAINTENANCE;
 
   private static final long MINUTE = 60_000_000L;
 

@@ -74,6 +74,7 @@ public record StationStatus(
    * whose rights are unknown, so they have no evidence from other networks.
    */
   public Health health() {
+    Value battery = status.current().battery();
     return new Health(
         status.key(),
         status.listing().name(),
@@ -81,6 +82,12 @@ public record StationStatus(
         intervalMicros,
         checked == null ? findings : findings(status, checked, status.key().network()::equals),
         status.unreadable() || state == State.UNAVAILABLE,
-        cluster);
+        cluster,
+        status.lastMicros(),
+        Long.MIN_VALUE,
+        status.listing().timeZone(),
+        status.changed(),
+        battery == null ? null : battery.column(),
+        0);
   }
 }

@@ -159,7 +159,7 @@ class OverviewIT {
     JsonObject counted = overview("network=age&state=late,ok&limit=0");
     assertThat(counted.getInteger("total")).isEqualTo(3);
     assertThat(counted.getJsonObject("counts").encode())
-        .isEqualTo("{\"ok\":2,\"late\":1,\"silent\":4,\"suspect\":0}");
+        .isEqualTo("{\"ok\":2,\"late\":1,\"silent\":4,\"suspect\":0,\"maintenance\":0}");
     assertThat(
             new JsonObject(http.get("/pages/holdings", "authorization", OPS).text())
                 .getJsonArray("silent")
