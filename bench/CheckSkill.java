@@ -1,142 +1,49 @@
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.mesohub.observation.BatchBuilder;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.StationKey;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.check.Check;
 import org.mesohub.quality.check.CheckSuite;
-import org.mesohub.quality.check.Observations;
-import org.mesohub.quality.check.CheckedSite;
+import org.mesohub.quality.check.Finding;
 
 /**
- * Measures how many seeded errors the checks find in one year of INMET's hourly temperatures, and
- * how much unseeded data they report. Arguments: the station list, the folder with that year's
- * files, and the number of draws.
+ * Measures how many events the checks report in one year of INMET's hourly files, and how many
+ * seeded errors they find. Arguments: the folder with that year's files, and the number of draws.
  */
-public final class CheckSkill implements Observations {
-  private static final long HOUR = 3_600_000_000L;
+public final class CheckSkill {
   private static final int WEEK = 168;
-  private static final Column TEMPERATURE = Column.decimal("air_temperature", 0, "Cel");
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy/MM/ddHHmm' UTC'");
+  private static final InmetYear.Field TEMPERATURE = InmetYear.Field.TEMPERATURE;
+  private static final InmetYear.Field RAIN = InmetYear.Field.RAIN;
 
-  private final List<CheckedSite> sites = new ArrayList<>();
-  private final List<float[]> original = new ArrayList<>();
-  private final long start;
+  /** The least rain of a wet fortnight, in millimetres. */
+  private static final double WET = 50;
+
+  private final InmetYear year;
+  private final int stations;
   private final int hours;
-  private float[][] values;
 
-  /** Hours from here on are hidden, as if they had not been observed yet. */
-  private int now;
+  CheckSkill(InmetYear year) {
+    this.year = year;
+    stations = year.sites.size();
+    hours = year.hours;
+  }
 
-  private CheckSkill(Path list, Path folder) throws IOException {
-    var first = LocalDate.of(Integer.parseInt(folder.getFileName().toString()), 1, 1);
-    start = first.toEpochDay() * 24 * HOUR;
-    hours = first.lengthOfYear() * 24;
-    var year = new TimeRange(start, start + hours * HOUR);
-    List<Path> files;
-    try (Stream<Path> all = Files.list(folder)) {
-      files = all.toList();
-    }
-    for (String line : Files.readAllLines(list)) {
-      String[] cells = line.split(",");
-      for (Path file : files) {
-        if (file.getFileName().toString().contains("_" + cells[0] + "_")) {
-          sites.add(
-              new CheckedSite(
-                  new StationKey("inmet", cells[0]),
-                  TimeRange.ALL,
-                  year,
-                  Double.parseDouble(cells[2]),
-                  Double.parseDouble(cells[3]),
-                  Double.parseDouble(cells[4]),
-                  Set.of(TEMPERATURE.variable()),
-                  24));
-          original.add(temperatures(file));
-        }
+  /** By station and hour, the check that would flag a value of a field. */
+  private Check[][] run(InmetYear.Field field, int from, int to) {
+    var reported = new Check[stations][hours + 1];
+    for (Finding finding : year.check(List.of(field.column.variable()), from, to)) {
+      if (finding.wrong() != null && InmetYear.Field.of(finding) == field) {
+        Arrays.fill(
+            reported[year.station(finding)],
+            year.hour(finding.fromMicros()),
+            year.hour(finding.toMicros()) + 1,
+            finding.check());
       }
     }
-  }
-
-  private float[] temperatures(Path file) throws IOException {
-    var series = new float[hours];
-    Arrays.fill(series, Float.NaN);
-    List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
-    for (String line : lines.subList(9, lines.size())) {
-      String[] cells = line.split(";", -1);
-      if (!cells[7].isEmpty() && !cells[7].startsWith("-9999")) {
-        long seconds = LocalDateTime.parse(cells[0] + cells[1], TIME).toEpochSecond(ZoneOffset.UTC);
-        series[hour(seconds * 1_000_000)] = Float.parseFloat(cells[7].replace(',', '.'));
-      }
-    }
-    return series;
-  }
-
-  private int hour(long micros) {
-    return (int) ((micros - start) / HOUR);
-  }
-
-  @Override
-  public void read(
-      Set<StationKey> stations,
-      Set<String> variables,
-      TimeRange range,
-      Consumer<ObservationBatch> rows) {
-    for (int i = 0; i < values.length; i++) {
-      var batch = new BatchBuilder(hours);
-      int column = batch.column(TEMPERATURE);
-      int station = batch.station(sites.get(i).station());
-      for (int hour = 0; hour < now; hour++) {
-        if (!Float.isNaN(values[i][hour]) && range.contains(start + hour * HOUR)) {
-          batch.addRow(station, start + hour * HOUR);
-          batch.decimal(column, Math.round(values[i][hour] * 10), 1);
-        }
-      }
-      rows.accept(batch.build());
-    }
-  }
-
-  @Override
-  public void readTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals) {}
-
-  private void reset() {
-    values = original.stream().map(float[]::clone).toArray(float[][]::new);
-    now = hours;
-  }
-
-  /** By station and hour, the check that reported a value. A step counts for its flagged side. */
-  private Check[][] run(int from, int to) {
-    var reported = new Check[values.length][hours];
-    List<StationKey> keys = sites.stream().map(CheckedSite::station).toList();
-    new CheckSuite(this, sites, List.of())
-        .run(
-            station -> true,
-            Set.of(TEMPERATURE.variable()),
-            new TimeRange(start + from * HOUR, start + to * HOUR),
-            finding -> {
-              if (finding.wrong() != null) {
-                Check[] own = reported[keys.indexOf(finding.station())];
-                Arrays.fill(
-                    own, hour(finding.fromMicros()), hour(finding.toMicros()) + 1, finding.check());
-              }
-            });
     return reported;
   }
 
@@ -163,36 +70,31 @@ public final class CheckSkill implements Observations {
     }
   }
 
-  /** Adds an error of either sign to 0.5 % of the values. */
-  private void singleValues(int kelvins, int draws) {
+  /** Adds an error of either sign to 0.5 % of the values of a field. */
+  private void singleValues(String name, InmetYear.Field field, int kelvins, int draws) {
     var score = new Score();
     for (int draw = 0; draw < draws; draw++) {
       var random = new Random(draw);
-      reset();
-      for (float[] series : values) {
+      year.reset();
+      for (int i = 0; i < stations; i++) {
+        float[] series = year.values(i, field);
         for (int hour = 0; hour < hours; hour++) {
           series[hour] += random.nextInt(200) > 0 ? 0 : random.nextBoolean() ? kelvins : -kelvins;
         }
       }
-      Check[][] reported = run(0, hours);
-      for (int i = 0; i < values.length; i++) {
-        for (int hour = 0; hour < hours; hour++) {
-          if (!Float.isNaN(values[i][hour])) {
-            score.add(values[i][hour] != original.get(i)[hour], reported[i][hour] != null);
-          }
+      Check[][] reported = run(field, 0, hours);
+      for (int i = 0; i < stations; i++) {
+        for (int hour : year.present(i, field, 0, hours).toArray()) {
+          boolean seeded = year.values(i, field)[hour] != year.original(i, field)[hour];
+          score.add(seeded, reported[i][hour] != null);
         }
       }
     }
-    score.print(kelvins == 0 ? "none" : "single value, " + kelvins + " K", "values");
-  }
-
-  private long present(int station, int from, int to) {
-    return IntStream.range(from, to).filter(hour -> !Float.isNaN(values[station][hour])).count();
+    score.print(kelvins == 0 ? name : name + ", " + kelvins + " K", "values");
   }
 
   private long count(Check[] reported, int station, int from, Predicate<Check> wanted) {
-    return IntStream.range(from, from + WEEK)
-        .filter(hour -> !Float.isNaN(values[station][hour]))
+    return year.present(station, TEMPERATURE, from, from + WEEK)
         .filter(hour -> reported[hour] != null && wanted.test(reported[hour]))
         .count();
   }
@@ -202,7 +104,7 @@ public final class CheckSkill implements Observations {
    * values are reported; another is reported if an offset or a level covers any of its values.
    */
   private void scoreWeek(Score score, Check[][] reported, int station, int from, boolean seeded) {
-    long present = present(station, from, from + WEEK);
+    long present = year.present(station, TEMPERATURE, from, from + WEEK).count();
     if (present >= WEEK / 2) {
       long lasting =
           count(reported[station], station, from, one -> one == Check.OFFSET || one == Check.LEVEL);
@@ -213,7 +115,7 @@ public final class CheckSkill implements Observations {
   private void shift(int station, int from, Random random) {
     int kelvins = random.nextBoolean() ? 2 : -2;
     for (int hour = from; hour < from + WEEK; hour++) {
-      values[station][hour] += kelvins;
+      year.values(station, TEMPERATURE)[hour] += kelvins;
     }
   }
 
@@ -222,16 +124,16 @@ public final class CheckSkill implements Observations {
     var score = new Score();
     for (int draw = 0; draw < draws; draw++) {
       var random = new Random(draw);
-      reset();
-      var starts = new int[values.length][2];
-      for (int i = 0; i < values.length; i++) {
+      year.reset();
+      var starts = new int[stations][2];
+      for (int i = 0; i < stations; i++) {
         for (int half = 0; half < 2; half++) {
           starts[i][half] = half * hours / 2 + random.nextInt(hours / 2 - WEEK);
           shift(i, starts[i][half], random);
         }
       }
-      Check[][] reported = run(0, hours);
-      for (int i = 0; i < values.length; i++) {
+      Check[][] reported = run(TEMPERATURE, 0, hours);
+      for (int i = 0; i < stations; i++) {
         for (int from : starts[i]) {
           scoreWeek(score, reported, i, from, true);
         }
@@ -252,27 +154,68 @@ public final class CheckSkill implements Observations {
     var score = new Score();
     var random = new Random(0);
     for (int from = 4 * WEEK; from + WEEK <= hours; from += WEEK) {
-      reset();
-      now = from + WEEK;
-      List<Integer> seeded = random.ints(0, values.length).distinct().limit(2).boxed().toList();
+      year.reset();
+      List<Integer> seeded = random.ints(0, stations).distinct().limit(2).boxed().toList();
       for (int station : seeded) {
         shift(station, from, random);
       }
-      Check[][] reported = run(from, now);
-      for (int i = 0; i < values.length; i++) {
+      Check[][] reported = run(TEMPERATURE, from, from + WEEK);
+      for (int i = 0; i < stations; i++) {
         scoreWeek(score, reported, i, from, seeded.contains(i));
       }
     }
     score.print("the same in the latest week", "station-weeks");
   }
 
+  /** Blocks each gauge for one wet fortnight, and checks the whole year. */
+  private void dryGauges(int draws) {
+    var score = new Score();
+    for (int draw = 0; draw < draws; draw++) {
+      var random = new Random(draw);
+      year.reset();
+      var starts = new int[stations];
+      for (int i = 0; i < stations; i++) {
+        int[] wet = wetFortnights(i, 24);
+        starts[i] = wet.length == 0 ? -1 : wet[random.nextInt(wet.length)];
+        if (starts[i] >= 0) {
+          float[] rain = year.values(i, RAIN);
+          year.present(i, RAIN, starts[i], starts[i] + 2 * WEEK).forEach(hour -> rain[hour] = 0);
+        }
+      }
+      Check[][] reported = run(RAIN, 0, hours);
+      for (int i = 0; i < stations; i++) {
+        List<Check> own = Arrays.asList(reported[i]);
+        if (starts[i] >= 0) {
+          score.add(true, own.subList(starts[i], starts[i] + 2 * WEEK).contains(Check.DRY_GAUGE));
+        }
+        for (int from : wetFortnights(i, 2 * WEEK)) {
+          if (Math.abs(from - starts[i]) >= 2 * WEEK) {
+            score.add(false, own.subList(from, from + 2 * WEEK).contains(Check.DRY_GAUGE));
+          }
+        }
+      }
+    }
+    score.print("gauge dry for a wet fortnight", "wet fortnights");
+  }
+
+  /** The first hours of the wet fortnights that have 90 % of their values. */
+  private int[] wetFortnights(int station, int stepHours) {
+    return IntStream.iterate(1, from -> from + 2 * WEEK <= hours, from -> from + stepHours)
+        .filter(from -> year.rain(station, from, from + 2 * WEEK) >= WET)
+        .filter(from -> year.present(station, RAIN, from, from + 2 * WEEK).count() >= 1.8 * WEEK)
+        .toArray();
+  }
+
   public static void main(String[] args) throws IOException {
-    var skill = new CheckSkill(Path.of(args[0]), Path.of(args[1]));
-    int draws = Integer.parseInt(args[2]);
+    var skill = new CheckSkill(new InmetYear(Path.of(args[0])));
+    int draws = Integer.parseInt(args[1]);
     System.out.println("| fault | found | unseeded data reported |\n|---|---|---|");
-    skill.singleValues(0, 1);
-    skill.singleValues(5, draws);
-    skill.singleValues(10, draws);
+    skill.singleValues("none", TEMPERATURE, 0, 1);
+    skill.singleValues("single value", TEMPERATURE, 5, draws);
+    skill.singleValues("single value", TEMPERATURE, 10, draws);
+    skill.singleValues("hourly maximum", InmetYear.Field.MAXIMUM, 10, 1);
+    skill.singleValues("hourly minimum", InmetYear.Field.MINIMUM, 10, 1);
+    skill.dryGauges(5 * draws);
     skill.weeks(5 * draws);
     skill.latestWeeks();
   }

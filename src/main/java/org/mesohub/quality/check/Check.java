@@ -16,7 +16,9 @@ public enum Check {
   OFFSET,
   LEVEL,
   DRY_GAUGE,
-  WET_GAUGE;
+  WET_GAUGE,
+  STOPPED,
+  BATTERY;
 
   @Override
   public String toString() {
