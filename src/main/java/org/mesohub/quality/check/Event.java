@@ -1,0 +1,89 @@
+package org.mesohub.quality.check;
+
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * The findings of a station that have one cause, such as a frozen logger, or a spike with its two
+ * steps.
+ *
+ * @param findings the first one explains the others
+ * @param ongoing whether it lasts until the station's last report
+ * @param text a sentence in everyday words, metric units and the station's local time
+ */
+@Internal(shared = true)
+public record Event(List<Finding> findings, boolean ongoing, String text) {
+  /**
+   * What the text of an event depends on beside its findings.
+   *
+   * @param variables the dictionary ids of the station's values
+   * @param lastMicros the time of its last row
+   * @param checked a lasting event at a bound of this range may extend beyond it
+   */
+  @Internal(shared = true)
+  public record Context(
+      ZoneId zone, Collection<String> variables, long lastMicros, TimeRange checked) {}
+
+  /**
+   * Groups the findings of one station, and returns the events in time order.
+   *
+   * @param networks evidence from other networks is removed
+   */
+  public static List<Event> group(
+      Collection<Finding> findings, Context station, Predicate<String> networks) {
+    return FindingGroup.of(findings.stream().map(one -> visible(one, networks)).toList()).stream()
+        .map(group -> new EventText(group, station).event())
+        .sorted(Comparator.comparingLong(Event::fromMicros))
+        .toList();
+  }
+
+  private static Finding visible(Finding one, Predicate<String> networks) {
+    return one.neighbours().stream().map(StationKey::network).allMatch(networks)
+        ? one
+        : new Finding(
+            one.station(),
+            one.column(),
+            one.check(),
+            one.fromMicros(),
+            one.toMicros(),
+            one.rows(),
+            one.value(),
+            one.next(),
+            Double.NaN,
+            List.of(),
+            "compared with nearby stations",
+            one.wrong());
+  }
+
+  /** The finding whose station, check and neighbours are those of the event. */
+  public Finding cause() {
+    return findings.get(0);
+  }
+
+  public long fromMicros() {
+    return bounding().mapToLong(Finding::fromMicros).min().orElseThrow();
+  }
+
+  /** Inclusive. */
+  public long toMicros() {
+    return bounding().mapToLong(Finding::toMicros).max().orElseThrow();
+  }
+
+  /** One end of a step into or out of a fault is a sound value. */
+  private Stream<Finding> bounding() {
+    return findings.stream()
+        .filter(one -> one.check() != Check.STEP || cause().check() == Check.STEP);
+  }
+
+  /** Dictionary ids, that of the cause first. */
+  public List<String> variables() {
+    return findings.stream().map(one -> one.column().variable()).distinct().toList();
+  }
+}

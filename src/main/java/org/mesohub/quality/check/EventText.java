@@ -1,0 +1,128 @@
+package org.mesohub.quality.check;
+
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Wording;
+
+/** Describes a group of findings to the person who looks after the station. */
+record EventText(FindingGroup group, Event.Context station) {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("EEE d MMM uuuu HH:mm", Locale.US);
+  private static final DateTimeFormatter ZONE = DateTimeFormatter.ofPattern(" z", Locale.US);
+
+  Event event() {
+    String text = sentence();
+    return new Event(
+        List.copyOf(group.findings),
+        isOngoing(),
+        Character.toUpperCase(text.charAt(0)) + text.substring(1));
+  }
+
+  private boolean isOngoing() {
+    long since = station.lastMicros() - group.to;
+    return switch (group.cause.check()) {
+      case SPIKE, STEP -> false;
+      // These compare whole days, so the day in progress may be undecided.
+      case OFFSET, LEVEL, DRY_GAUGE, WET_GAUGE -> since <= 30 * CheckedSeries.HOUR;
+      default -> since <= 0;
+    };
+  }
+
+  private String sentence() {
+    Finding cause = group.cause;
+    Column column = cause.column();
+    String subject = subject();
+    String label = Wording.label(column);
+    String value =
+        (subject.equals(label) ? "" : label + " ") + Wording.value(column, cause.value());
+    boolean compared = !Double.isNaN(cause.expected());
+    String versus =
+        value + (compared ? ", expected about " + Wording.value(column, cause.expected()) : "");
+    double error = cause.value() - cause.expected();
+    String side = error > 0 ? "high" : "low";
+    String gauge = "rain gauge" + (column.sensor() == 0 ? "" : " " + (column.sensor() + 1));
+    return switch (cause.check()) {
+      case PERSISTENCE -> phrase(subject + " frozen", value);
+      case RANGE -> phrase("impossible " + subject, value);
+      case SPIKE -> phrase("spike in " + subject, versus);
+      case STEP ->
+          phrase("jump in " + subject, value + " to " + Wording.value(column, cause.next()));
+      case CONSISTENCY ->
+          phrase(subject + " too " + side + " for the station's other values", value);
+      case CLIMATE -> phrase(subject + " unusually " + side + " for the month", value);
+      case NEIGHBOURS -> phrase(subject + " unlike nearby stations", versus);
+      case OFFSET, LEVEL ->
+          phrase(
+              subject + " unlike nearby stations",
+              compared
+                  ? label + " about " + Wording.difference(column, Math.abs(error)) + " too " + side
+                  : "");
+      case DRY_GAUGE -> phrase(gauge + " may be blocked", versus);
+      case WET_GAUGE -> phrase(gauge + " may read too much", versus);
+      default ->
+          phrase(subject + " " + cause.check().toString().replace('_', ' '), cause.evidence());
+    };
+  }
+
+  /** Names each sensor once. */
+  private String subject() {
+    var labels = new LinkedHashMap<List<?>, String>();
+    var sensors = new HashSet<String>();
+    for (Column one : group.latest.keySet()) {
+      String sensor = FindingGroup.instrument(one.variable());
+      sensors.add(sensor);
+      labels.putIfAbsent(List.of(sensor, one.level(), one.sensor()), Wording.label(one));
+    }
+    boolean all =
+        sensors.size() > 2
+            && group.cause.check() == Check.PERSISTENCE
+            && station.variables().stream()
+                .filter(Limits.BY_VARIABLE::containsKey)
+                .map(FindingGroup::instrument)
+                .allMatch(sensors::contains);
+    var names = new ArrayList<>(labels.values());
+    String last = names.remove(names.size() - 1);
+    return all ? "all sensors" : names.isEmpty() ? last : String.join(", ", names) + " and " + last;
+  }
+
+  private String phrase(String fault, String detail) {
+    long times =
+        group.findings.stream()
+            .filter(
+                one ->
+                    one.check() == group.cause.check() && one.column().equals(group.cause.column()))
+            .count();
+    String repeated = times > 1 ? times + " times, first " : "";
+    return fault + " " + period() + (detail.isEmpty() ? "" : " (" + repeated + detail + ")");
+  }
+
+  private String period() {
+    ZonedDateTime from = local(group.from);
+    ZonedDateTime to = local(group.to);
+    String zone = ZONE.format(isOngoing() ? from : to).replaceFirst(" Z$", " UTC");
+    if (from.equals(to)) {
+      return "on " + TIME.format(from) + zone;
+    }
+    boolean lasts = group.cause.check() != Check.SPIKE && group.cause.check() != Check.STEP;
+    String earlier =
+        lasts && group.from - FindingGroup.GAP_MAX < station.checked().fromMicros()
+            ? " or earlier"
+            : "";
+    String later =
+        lasts && group.to + FindingGroup.GAP_MAX >= station.checked().toMicros() ? " or later" : "";
+    return isOngoing()
+        ? "since " + TIME.format(from) + zone + earlier
+        : "from " + TIME.format(from) + earlier + " to " + TIME.format(to) + zone + later;
+  }
+
+  private ZonedDateTime local(long micros) {
+    return Instant.ofEpochMilli(micros / 1_000).atZone(station.zone());
+  }
+}
