@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * Defines which stored columns the plain name of a variable stands for. In a row that has no value
@@ -26,11 +27,12 @@ public final class PlainNames {
   public static final String DIFFUSE_RADIATION =
       "surface_diffuse_downwelling_shortwave_flux_in_air";
 
+  /** Running totals. A query for amounts returns them too, but never under the amounts' name. */
+  private static final List<String> DAILY_COUNTERS = List.of(SINCE_LOCAL_MIDNIGHT, SINCE_0000_UTC);
+
   /** In order of precedence. */
   private static final Map<String, List<String>> RELATED =
-      Map.of(
-          PRECIPITATION, List.of(SINCE_LOCAL_MIDNIGHT, SINCE_0000_UTC),
-          RADIATION, List.of(DIRECT_RADIATION, DIFFUSE_RADIATION));
+      Map.of(RADIATION, List.of(DIRECT_RADIATION, DIFFUSE_RADIATION));
 
   private static final Map<String, String> PLAIN_OF_RELATED = new HashMap<>();
 
@@ -70,6 +72,29 @@ public final class PlainNames {
     return flagged == null
         ? PLAIN_OF_RELATED.getOrDefault(variable, variable)
         : PLAIN_OF_RELATED.getOrDefault(flagged, flagged) + VariableDictionary.FLAGS;
+  }
+
+  /** Whether a query for a plain name returns the columns of a stored variable; also of flags. */
+  @Internal(shared = true)
+  public static boolean selects(String name, String stored) {
+    String flagged = flagged(stored);
+    return flagged != null
+        ? name.endsWith(VariableDictionary.FLAGS)
+            && selects(Objects.requireNonNull(flagged(name)), flagged)
+        : plainVariable(stored).equals(name)
+            || (name.equals(PRECIPITATION) && DAILY_COUNTERS.contains(stored));
+  }
+
+  /**
+   * The plain column that a table has because of a stored one; null if there is none. For a daily
+   * counter it is that of amounts, which releases up to 0.3.0 filled with its readings and which
+   * requests may still name.
+   */
+  @Internal(shared = true)
+  public static @Nullable Column listed(Column column) {
+    return DAILY_COUNTERS.contains(column.variable())
+        ? column.withVariable(PRECIPITATION).withInterval(0)
+        : plain(column);
   }
 
   /** The variable that a variable holds the quality flags of; null if it holds none. */
@@ -119,14 +144,14 @@ public final class PlainNames {
    * those of a logger do.
    */
   public static Set<Column> offered(Collection<Column> stored) {
-    List<Column> substitutes = stored.stream().filter(column -> plain(column) != null).toList();
+    List<Column> substitutes = stored.stream().filter(column -> listed(column) != null).toList();
     var offered = new LinkedHashSet<Column>();
     if (substitutes.stream().allMatch(PlainNames::isAmountInInches)) {
       return offered;
     }
     Set<Column> all = Set.copyOf(stored);
     for (Column substitute : substitutes) {
-      Column plain = Objects.requireNonNull(plain(substitute));
+      Column plain = Objects.requireNonNull(listed(substitute));
       offered.add(plain);
       if (all.contains(VariableDictionary.flags(substitute))) {
         offered.add(VariableDictionary.flags(plain));

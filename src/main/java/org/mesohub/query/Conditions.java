@@ -13,6 +13,7 @@ import org.mesohub.observation.Named;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.quality.Target;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.query.filter.Comparison;
 import org.mesohub.query.filter.VariableResolver;
@@ -73,7 +74,8 @@ public final class Conditions {
   }
 
   /**
-   * One note for each condition whose bare numbers are not in the unit of the values shown.
+   * One note for each condition whose bare numbers are not in the unit of the values shown, or that
+   * passes over a rain counter among them.
    *
    * @param where after {@link #inUnits}
    * @param shown the columns of a result
@@ -84,6 +86,19 @@ public final class Conditions {
       withImpliedUnit(condition)
           .flatMap(named -> unitNote(condition, named, shown))
           .ifPresent(notes::add);
+      if (VariableResolver.inCondition(condition.variable())
+          .filter(named -> named.variable().id().equals(PlainNames.PRECIPITATION))
+          .isPresent()) {
+        shown.stream()
+            .filter(Target::isCounter)
+            .map(Column::variable)
+            .distinct()
+            .forEach(
+                id ->
+                    notes.add(
+                        "'%s' tests amounts, not the rain counter; name %s to test its readings"
+                            .formatted(WhereParser.text(condition), id)));
+      }
     }
     return notes;
   }

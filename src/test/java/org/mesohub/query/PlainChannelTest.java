@@ -24,11 +24,11 @@ class PlainChannelTest {
   /** In order of precedence. */
   private static final List<Column> COLUMNS =
       List.of(
-          Column.decimal(PlainNames.PRECIPITATION, 0, "mm"),
-          Column.decimal(PlainNames.PRECIPITATION, 600, "mm"),
-          Column.decimal(PlainNames.PRECIPITATION, 86_400, "mm"),
-          Column.decimal(PlainNames.SINCE_LOCAL_MIDNIGHT, 0, "mm"),
-          Column.decimal(PlainNames.SINCE_0000_UTC, 0, "mm"));
+          Column.decimal(PlainNames.RADIATION, 0, "W/m2"),
+          Column.decimal(PlainNames.RADIATION, 600, "W/m2"),
+          Column.decimal(PlainNames.RADIATION, 86_400, "W/m2"),
+          Column.decimal(PlainNames.DIRECT_RADIATION, 0, "W/m2"),
+          Column.decimal(PlainNames.DIFFUSE_RADIATION, 0, "W/m2"));
 
   @Test
   void values_and_conditions_agree_with_a_plain_loop() {
@@ -49,8 +49,7 @@ class PlainChannelTest {
       var keep = new boolean[ROWS];
       Arrays.fill(keep, true);
       Selection wet =
-          Selection.ALL.filteredBy(
-              null, List.of(WhereParser.parse(PlainNames.PRECIPITATION + ">4")));
+          Selection.ALL.filteredBy(null, List.of(WhereParser.parse(PlainNames.RADIATION + ">4")));
       PredicateCompiler.compile(wet, stored, InsideStations.NONE)
           .narrow(BatchHits.cells(batch), ROWS, keep);
 
@@ -76,7 +75,9 @@ class PlainChannelTest {
             List.of(new ColumnVector.Decimals(p24i, 1, new byte[1], new long[] {1})));
 
     ObservationBatch shown =
-        Channels.withPlainNames(List.of(p24i), COLUMNS.subList(0, 1)).apply(batch);
+        Channels.withPlainNames(
+                List.of(p24i), List.of(Column.decimal(PlainNames.PRECIPITATION, 0, "mm")))
+            .apply(batch);
 
     assertThat(shown.columns().get(0).isPresent(0)).isFalse();
   }

@@ -198,7 +198,7 @@ final class AdjustedValueSearch {
   private boolean mayShow(Column shown, Column stored) {
     return stored.kind() != ValueKind.TEXT
         && (shown.supersedes(stored)
-            || (shown.variable().equals(PlainNames.plainVariable(stored.variable()))
+            || (PlainNames.selects(shown.variable(), stored.variable())
                 && Units.convertible(stored.unit(), shown.unit())
                 && (shown.intervalSeconds() == 0
                     || shown.intervalSeconds() == stored.intervalSeconds())

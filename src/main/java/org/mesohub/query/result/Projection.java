@@ -93,11 +93,9 @@ public record Projection(
             .filter(c -> LoggedStatistic.asExtreme(c).variable().equals(variable))
             .forEach(columns::add);
       }
-      String flagged = PlainNames.flagged(variable);
-      if ((named == null || named.column().intervalSeconds() == 0)
-          && !PlainNames.related(flagged == null ? variable : flagged).isEmpty()) {
+      if (named == null || named.column().intervalSeconds() == 0) {
         stored.stream()
-            .filter(c -> PlainNames.plainVariable(c.variable()).equals(variable))
+            .filter(c -> PlainNames.selects(variable, c.variable()))
             .forEach(columns::add);
       }
     }

@@ -214,7 +214,10 @@ final class Attributes {
         + PlainNames.related(quantity.variable()).stream()
             .map(id -> ", else " + id)
             .collect(Collectors.joining())
-        + ". Use the column of one period to compare or add values.";
+        + ". Use the column of one period to compare or add values."
+        + (quantity.variable().equals(PlainNames.PRECIPITATION)
+            ? " Rain counters have their own columns; /stats totals all kinds of gauges."
+            : "");
   }
 
   /**

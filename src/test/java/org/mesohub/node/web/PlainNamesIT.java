@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.observation.Column;
+import org.mesohub.query.Conditions;
+import org.mesohub.query.WhereParser;
 
 /** Values with an interval or of a related variable are found under the plain name. */
 class PlainNamesIT {
@@ -98,7 +101,7 @@ class PlainNamesIT {
     assertThat(count("log", "air_temperature_1d=15.3")).isEqualTo("1");
     assertThat(count("log", PRECIPITATION + ">10")).isEqualTo("0");
     assertThat(count("log", "precip_accum_24_hour>10")).isEqualTo("1");
-    assertThat(count("mad", PRECIPITATION + ">1")).isEqualTo("3");
+    assertThat(count("mad", PRECIPITATION + ">1")).isEqualTo("2");
     assertThat(count("mad", "P24I>0")).isEqualTo("1");
     assertThat(count("mad", "solar_radiation>600")).isEqualTo("1");
   }
@@ -118,8 +121,9 @@ class PlainNamesIT {
         .containsExactly("L1,7.9");
     assertThat(
             client.table("mad", "%s,%s_qc,%s".formatted(PRECIPITATION, PRECIPITATION, RADIATION)))
-        .containsExactly("1.5,,NaN", "2.5,,NaN", "3.5,V,700.0");
-    assertThat(client.table("mad", PRECIPITATION + "_qc&" + RADIATION + ">0")).containsExactly("V");
+        .containsExactly("1.5,,NaN", "2.5,,NaN", "NaN,,700.0");
+    assertThat(client.table("mad", SINCE_LOCAL_MIDNIGHT + "_qc&" + RADIATION + ">0"))
+        .containsExactly("V");
     assertThat(client.get("/erddap/info/network_log/index.csv"))
         .contains("air_temperature,comment,String,\"Mixes periods");
   }
@@ -143,7 +147,10 @@ class PlainNamesIT {
     assertThat(observations("latest?stid=L1&vars=air_temp").encode())
         .isEqualTo("{\"air_temp_value_1\":{\"value\":7.9,\"date_time\":\"2024-05-02T00:00:00Z\"}}");
     assertThat(observations("latest?stid=M3&vars=solar_radiation," + PRECIPITATION).encode())
-        .contains("solar_radiation_value_1\":{\"value\":700", "amount_value_1\":{\"value\":3.5");
+        .contains("solar_radiation_value_1\":{\"value\":700")
+        .doesNotContain("amount_value_1");
+    assertThat(observations("latest?stid=M3&vars=" + SINCE_LOCAL_MIDNIGHT).encode())
+        .contains("midnight_value_1\":{\"value\":3.5");
     assertThat(observations("latest?stid=M2&vars=precip_accum_24_hour").encode()).contains("2.5");
   }
 
@@ -159,9 +166,8 @@ class PlainNamesIT {
     var rain =
         new JsonObject(
             client.get("/pages/field?variable=" + PRECIPITATION + "&time=2024-06-01T12:00Z"));
-    assertThat(rain.getJsonArray("value").encode()).isEqualTo("[null,1.5,2.5,3.5]");
-    assertThat(rain.getJsonArray("mixed"))
-        .containsExactly(PRECIPITATION, PRECIPITATION + "_1d", SINCE_LOCAL_MIDNIGHT);
+    assertThat(rain.getJsonArray("value").encode()).isEqualTo("[null,1.5,2.5,null]");
+    assertThat(rain.getJsonArray("mixed")).containsExactly(PRECIPITATION, PRECIPITATION + "_1d");
   }
 
   @Test
@@ -180,8 +186,14 @@ class PlainNamesIT {
       clusters.settle();
       var asker = new NodeClient(clusters.at("a").port());
 
-      assertThat(asker.table("log", "air_temperature,air_temperature_1d," + PRECIPITATION))
-          .containsExactly("7.9,15.3,3.5");
+      assertThat(
+              asker.table(
+                  "log",
+                  "air_temperature,air_temperature_1d,"
+                      + PRECIPITATION
+                      + ","
+                      + SINCE_LOCAL_MIDNIGHT))
+          .containsExactly("7.9,15.3,NaN,3.5");
       assertThat(asker.mesohub("get", "-w", "air_temperature>10", "--count")).isEqualTo("0\n");
       assertThat(asker.mesohub("get", "-w", "air_temperature_1d>10", "--var", PRECIPITATION))
           .contains(",3.5");
@@ -211,5 +223,19 @@ class PlainNamesIT {
         .contains("T12:00:00Z", ",35");
     assertThat(client.table("qc", "time,air_temperature&air_temperature>30&.qc=remove"))
         .containsExactly("2024-08-02T12:00:00Z,35.0");
+  }
+
+  @Test
+  void a_counter_is_never_summed_as_an_amount() {
+    assertThat(client.table("mad", "network," + PRECIPITATION + "&orderBySum(\"network\")"))
+        .containsExactly("mad,4.0");
+    assertThat(client.table("mad", "station&" + PRECIPITATION + ">2")).containsExactly("M2");
+    assertThat(
+            Conditions.unitNotes(
+                List.of(WhereParser.parse("rain>2")),
+                List.of(Column.decimal(SINCE_LOCAL_MIDNIGHT, 0, "mm"))))
+        .singleElement()
+        .asString()
+        .contains("not the rain counter; name " + SINCE_LOCAL_MIDNIGHT);
   }
 }

@@ -35,10 +35,10 @@ final class AliasColumns {
   private static @Nullable Column plain(Column column) {
     String flagged = PlainNames.flagged(column.variable());
     if (flagged == null) {
-      return PlainNames.plain(column);
+      return PlainNames.listed(column);
     }
     Column plain =
-        PlainNames.plain(column.withVariable(flagged).withUnit("").withKind(ValueKind.DECIMAL));
+        PlainNames.listed(column.withVariable(flagged).withUnit("").withKind(ValueKind.DECIMAL));
     return plain == null ? null : VariableDictionary.flags(plain);
   }
 
