@@ -69,7 +69,7 @@ class ArchitectureTest {
       access: hash observation station segment catalog query overview routing store api;
       analysis: hash observation station quality format query statistics api report access;
       monitor: heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
-      config: proto hash disk catalog cluster observation station format query placement tls api;
+      config: proto hash disk catalog cluster observation station format query statistics placement tls api;
       retrieval: concurrent heap observation station quality segment catalog query store cluster api admission;
       cache: heap concurrent hash observation query routing api;
       ingest: heap proto hash concurrent observation station quality format segment catalog query store cluster api
@@ -83,7 +83,7 @@ class ArchitectureTest {
       backup: proto settings concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep disk config;
       feed: disk proto segment config;
-      alerts: proto routing hash concurrent observation station catalog query overview cluster api analysis config;
+      alerts: proto routing hash concurrent observation station catalog query statistics overview cluster api analysis config;
       mqtt: heap hash concurrent observation format api config;
       http: heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
       grpc: heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;

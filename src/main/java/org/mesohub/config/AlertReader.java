@@ -26,8 +26,6 @@ import org.mesohub.config.AlertSettings.Webhook;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
 import org.mesohub.query.InvalidQueryException;
-import org.mesohub.query.Suggestions;
-import org.mesohub.query.WhereParser;
 
 /** Reads and renders the sections {@code alerts} and {@code mail}. */
 final class AlertReader {
@@ -46,9 +44,6 @@ final class AlertReader {
       matching("a number in the unit of the condition, such as 1.5", "[0-9]{1,9}(\\.[0-9]{1,9})?");
   private static final ValueSyntax<Duration> SPAN =
       ValueSyntax.duration(Duration.ZERO, Duration.ofDays(30));
-
-  private static final Set<Condition.Op> INEQUALITIES =
-      Set.of(Condition.Op.LT, Condition.Op.LE, Condition.Op.GT, Condition.Op.GE);
 
   /** Default margins by unit. Other quantities get a quarter of the threshold. */
   private static final Map<String, Double> MARGINS =
@@ -81,25 +76,30 @@ final class AlertReader {
                 "when",
                 matching("silent, suspect or a condition such as \"TMPF < 32\"", ".*\\S.*"))
             .strip();
-    Condition condition = null;
+    var test = AlertCondition.ofState(when);
     if (!Set.of("", AlertSettings.SILENT, AlertSettings.SUSPECT).contains(when)) {
-      condition = condition(item, when);
+      try {
+        test = AlertCondition.parse(when);
+      } catch (InvalidQueryException e) {
+        item.problem(
+            "when", e.getMessage() + (when.matches("\\w+") ? "; or silent or suspect" : ""));
+      }
     } else {
       List.of("resolveAfter", "margin").stream()
           .filter(item::has)
           .forEach(key -> item.problem(key, "applies only to a condition on values; remove it"));
     }
-    if (condition != null && condition.unit().isEmpty()) {
-      when = (when + " " + ConditionProbe.unit(condition)).strip();
-    }
+
     var rule =
         new Rule(
             name,
-            when,
-            condition,
+            test.text(),
+            test.condition(),
+            test.window(),
+            test.warnings(),
             item.value("for", Duration.ZERO, SPAN),
             item.value("resolveAfter", Duration.ofHours(1), SPAN),
-            margin(item, condition),
+            margin(item, test.condition()),
             names(item, "networks"),
             names(item, "stations"),
             item.value("scope", "auto", ValueSyntax.oneOf("auto", "local", "all")),
@@ -112,31 +112,12 @@ final class AlertReader {
     return rule;
   }
 
-  /** Quotes mark a user's own column, so that a misspelt variable is found before it is needed. */
-  private static @Nullable Condition condition(Section item, String text) {
-    try {
-      Condition condition = WhereParser.parse(text);
-      if (ConditionProbe.column(condition).isEmpty()
-          && !text.startsWith("'")
-          && !text.startsWith("\"")) {
-        throw new InvalidQueryException(
-            Suggestions.unknownVariable(condition.variable(), List.of())
-                + "; for a column of your own, write its name in quotes");
-      }
-      ConditionProbe.check(condition);
-      return condition;
-    } catch (InvalidQueryException e) {
-      item.problem("when", e.getMessage() + (text.matches("\\w+") ? "; or silent or suspect" : ""));
-      return null;
-    }
-  }
-
   private static @Nullable BigDecimal margin(Section item, @Nullable Condition condition) {
     String given = item.optional("margin", NUMBER);
     if (condition == null) {
       return null;
     }
-    if (!INEQUALITIES.contains(condition.op())) {
+    if (!AlertCondition.INEQUALITIES.contains(condition.op())) {
       if (given != null) {
         item.problem("margin", "applies only to <, <=, > and >=; remove it");
       }

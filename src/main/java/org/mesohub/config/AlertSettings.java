@@ -22,6 +22,9 @@ public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
   public static final String SILENT = "silent";
   public static final String SUSPECT = "suspect";
 
+  /** In a condition, the column that the overview shows as each station's battery. */
+  public static final String BATTERY = "battery";
+
   public static final String NO_MAIL_SERVER =
       "there is no mail server; add one at the top level of the configuration, such as mail: {host:"
           + " smtp.example.org, from: mesohub@example.org}";
@@ -42,6 +45,8 @@ public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
    * One rule.
    *
    * @param when {@link #SILENT}, {@link #SUSPECT}, or the text of {@code condition} with its unit
+   * @param window the time over which the condition totals an amount; zero for single values
+   * @param warnings what was assumed about {@code when}, and what is probably a mistake in it
    * @param lasting the key {@code for}; zero if it is absent
    * @param resolveAfter how long a condition must be false, if only within the margin
    * @param margin in the unit of the condition; null if every false value is within it
@@ -54,6 +59,8 @@ public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
       String name,
       String when,
       @Nullable Condition condition,
+      Duration window,
+      List<String> warnings,
       Duration lasting,
       Duration resolveAfter,
       @Nullable BigDecimal margin,

@@ -69,6 +69,18 @@ public final class ConditionProbe {
         : Units.code(condition.unit()).orElse(condition.unit());
   }
 
+  /** Whether a number in the unit of a condition meets it; false unless that is an inequality. */
+  public static boolean holds(Condition condition, double value) {
+    double threshold = Double.parseDouble(condition.values().get(0));
+    return switch (condition.op()) {
+      case LT -> value < threshold;
+      case LE -> value <= threshold;
+      case GT -> value > threshold;
+      case GE -> value >= threshold;
+      default -> false;
+    };
+  }
+
   /** For each row, whether it meets the condition. */
   public boolean[] matches(ObservationBatch batch) {
     return predicate.matches(BatchHits.cells(batch), batch.rows());

@@ -3,6 +3,7 @@ package org.mesohub.statistics.series;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -18,7 +19,8 @@ import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
 /** All kinds of reports that a total may be made of. */
-final class AmountInput implements SeriesInput {
+@Internal
+public final class AmountInput implements SeriesInput {
   /** Millimetres that pass the range check in any time. */
   private static final double POSSIBLE = ValueRange.precipitationMax(1);
 
@@ -32,7 +34,7 @@ final class AmountInput implements SeriesInput {
   private ColumnVector.@Nullable Texts rules;
   private long removed;
 
-  AmountInput(StatisticsRequest request, Subject subject, List<Column> header) {
+  public AmountInput(StatisticsRequest request, Subject subject, List<Column> header) {
     this.request = request;
     this.subject = subject;
     this.reports = new Reports(header, subject::matches, subject.amountUnit());

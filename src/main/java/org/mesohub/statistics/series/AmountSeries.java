@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
@@ -26,7 +27,8 @@ import org.mesohub.statistics.time.Periods;
  * The totals of a station. If the result has one kind of report, its amounts are added up as they
  * come. Otherwise those of each kind are logged, and reconciled when the station's rows are read.
  */
-final class AmountSeries implements Series {
+@Internal
+public final class AmountSeries implements Series {
   private static final int BYTES = 400;
 
   private final AmountInput input;
@@ -36,7 +38,9 @@ final class AmountSeries implements Series {
   private final @Nullable Channel[] channels;
   private final PeriodStore.Log log;
 
-  /** Null if there are several kinds. */
+  private final @Nullable Consumer<Amount> reported;
+
+  /** Null if the amounts are logged. */
   private final @Nullable PeriodTotals direct;
 
   /** Null while the station has only the dry hours that METAR texts imply. */
@@ -67,6 +71,9 @@ final class AmountSeries implements Series {
       if (time > lastTime && gauge.add(rowTime, time, millimetres, rules)) {
         repeats += time - lastTime < interval / 6 ? 1 : -1;
         lastTime = time;
+        if (reported != null && interval > 0) {
+          reported.accept(new Amount(time - interval, time, millimetres, kind, null));
+        }
         if (maxima != null) {
           maxima.add(time, millimetres);
         }
@@ -96,13 +103,23 @@ final class AmountSeries implements Series {
   }
 
   AmountSeries(AmountInput input, Periods periods, PeriodStore store) {
+    this(input, periods, store, null);
+  }
+
+  /**
+   * @param reported receives each accepted report that states its interval. Needed for {@link
+   *     #amounts}
+   */
+  public AmountSeries(
+      AmountInput input, Periods periods, PeriodStore store, @Nullable Consumer<Amount> reported) {
+    this.reported = reported;
     this.input = input;
     this.kinds = input.reports.kinds();
     this.periods = periods;
     this.store = store;
     this.channels = new Channel[kinds.size()];
     this.log = store.new Log();
-    this.direct = kinds.size() == 1 ? totals(log::append) : null;
+    this.direct = kinds.size() == 1 && reported == null ? totals(log::append) : null;
   }
 
   private PeriodTotals totals(Consumer<Summary> out) {
@@ -184,7 +201,8 @@ final class AmountSeries implements Series {
     };
   }
 
-  private Supplier<@Nullable Summary> reconciled() {
+  /** The merged amounts in time order, then null. Once, instead of {@link #finish}. */
+  public Supplier<@Nullable Amount> amounts() {
     var layers = new ArrayList<Reconciliation.Layer>();
     for (Channel channel : channels) {
       for (int i = 0; channel != null && i < channel.logs.length; i++) {
@@ -194,7 +212,11 @@ final class AmountSeries implements Series {
         }
       }
     }
-    Supplier<@Nullable Amount> amounts = Reconciliation.of(kinds, layers, periods);
+    return Reconciliation.of(kinds, layers, periods);
+  }
+
+  private Supplier<@Nullable Summary> reconciled() {
+    Supplier<@Nullable Amount> amounts = amounts();
     var finished = new ArrayDeque<Summary>();
     PeriodTotals totals = totals(finished::add);
     return () -> {
