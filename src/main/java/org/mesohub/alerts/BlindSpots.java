@@ -34,27 +34,31 @@ final class BlindSpots {
       Rule rule, Set<StationKey> firing, RuleMachine.Facts facts, List<String> unmatched) {
     List<Health> covered =
         facts.stations().stream().filter(one -> facts.covered().test(one.station())).toList();
-    long observed = covered.stream().filter(one -> isObserved(rule, one, firing, facts)).count();
-    var warnings = new ArrayList<String>();
+    List<String> blind =
+        covered.stream()
+            .filter(one -> !isObserved(rule, one, firing, facts))
+            .map(one -> one.station().toString())
+            .toList();
+    boolean idle = blind.size() == covered.size();
+    var warnings = new ArrayList<>(rule.warnings());
     if (!facts.down().isEmpty()) {
       warnings.add(
           "the stations of %s are not watched, for lack of a response; see 'mesohub peer status'"
               .formatted(String.join(", ", facts.down())));
     } else if (!unmatched.isEmpty()) {
-      warnings.add(
-          "no station with rows matches %s%s; check the names"
-              .formatted(
-                  String.join(", ", unmatched.subList(0, Math.min(unmatched.size(), NAMES_MAX))),
-                  unmatched.size() > NAMES_MAX ? ", …" : ""));
+      warnings.add("no station with rows matches %s; check the names".formatted(some(unmatched)));
     } else if (covered.isEmpty()) {
       warnings.add("it selects no station that has rows");
     }
     var notes = new ArrayList<String>();
-    if (observed < covered.size()) {
-      (observed == 0 ? warnings : notes)
-          .add(
-              "%d of %d selected stations cannot fire: %s"
-                  .formatted(covered.size() - observed, covered.size(), obstacle(rule)));
+    if (!blind.isEmpty()) {
+      String text =
+          "%d of %d selected stations cannot fire".formatted(blind.size(), covered.size());
+      if (idle) {
+        warnings.add(text + ": " + obstacle(rule));
+      } else {
+        notes.add(text + " (" + some(blind) + "): " + obstacle(rule));
+      }
     }
     long held =
         firing.stream()
@@ -77,30 +81,41 @@ final class BlindSpots {
                               .strip()));
     }
     return new Evaluation(
-        observed == 0 ? "idle" : "ok",
+        idle ? "idle" : "ok",
         warnings,
         String.join("; ", notes),
         facts.failures(),
         covered.stream().collect(Collectors.toMap(Health::station, Health::cluster)));
   }
 
+  private static String some(List<String> names) {
+    return String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX)))
+        + (names.size() > NAMES_MAX ? ", …" : "");
+  }
+
   private static boolean isObserved(
       Rule rule, Health station, Set<StationKey> firing, RuleMachine.Facts facts) {
-
     if (rule.condition() != null) {
       Reading reading = facts.readings().get(station.station());
-      return reading != null && Judge.isCurrent(facts.now() - reading.timeMicros(), station);
+      return reading != null
+          && Judge.isCurrent(facts.now() - station.lastRowMicros(), station)
+          && State.of(facts.now() - reading.timeMicros(), reading.step(), false) != State.SILENT;
     }
     return rule.when().equals(AlertSettings.SILENT)
         ? firing.contains(station.station()) || !Judge.isArchive(rule, station, facts.now())
-        : station.findings() != null && station.stateAt(facts.now()) != State.SILENT;
+        : station.findings() != null && !Judge.isSilent(station, facts.now());
   }
 
   private static String obstacle(Rule rule) {
+    Condition condition = rule.condition();
+    if (condition != null && !rule.window().isZero()) {
+      return "they have no current amounts, or their reports are longer than the window"
+          + (Readings.sign(condition) < 0 ? " or do not cover it" : "");
+    }
     return switch (rule.when()) {
       case AlertSettings.SILENT -> "their rows ended so long ago that they count as archives";
       case AlertSettings.SUSPECT -> "they are silent, or not checked yet";
-      default -> "they have no current value of this variable";
+      default -> "they have no current value of this variable in a comparable unit";
     };
   }
 

@@ -110,7 +110,8 @@ final class Evaluator {
     RuleMachine machine = machines.computeIfAbsent(rule.name(), name -> new RuleMachine(cluster));
     UnaryOperator<StationKey> currentId = key -> round.renames().current(withCurrentNetwork(key));
     Map<StationKey, Long> starts = machine.starts(ledger, currentId);
-    ValueReader values = values(rule, covered, starts, round.version(), seen.down(), time.now());
+    var position = machine.position(rule, ledger, covered, currentId, time.now());
+    ValueReader values = values(position, covered, starts, round.version(), seen.down());
     var gone = new HashSet<>(starts.keySet());
     seen.stations().forEach(one -> gone.remove(one.station()));
     var failures = new TreeMap<>(unlisted(gone, selection, round));
@@ -259,24 +260,26 @@ final class Evaluator {
 
   /** Null for a rule without a condition. */
   private @Nullable ValueReader values(
-      Rule rule,
+      Readings.Position position,
       List<Health> covered,
       Map<StationKey, Long> starts,
       NodeApi.Version version,
-      Set<String> down,
-      long now) {
+      Set<String> down) {
+    Rule rule = position.rule();
+    long now = position.now();
     Condition condition = rule.condition();
     if (condition == null) {
       return null;
     }
-    List<Health> ofPeers = covered.stream().filter(one -> !one.cluster().isEmpty()).toList();
-    String versions = ofPeers.isEmpty() ? "" : calls.await(() -> node.peerVersions(false));
+    boolean own = covered.stream().allMatch(one -> one.cluster().isEmpty());
+    String versions = own ? "" : calls.await(() -> node.peerVersions(false));
+
     List<?> key =
-        List.of(rule, version, versions, ofPeers, covered.size(), starts, now / REREAD_MICROS);
+        List.of(rule, version, versions, covered, starts, position.firing(), now / REREAD_MICROS);
     Read read = reads.get(rule.name());
     if (read == null || !read.key().equals(key)) {
-      var values = new ValueReader(calls, node, rule, condition, covered, down, now);
-      values.readLatest();
+      var values = new ValueReader(calls, node, position, condition, covered, down);
+      values.readLatest(read == null ? null : read.values());
       values.findWithdrawn(starts);
       read = new Read(key, values);
       reads.put(rule.name(), read);

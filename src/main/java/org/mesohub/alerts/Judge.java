@@ -21,7 +21,7 @@ import org.mesohub.proto.internal.v1.AlertStation;
 /** Decides whether one station's alert should change. Pure; all times are microseconds. */
 final class Judge {
   /** A value that is older changes no alert, however rarely its station reports. */
-  private static final long CURRENT_MAX = HOURS.toMicros(12);
+  static final long CURRENT_MAX = HOURS.toMicros(12);
 
   /** A station that is first seen with an older newest row is an archive. */
   private static final long ARCHIVE_AGE = DAYS.toMicros(7);
@@ -33,7 +33,7 @@ final class Judge {
    * @param since what to store as the start of an alert
    * @param entry the station's line in the message
    */
-  record Change(long delay, long since, AlertStation entry) {}
+  record Change(boolean fires, long delay, long since, AlertStation entry) {}
 
   /**
    * The last period in which the cluster accepted no rows.
@@ -71,25 +71,33 @@ final class Judge {
     }
     return rule.when().equals(AlertSettings.SILENT)
         ? bySilence(rule, station, since, now, outage)
-        : byFindings(rule, station, since != null, now);
+        : byFindings(rule, station, since, now);
   }
 
-  private static @Nullable Change byValue(
-      Rule rule, Health station, Reading reading, boolean firing, long now) {
+  /** Whether a value, with those before it, fires an alert or resolves one that is firing. */
+  static boolean turns(Rule rule, Reading reading, boolean firing) {
     long needed =
         !firing
             ? MICROSECONDS.convert(rule.lasting())
             : reading.marginal() ? MICROSECONDS.convert(rule.resolveAfter()) : 0;
-    if (reading.holds() == firing
-        || reading.timeMicros() - reading.sinceMicros() < needed
-        || !isCurrent(now - reading.timeMicros(), station)) {
+    return reading.holds() != firing && reading.timeMicros() - reading.sinceMicros() >= needed;
+  }
+
+  private static @Nullable Change byValue(
+      Rule rule, Health station, Reading latest, boolean firing, long now) {
+    Reading reading = latest.turn() == null ? latest : latest.turn();
+    if (!turns(rule, reading, firing)
+        || (latest.turn() == null && !isCurrent(now - latest.timeMicros(), station))) {
       return null;
     }
+    long window = MICROSECONDS.convert(rule.window());
     return new Change(
+        !firing,
         0,
         reading.sinceMicros(),
         entry(station)
             .setTimeUs(reading.timeMicros())
+            .setFromUs(window == 0 ? 0 : reading.timeMicros() - window)
             .setValue(reading.value().text())
             .setUnit(reading.value().unit())
             .build());
@@ -108,7 +116,7 @@ final class Judge {
     boolean silent = isSilent(rule, station, now);
     if (since == null) {
       return silent && watched.contains(station.station()) && !outage.excuses(rule, station, now)
-          ? change(station, 0, station.lastMicros(), "silent for " + MessageText.span(age))
+          ? change(true, station, 0, station.lastMicros(), "silent for " + MessageText.span(age))
           : null;
     }
     if (silent || station.lastMicros() <= since) {
@@ -117,23 +125,39 @@ final class Judge {
     // A feed that always lags has no current row. Unlike a backfill, it keeps the silence away.
     long delay =
         isCurrent(age, station) ? 0 : Math.max(lasting, silentWithin(station.intervalMicros()));
-    return change(station, delay, since, "reporting again");
+    return change(false, station, delay, since, "reporting again");
   }
 
-  private static @Nullable Change byFindings(Rule rule, Health station, boolean firing, long now) {
+  /** A further event fires again, although the alert has not resolved. */
+  private static @Nullable Change byFindings(
+      Rule rule, Health station, @Nullable Long since, long now) {
     List<String> findings = station.findings();
-    if (findings == null || findings.isEmpty() != firing || station.stateAt(now) == State.SILENT) {
+    if (findings == null || isSilent(station, now)) {
       return null;
     }
-    return firing
-        ? change(station, 0, now, "no open findings")
-        : change(station, MICROSECONDS.convert(rule.lasting()), now, String.join("; ", findings));
+    if (findings.isEmpty()) {
+      return since == null ? null : change(false, station, 0, now, "no current findings");
+    }
+    long noticed = station.noticedMicros();
+    return since != null && noticed <= since
+        ? null
+        : change(
+            true,
+            station,
+            MICROSECONDS.convert(rule.lasting()),
+            noticed == 0 ? now : noticed,
+            String.join("; ", findings));
+  }
+
+  static boolean isSilent(Health station, long at) {
+    return !station.unreadable()
+        && State.of(at - station.lastMicros(), station.intervalMicros(), false) == State.SILENT;
   }
 
   /** Whether a station is silent as a rule defines it, should no further row arrive. */
   static boolean isSilent(Rule rule, Health station, long at) {
     return rule.lasting().isZero()
-        ? station.stateAt(at) == State.SILENT
+        ? isSilent(station, at)
         : at - station.lastMicros()
             > Math.max(MICROSECONDS.convert(rule.lasting()), 2 * station.intervalMicros());
   }
@@ -157,23 +181,31 @@ final class Judge {
   }
 
   /** How far back the rows reach that can decide a condition; 0 if the station has none. */
-  static long lookBack(Rule rule, Health station, long now) {
-    if (!isCurrent(now - station.lastMicros(), station)) {
+  static long lookBack(Rule rule, Health station, Progress progress, long now) {
+    if (!isCurrent(now - station.lastRowMicros(), station)) {
       return 0;
     }
     long gap = silentWithin(Math.min(station.intervalMicros(), DAYS.toMicros(1)));
     long span =
         Math.max(MICROSECONDS.convert(rule.lasting()), MICROSECONDS.convert(rule.resolveAfter()));
-    return Math.min(gap, CURRENT_MAX) + span + gap;
+    long open = gap;
+    while (progress.isOpen(station, now - open, now)) {
+      open *= 2;
+    }
+    return Math.min(open, CURRENT_MAX)
+        + span
+        + Math.max(gap, Math.min(MICROSECONDS.convert(rule.window()), DAYS.toMicros(1)));
   }
 
-  private static Change change(Health station, long delay, long since, String detail) {
-    return new Change(delay, since, entry(station).setDetail(detail).build());
+  private static Change change(
+      boolean fires, Health station, long delay, long since, String detail) {
+    return new Change(fires, delay, since, entry(station).setDetail(detail).build());
   }
 
   private static AlertStation.Builder entry(Health station) {
     return AlertLedger.entry(station.station(), station.lastMicros())
         .setName(station.name())
+        .setZone(station.zone())
         .setCluster(station.cluster());
   }
 }

@@ -3,39 +3,63 @@ package org.mesohub.alerts;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.Units;
 import org.mesohub.overview.Health;
 import org.mesohub.overview.State;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
+import org.mesohub.query.ConditionProbe.Value;
 import org.mesohub.query.aggregate.RunBounds;
+import org.mesohub.statistics.WindowTotals;
 
-/** Reduces recent rows to each station's latest value of a condition's variable. Pure. */
+/** Reduces recent values to each station's latest, and the first that changes its alert. Pure. */
 final class Readings {
   /**
-   * A station's latest value.
+   * A station's value.
    *
+   * @param step the time that is expected between its values; 0 if unknown
    * @param holds whether it meets the condition
    * @param marginal whether it would, were the threshold moved by the margin
    * @param sinceMicros the first of the consecutive values, without a silence between them, that
    *     agree with it in {@code holds}
    * @param heldMicros the time of the last value that met the condition; Long.MIN_VALUE for none
+   * @param turn of the open values up to this one, the first that resolves the alert, or the peak
+   *     of the first run that fires it
    */
   record Reading(
       long timeMicros,
+      long step,
       boolean holds,
       boolean marginal,
       long sinceMicros,
       long heldMicros,
-      ConditionProbe.Value value) {}
+      Value value,
+      @Nullable Reading turn) {
+    Reading with(Value shown, @Nullable Reading next) {
+      return new Reading(timeMicros, step, holds, marginal, sinceMicros, heldMicros, shown, next);
+    }
+  }
 
-  private static final ConditionProbe.Value UNSET = new ConditionProbe.Value("", "");
+  /** Where a rule stands at the start of a round. */
+  record Position(Rule rule, Progress progress, Set<StationKey> firing, long now) {}
 
-  private final ConditionProbe exact;
-  private final @Nullable ConditionProbe widened;
+  private static final Value UNSET = new Value("", "");
+
+  /** Removes the errors of binary sums, so that a total can equal its threshold. */
+  private static final double TOTAL_STEPS = 1e4;
+
+  private final Position position;
+  private final Condition condition;
+  private final @Nullable Condition widened;
   private final Map<StationKey, Health> stations;
   private final Map<StationKey, Reading> latest;
 
@@ -44,72 +68,135 @@ final class Readings {
    * @param latest receives the readings
    */
   Readings(
+      Position position,
       Condition condition,
-      @Nullable BigDecimal margin,
-      List<Column> columns,
       Map<StationKey, Health> stations,
       Map<StationKey, Reading> latest) {
-    this.exact = new ConditionProbe(condition, columns);
-    this.widened = margin == null ? null : new ConditionProbe(widen(condition, margin), columns);
+    BigDecimal margin = position.rule().margin();
+    this.position = position;
+    this.condition = condition;
+    this.widened = margin == null ? null : widen(condition, margin);
     this.stations = stations;
     this.latest = latest;
   }
 
   private static Condition widen(Condition condition, BigDecimal margin) {
-    boolean below = condition.op() == Condition.Op.LT || condition.op() == Condition.Op.LE;
     BigDecimal moved =
-        new BigDecimal(condition.values().get(0)).add(below ? margin : margin.negate());
+        new BigDecimal(condition.values().get(0))
+            .add(sign(condition) < 0 ? margin : margin.negate());
     return new Condition(
         condition.variable(), condition.op(), List.of(moved.toPlainString()), condition.unit());
   }
 
-  /** Adds rows. Those of one station must arrive in time order. */
-  void add(ObservationBatch batch) {
+  /** The side of the threshold on which a condition holds; 0 if it has none. */
+  static int sign(Condition condition) {
+    return switch (condition.op()) {
+      case LT, LE -> -1;
+      case GT, GE -> 1;
+      default -> 0;
+    };
+  }
+
+  /** Takes rows. Those of one station must arrive in time order. */
+  Consumer<ObservationBatch> rows(List<Column> columns) {
+    var exact = new ConditionProbe(condition, columns);
+    ConditionProbe wide = widened == null ? null : new ConditionProbe(widened, columns);
+    return batch -> add(batch, exact, wide == null ? null : wide.matches(batch));
+  }
+
+  private void add(ObservationBatch batch, ConditionProbe exact, boolean @Nullable [] marginal) {
     boolean[] holds = exact.matches(batch);
-    boolean[] marginal = widened == null ? null : widened.matches(batch);
-    for (int row = 0, end; row < batch.rows(); row = end) {
-      end = RunBounds.end(batch.station(), row, batch.rows());
-      Health station = stations.get(batch.stationAt(row));
+    for (int from = 0, to; from < batch.rows(); from = to) {
+      to = RunBounds.end(batch.station(), from, batch.rows());
+      Health station = stations.get(batch.stationAt(from));
       if (station != null) {
-        add(station, batch, row, end, holds, marginal);
+        var run = new Run(station);
+        for (int row = from; row < to; row++) {
+          int at = row;
+          if (exact.hasValue(batch, row)) {
+            run.add(
+                batch.timeMicros()[row],
+                station.intervalMicros(),
+                holds[row],
+                marginal == null || marginal[row],
+                () -> exact.value(batch, at));
+          }
+        }
+        run.end();
       }
     }
   }
 
-  private void add(
-      Health station,
-      ObservationBatch batch,
-      int from,
-      int to,
-      boolean[] holds,
-      boolean @Nullable [] marginal) {
-    Reading last = latest.get(station.station());
-    int lastRow = -1;
-    for (int row = from; row < to; row++) {
-      if (exact.hasValue(batch, row)) {
-        long time = batch.timeMicros()[row];
-        long since =
-            last != null
-                    && last.holds() == holds[row]
-                    && State.of(time - last.timeMicros(), station.intervalMicros(), false)
-                        != State.SILENT
-                ? last.sinceMicros()
-                : time;
-        long held = holds[row] ? time : last == null ? Long.MIN_VALUE : last.heldMicros();
-        last = new Reading(time, holds[row], marginal == null || marginal[row], since, held, UNSET);
-        lastRow = row;
+  /**
+   * Takes the totals whose bounds decide the condition. Only a complete one is below a threshold.
+   */
+  void add(WindowTotals totals) {
+    String unit = ConditionProbe.unit(condition);
+    boolean above = sign(condition) > 0;
+    DoubleUnaryOperator convert =
+        amount -> Math.rint(Units.convert(amount, totals.unit(), unit) * TOTAL_STEPS) / TOTAL_STEPS;
+    for (Health station : stations.values()) {
+      var run = new Run(station);
+      for (WindowTotals.Total total : totals.finish(station.station())) {
+        double least = convert.applyAsDouble(total.least());
+        double most = convert.applyAsDouble(total.most());
+        boolean holds = ConditionProbe.holds(condition, least);
+        if (holds == ConditionProbe.holds(condition, most)
+            && (above || !holds || total.complete())) {
+          run.add(
+              total.end(),
+              Math.max(total.step(), station.intervalMicros()),
+              holds,
+              widened == null || ConditionProbe.holds(widened, above ? most : least),
+              () -> new Value(BigDecimal.valueOf(least).toPlainString(), unit));
+        }
+      }
+      run.end();
+    }
+  }
+
+  /** Consecutive values of one station. Only those that a message may show are converted. */
+  private final class Run {
+    private final Health station;
+    private final boolean firing;
+    private @Nullable Reading last;
+    private @Nullable Supplier<Value> lastValue;
+
+    Run(Health station) {
+      this.station = station;
+      this.firing = position.firing().contains(station.station());
+      this.last = latest.get(station.station());
+    }
+
+    void add(long time, long step, boolean holds, boolean marginal, Supplier<Value> value) {
+      long since =
+          last != null
+                  && last.holds() == holds
+                  && State.of(time - last.timeMicros(), step, false) != State.SILENT
+              ? last.sinceMicros()
+              : time;
+      long held = holds ? time : last == null ? Long.MIN_VALUE : last.heldMicros();
+      Reading turn = last == null ? null : last.turn();
+      last = new Reading(time, step, holds, marginal, since, held, UNSET, turn);
+      lastValue = value;
+      if (turn == null
+          ? Judge.turns(position.rule(), last, firing)
+              && position.progress().isOpen(station, time, position.now())
+          : holds && since == turn.sinceMicros() && excess(value.get()) >= excess(turn.value())) {
+        last = last.with(UNSET, last.with(value.get(), null));
       }
     }
-    if (last != null && lastRow >= 0) {
-      latest.put(
-          station.station(),
-          new Reading(
-              last.timeMicros(),
-              last.holds(),
-              last.marginal(),
-              last.sinceMicros(),
-              last.heldMicros(),
-              exact.value(batch, lastRow)));
+
+    private double excess(Value value) {
+      return sign(condition) == 0 || value.text().isEmpty()
+          ? 0
+          : sign(condition) * Double.parseDouble(value.text());
+    }
+
+    void end() {
+      if (last != null && lastValue != null) {
+        latest.put(station.station(), last.with(lastValue.get(), last.turn()));
+      }
     }
   }
 }

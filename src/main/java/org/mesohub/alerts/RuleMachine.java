@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.alerts.Judge.Change;
 import org.mesohub.alerts.Readings.Reading;
 import org.mesohub.config.AlertSettings;
@@ -22,6 +23,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.overview.Health;
 import org.mesohub.proto.internal.v1.AlertMessage;
+import org.mesohub.proto.internal.v1.AlertProgress;
 import org.mesohub.proto.internal.v1.AlertStation;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
@@ -47,6 +49,9 @@ final class RuleMachine {
   private static final long PAUSE_MAX = MINUTES.toMicros(1);
   private static final long BATCH_MAX = MINUTES.toMicros(5);
   private static final long SILENT_BATCH_MAX = MINUTES.toMicros(15);
+
+  /** How often the progress is stored while there is no message. */
+  private static final long CHECKPOINT = MINUTES.toMicros(5);
 
   /**
    * What a step observes.
@@ -78,16 +83,40 @@ final class RuleMachine {
   /**
    * @param dueAt in elapsed time
    */
-  private record Candidate(boolean fires, long dueAt, Change change) {}
+  private record Candidate(long dueAt, Change change) {
+    boolean fires() {
+      return change.fires();
+    }
+  }
 
   private final String cluster;
   private final Judge judge = new Judge();
   private final PeerOutages peers = new PeerOutages();
   private Map<StationKey, Candidate> candidates = new HashMap<>();
   private String judgedBy = "";
+  private Progress progress = new Progress(0, Map.of());
+
+  /** The stored progress that {@link #progress} continues. */
+  private @Nullable AlertProgress checkpoint;
 
   RuleMachine(String cluster) {
     this.cluster = cluster;
+  }
+
+  /** Begins a step: what its readings must be taken from. */
+  Readings.Position position(
+      Rule rule,
+      AlertLedger stored,
+      List<Health> stations,
+      UnaryOperator<StationKey> currentId,
+      long now) {
+    if (!stored.progress().equals(checkpoint)) {
+      checkpoint = stored.progress();
+      progress = Progress.of(stored, stations, now);
+    }
+    progress = progress.renamed(stations, currentId);
+    return new Readings.Position(
+        rule, progress, renamed(stored, currentId).firingStations().keySet(), now);
   }
 
   /** The next ledger, which is equal to {@code stored} unless something must be stored. */
@@ -106,14 +135,25 @@ final class RuleMachine {
       return announce(rule, ledger, false, ended, facts.now());
     }
     candidates = candidates(rule, ledger.firingStations(), facts);
+    if (rule.condition() != null) {
+      progress = progress.after(facts, ledger.firing().keySet());
+    }
+    var reported = new HashMap<StationKey, Long>();
     for (boolean fires : new boolean[] {false, true}) {
       var due = new TreeMap<>(candidates);
       due.values().removeIf(one -> one.fires() != fires || one.dueAt() > facts.elapsed());
       if (!due.isEmpty() && isComplete(rule, fires, due, ledger, facts)) {
         ledger = announce(rule, ledger, fires, due, facts.now());
+        due.forEach((key, one) -> reported.put(key, one.change().entry().getTimeUs()));
       }
     }
-    return ledger;
+    reported.values().removeIf(time -> time == 0); // an alert that ended without a value
+    boolean stores =
+        ledger.sequence() != stored.sequence()
+            || Math.abs(facts.now() - stored.progress().getTimeUs()) >= CHECKPOINT;
+    return rule.condition() != null && stores
+        ? ledger.withProgress(progress.toProto(reported))
+        : ledger;
   }
 
   /** The start of each alert that is firing or waits for its message, by current id. */
@@ -163,8 +203,11 @@ final class RuleMachine {
       Change change =
           judge.judge(rule, station, facts.readings().get(key), since, facts.now(), outage);
       Candidate before = candidates.get(key);
+      if (station.inMaintenance(facts.now()) && (change == null ? since == null : change.fires())) {
+        continue;
+      }
       if (change != null) {
-        next.put(key, new Candidate(since == null, facts.elapsed() + change.delay(), change));
+        next.put(key, new Candidate(facts.elapsed() + change.delay(), change));
       } else if (facts.withdrawn().contains(key)) {
         if (since != null) {
           next.put(key, ended(key, facts.elapsed(), "no valid value meets the condition any more"));
@@ -182,7 +225,7 @@ final class RuleMachine {
         (key, one) -> {
           Candidate before = candidates.get(key);
           return before != null && before.fires() == one.fires() && before.dueAt() < one.dueAt()
-              ? new Candidate(one.fires(), before.dueAt(), one.change())
+              ? new Candidate(before.dueAt(), one.change())
               : one;
         });
     return next;
@@ -190,7 +233,7 @@ final class RuleMachine {
 
   private static Candidate ended(StationKey key, long dueAt, String cause) {
     return new Candidate(
-        false, dueAt, new Change(0, 0, AlertLedger.entry(key, 0).setDetail(cause).build()));
+        dueAt, new Change(false, 0, 0, AlertLedger.entry(key, 0).setDetail(cause).build()));
   }
 
   /** Whether no further station is expected to join a batch. */
@@ -228,6 +271,7 @@ final class RuleMachine {
                         && !Judge.isSilent(rule, other, facts.now())
                         && Judge.isSilent(rule, other, deadline)
                         && !other.unreadable()
+                        && !other.inMaintenance(deadline)
                         && !ledger.firing().containsKey(other.station())
                         && facts.covered().test(other.station()));
   }
@@ -249,7 +293,8 @@ final class RuleMachine {
             firing.remove(key);
           }
         });
-    return new AlertLedger(subject(rule), ledger.sequence(), firing, ledger.outbox())
+    return new AlertLedger(
+            subject(rule), ledger.sequence(), firing, ledger.outbox(), ledger.progress())
         .adding(cluster, message(rule, fires ? FIRING : RESOLVED, now), stations);
   }
 

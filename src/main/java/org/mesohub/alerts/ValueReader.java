@@ -11,22 +11,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.alerts.Readings.Reading;
 import org.mesohub.analysis.DerivedReads;
 import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Reach;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
 import org.mesohub.overview.Health;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
@@ -39,17 +47,23 @@ import org.mesohub.query.Unadjustable;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.routing.Scope;
+import org.mesohub.statistics.WindowTotals;
 
 /** Reads the values that a condition tests, once. They are those of the overview. Blocks. */
 final class ValueReader {
   /** Allows for a station's clock that is ahead. */
   private static final long AHEAD_MICROS = MINUTES.toMicros(10);
 
-  /** Of a larger group all stations are read, which is cheaper than a list of them. */
+  /**
+   * Of a larger group all stations are read, which is cheaper than a list of them. Totals are read
+   * in such slices instead, which bounds their memory.
+   */
   private static final int NAMED_MAX = 1_000;
 
   /** Bounds the delay that a failing peer causes for other rules, until it is known to be down. */
   private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final String INCOMPLETE = "a peer's response is incomplete";
 
   final Map<StationKey, Reading> readings = new HashMap<>();
 
@@ -61,6 +75,7 @@ final class ValueReader {
 
   private final NodeCalls calls;
   private final NodeApi node;
+  private final Readings.Position position;
   private final Rule rule;
   private final Condition asked;
   private final Set<String> down;
@@ -70,36 +85,68 @@ final class ValueReader {
   ValueReader(
       NodeCalls calls,
       NodeApi node,
-      Rule rule,
+      Readings.Position position,
       Condition asked,
       List<Health> stations,
-      Set<String> down,
-      long now) {
+      Set<String> down) {
     this.down = down;
     this.calls = calls;
     this.node = node;
-    this.rule = rule;
+    this.position = position;
+    this.rule = position.rule();
     this.asked = asked;
-    this.now = now;
+    this.now = position.now();
     stations.stream()
-        .filter(one -> !one.unreadable())
+        .filter(one -> !one.unreadable() && !variable(one).isEmpty())
         .forEach(one -> covered.put(one.station(), one));
+  }
+
+  /** The name to test at a station; empty if it has no battery that the rule's unit measures. */
+  private String variable(Health station) {
+    if (!asked.variable().equals(AlertSettings.BATTERY)
+        || !rule.when().startsWith(asked.variable())) {
+      return asked.variable();
+    }
+    Column battery = station.battery();
+    return battery != null
+            && (asked.unit().isEmpty()
+                || Units.convertible(battery.unit(), ConditionProbe.unit(asked)))
+        ? battery.variable()
+        : "";
   }
 
   /**
    * Reads once for each group of stations with the same look-back, so that a daily station does not
    * lengthen the read of the others.
+   *
+   * @param before the previous read. Totals need days of rows, so those of unchanged stations are
+   *     reused
    */
-  void readLatest() {
+  void readLatest(@Nullable ValueReader before) {
     var groups = new HashMap<Long, List<StationKey>>();
+    ValueReader totals =
+        before != null && !rule.window().isZero() && before.rule.equals(rule) ? before : null;
     covered.forEach(
-        (key, station) ->
-            groups
-                .computeIfAbsent(Judge.lookBack(rule, station, now), absent -> new ArrayList<>())
-                .add(key));
+        (key, station) -> {
+          if (totals != null && totals.isSettled(station)) {
+            readings.computeIfAbsent(key, totals.readings::get);
+          } else {
+            long lookBack = Judge.lookBack(rule, station, position.progress(), now);
+            groups.computeIfAbsent(lookBack, absent -> new ArrayList<>()).add(key);
+          }
+        });
     groups.remove(0L);
     groups.forEach(
         (lookBack, group) -> readings.putAll(read(group, now - lookBack, now + AHEAD_MICROS)));
+  }
+
+  /** Whether this read saw a station as it is, and found nothing to report. */
+  private boolean isSettled(Health station) {
+    StationKey key = station.station();
+    Reading reading = readings.get(key);
+    return station.equals(covered.get(key))
+        && !failures.containsKey(key)
+        && (reading == null || reading.turn() == null);
   }
 
   /**
@@ -143,7 +190,17 @@ final class ValueReader {
   private Map<StationKey, Reading> read(Collection<StationKey> keys, long from, long to) {
     var found = new HashMap<StationKey, Reading>();
     // One read for each cluster, so that a failure concerns only its stations.
-    for (var group : keys.stream().collect(Collectors.groupingBy(this::cluster)).values()) {
+    var groups = new HashMap<List<?>, List<StationKey>>();
+    int count = 0;
+    for (StationKey key : new TreeSet<>(keys)) {
+      Health station = Objects.requireNonNull(covered.get(key));
+      int slice = rule.window().isZero() ? 0 : count++ / NAMED_MAX;
+      groups
+          .computeIfAbsent(
+              List.of(station.cluster(), variable(station), slice), absent -> new ArrayList<>())
+          .add(key);
+    }
+    for (List<StationKey> group : groups.values()) {
       failures.putAll(
           calls.isolate(
               group,
@@ -154,16 +211,13 @@ final class ValueReader {
                 return query(new TimeRange(from, to), stations, latest)
                     .map(
                         done -> {
+                          latest.keySet().removeIf(key -> INCOMPLETE.equals(failures.get(key)));
                           found.putAll(latest);
                           return found;
                         });
               }));
     }
     return found;
-  }
-
-  private String cluster(StationKey station) {
-    return Objects.requireNonNull(covered.get(station)).cluster();
   }
 
   private Future<Void> query(
@@ -174,15 +228,20 @@ final class ValueReader {
             : stations.keySet().stream()
                 .map(key -> new StationSelector(key.network(), key.station()))
                 .toList();
-    boolean own = cluster(stations.keySet().iterator().next()).isEmpty();
+    Health first = stations.values().iterator().next();
+    boolean own = first.cluster().isEmpty();
     NodeApi source =
         node.reaching(own ? Reach.LOCAL : new Reach(Scope.AUTO, System.nanoTime() + PEER_NANOS));
     Set<String> networks =
         stations.keySet().stream().map(StationKey::network).collect(Collectors.toSet());
     var rows = new Selection(range, named, networks, null, List.of());
+    if (!rule.window().isZero()) {
+      return totals(source, rows, stations, latest);
+    }
+    var tested = new Condition(variable(first), asked.op(), asked.values(), asked.unit());
     List<Derived> derived = Derived.testedBy(asked).stream().toList();
     return StoredNames.resolveConditions(
-            source, Query.of(rows.filteredBy(null, List.of(asked))), derived)
+            source, Query.of(rows.filteredBy(null, List.of(tested))), derived)
         .transform(
             resolved -> {
               if (resolved.failed()) {
@@ -200,10 +259,36 @@ final class ValueReader {
                       .quality(Quality.REMOVE)
                       .rules(RuleMode.WITHOUT_BAD)
                       .build();
-              return DerivedReads.prepare(source, query, false, derived)
-                  .compose(read -> read.begin().andThen(begun -> read.close()))
-                  .compose(result -> fold(condition, result, stations, latest));
+              return fold(
+                  DerivedReads.prepare(source, query, false, derived),
+                  stations,
+                  new Readings(position, condition, stations, latest)::rows);
             });
+  }
+
+  private Future<Void> totals(
+      NodeApi source,
+      Selection ends,
+      Map<StationKey, Health> stations,
+      Map<StationKey, Reading> latest) {
+    var totals =
+        new WindowTotals(
+            asked.variable(),
+            ends,
+            TimeUnit.MICROSECONDS.convert(rule.window()),
+            key -> stations.containsKey(key) ? stations.get(key).zone() : "");
+    return fold(source.prepare(totals.query(), false), stations, totals::rows)
+        .compose(
+            read ->
+                calls
+                    .context()
+                    .executeBlocking(
+                        () -> {
+                          new Readings(position, asked, stations, latest).add(totals);
+                          return latest;
+                        },
+                        false))
+        .mapEmpty();
   }
 
   private static List<String> variables(Condition condition, List<Derived> derived) {
@@ -213,18 +298,24 @@ final class ValueReader {
   }
 
   private Future<Void> fold(
-      Condition condition,
+      Future<PreparedRead> prepared,
+      Map<StationKey, Health> stations,
+      Function<List<Column>, Consumer<ObservationBatch>> reducer) {
+    return prepared
+        .compose(read -> read.begin().andThen(begun -> read.close()))
+        .compose(rows -> fold(rows, stations, reducer));
+  }
+
+  private Future<Void> fold(
       AnswerStream rows,
       Map<StationKey, Health> stations,
-      Map<StationKey, Reading> latest) {
-
+      Function<List<Column>, Consumer<ObservationBatch>> reducer) {
     try {
-      var reduced =
-          new Readings(condition, rule.margin(), rows.header().columns(), stations, latest);
+      Consumer<ObservationBatch> reduced = reducer.apply(rows.header().columns());
       return ResultDrain.into(
               rows,
               batch -> {
-                reduced.add(batch.rows());
+                reduced.accept(batch.rows());
                 Unadjustable.find(
                     batch.rows(),
                     0,
@@ -239,10 +330,8 @@ final class ValueReader {
               read -> {
                 if (rows.peers().stream()
                     .anyMatch(peer -> peer.isIncomplete() && !down.contains(peer.cluster()))) {
-                  latest.clear();
-                  stations
-                      .keySet()
-                      .forEach(key -> failures.put(key, "a peer's response is incomplete"));
+
+                  stations.keySet().forEach(key -> failures.put(key, INCOMPLETE));
                 }
               })
           .mapEmpty();

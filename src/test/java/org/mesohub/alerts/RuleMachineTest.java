@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -42,6 +43,8 @@ class RuleMachineTest {
     final Map<String, Long> intervals = new HashMap<>();
     final List<AlertMessage> messages = new ArrayList<>();
     Rule rule;
+    long maintenanceEnd = Long.MIN_VALUE;
+    long noticed;
     RuleMachine machine = new RuleMachine("c");
     AlertLedger ledger = AlertLedger.EMPTY;
     String peer = "";
@@ -57,6 +60,22 @@ class RuleMachineTest {
 
     void put(String station, long age, Integer tenths) {
       rows.computeIfAbsent(station, key -> new TreeMap<>()).put(now - age, tenths);
+    }
+
+    /** Rows every 5 minutes until now. */
+    void upload(String station, int... tenths) {
+      for (int i = 0; i < tenths.length; i++) {
+        put(station, (tenths.length - 1 - i) * 5 * MINUTE, tenths[i]);
+      }
+    }
+
+    /** The messages until no further one follows. */
+    List<String> drain() {
+      var all = new ArrayList<String>();
+      while (all.addAll(settle())) {
+        assertThat(all).hasSizeLessThan(100);
+      }
+      return all;
     }
 
     void restart() {
@@ -86,18 +105,23 @@ class RuleMachineTest {
                     intervals.getOrDefault(id, 5 * MINUTE),
                     findings.get(id),
                     down.contains(peer),
-                    peer);
+                    peer,
+                    series.lastKey(),
+                    maintenanceEnd,
+                    "",
+                    0,
+                    null,
+                    noticed);
             stations.add(health);
-            if (rule.condition() != null) {
-              new Readings(
-                      rule.condition(),
-                      rule.margin(),
-                      List.of(CELSIUS),
-                      Map.of(key, health),
-                      readings)
-                  .add(batch(key, series.tailMap(now - Judge.lookBack(rule, health, now), true)));
-            }
           });
+      var position = machine.position(rule, ledger, stations, currentId, now);
+      for (Health health : rule.condition() == null ? List.<Health>of() : stations) {
+        StationKey key = health.station();
+        long from = now - Judge.lookBack(rule, health, position.progress(), now);
+        new Readings(position, rule.condition(), Map.of(key, health), readings)
+            .rows(List.of(CELSIUS))
+            .accept(batch(key, rows.get(key.station()).tailMap(from, true)));
+      }
       return new RuleMachine.Facts(
           now,
           now,
@@ -182,7 +206,7 @@ class RuleMachineTest {
       boolean firing = false;
       for (int report = 0; report < 250; report++) {
         tenths = Math.max(-25, Math.min(30, tenths + random.nextInt(41) - 20));
-        long age = random.nextInt(10) == 0 ? random.nextInt(200) * MINUTE : 0;
+        long age = random.nextInt(10) == 0 ? (70 + random.nextInt(130)) * MINUTE : 0;
         world.put("A", age, random.nextInt(8) == 0 ? null : tenths);
         if (random.nextInt(10) == 0) {
           world.restart();
@@ -258,12 +282,9 @@ class RuleMachineTest {
 
     assertThat(world.settle()).containsExactly("firing A");
     assertThat(world.settle()).containsExactly("resolved A");
-    assertThat(MessageText.text(world.messages.get(0)))
-        .matches(
-            """
-            r firing: n/A
-            n/A: 23\\.0+ \\[degF] at 2023-11-14T22:13:20Z
-            Rule: TMPF < 32 \\[degF]\\. Checked at 2023-11-14T22:13:32Z\\.""");
+    AlertStation entry = world.messages.get(0).getStations(0);
+    assertThat(entry.getValue() + entry.getUnit()).matches("23\\.0+\\[degF]");
+    assertThat(entry.getTimeUs()).isEqualTo(START);
   }
 
   @Test
@@ -442,12 +463,133 @@ class RuleMachineTest {
     }
     world.settle();
 
-    var json = MessageText.json(world.messages.get(0), "c");
-    assertThat(json.getInteger("count")).isEqualTo(6_000);
-    assertThat(json.getJsonArray("stations")).hasSize(5_000);
-    assertThat(json.getString("text"))
-        .hasLineCount(53)
-        .startsWith("r firing: 6000 stations\nn/S0: silent for 3 h, last report 2023-11-14T19:13")
-        .contains("\nand 5950 more\n");
+    assertThat(world.messages.get(0).getCount()).isEqualTo(6_000);
+    assertThat(world.messages.get(0).getStationsList()).hasSize(5_000);
+  }
+
+  @Test
+  void each_episode_of_an_upload_fires_and_resolves_once_through_restarts_and_renames() {
+    int transitions = 0;
+    for (int seed = 0; seed < 20; seed++) {
+      var random = new Random(seed);
+      int minutes = seed % 2 * 10;
+      var world = new World(FROST + ", for: " + minutes + "m");
+      String id = "A";
+      world.put(id, 0, 50);
+      var expected = new ArrayList<Boolean>();
+      boolean firing = false;
+      int tenths = 30;
+      for (int upload = 0; upload < 15; upload++) {
+        var series = world.rows.get(id);
+        long end = world.now + (5 + random.nextInt(300)) * MINUTE;
+        boolean stopped = upload > 0 && random.nextInt(4) == 0;
+        while (!stopped && world.now < end) {
+          world.step(3 * MINUTE);
+        }
+        world.now = Math.max(world.now, end);
+        for (long time = series.lastKey() + 5 * MINUTE; time <= end; time += 5 * MINUTE) {
+          tenths = Math.max(-25, Math.min(40, tenths + random.nextInt(41) - 20));
+          series.put(time, tenths);
+          if (fires(firing, series, time, minutes * MINUTE) != firing) {
+            firing = !firing;
+            expected.add(firing);
+          }
+        }
+        for (int round = 0; round < 6; round++) {
+          switch (random.nextInt(5)) {
+            case 0 -> world.restart();
+            case 1 -> world.next(); // and not stored
+            case 2 -> {
+              var renamed = new StationKey("n", id + "'");
+              world.rows.put(renamed.station(), world.rows.remove(id));
+              world.currentId = key -> renamed;
+              id = renamed.station();
+            }
+            default -> {}
+          }
+          world.step(10 * SECOND);
+        }
+        world.drain();
+        assertThat(world.messages)
+            .as("seed %d, upload %d", seed, upload)
+            .map(one -> one.getState().equals("firing"))
+            .isEqualTo(expected);
+      }
+      transitions += expected.size();
+    }
+    assertThat(transitions).isGreaterThan(300);
+  }
+
+  @Test
+  void a_late_row_fires_while_it_is_current_and_history_never() {
+    var world = new World(FROST);
+    world.put("A", 6 * HOUR, 50);
+    world.drain();
+    world.put("A", 3 * HOUR, -50);
+    world.drain();
+    world.upload("A", 50, 50, 50);
+    world.drain();
+    world.put("A", 2 * HOUR, -50);
+    assertThat(world.drain()).isEmpty();
+
+    world.put("A", 20 * MINUTE, -50);
+    world.put("A", 15 * MINUTE, -20);
+    assertThat(world.drain()).containsExactly("firing A", "resolved A");
+    assertThat(world.messages.get(0).getStations(0).getValue()).isEqualTo("-5.0");
+  }
+
+  @Test
+  void a_late_row_does_not_split_an_episode() {
+    var world = new World(FROST);
+    world.upload("A", -50, -20, -20, -20);
+    assertThat(world.drain()).containsExactly("firing A");
+    world.put("A", 7 * MINUTE, 50);
+    assertThat(world.drain()).isEmpty();
+  }
+
+  @Test
+  void a_ledger_without_progress_repeats_no_episode() {
+    var world = new World(FROST);
+    world.upload("A", 50, -50, 50);
+    assertThat(world.drain()).hasSize(2);
+    world.ledger = AlertLedger.of(world.ledger.toProto().toBuilder().clearProgress().build());
+    world.restart();
+    assertThat(world.drain()).isEmpty();
+  }
+
+  @Test
+  void after_maintenance_only_what_still_holds_fires() {
+    for (String keys : List.of(FROST, "when: silent", "when: suspect")) {
+      var world = new World(keys);
+      long age = keys.contains("silent") ? 2 * HOUR : 0;
+      Consumer<String> fail =
+          id -> {
+            world.put(id, age, -50);
+            world.findings.put(id, List.of("stuck"));
+          };
+      fail.accept("EARLIER");
+      assertThat(world.drain()).containsExactly("firing EARLIER");
+      world.maintenanceEnd = world.now + 10 * MINUTE;
+      List.of("REPAIRED", "STILL").forEach(fail);
+      assertThat(world.drain()).isEmpty();
+
+      world.now = world.maintenanceEnd;
+      world.put("REPAIRED", 0, 50);
+      world.findings.put("REPAIRED", List.of());
+      assertThat(world.drain()).containsExactly("firing STILL");
+    }
+  }
+
+  @Test
+  void a_further_event_at_a_suspect_station_is_reported_once() {
+    var world = new World("when: suspect");
+    world.put("A", 0, 0);
+    world.findings.put("A", List.of("stuck"));
+    for (long age : List.of(5 * HOUR, HOUR)) {
+      world.noticed = START - age;
+      assertThat(world.drain()).containsExactly("firing A");
+      world.restart();
+      assertThat(world.drain()).isEmpty();
+    }
   }
 }

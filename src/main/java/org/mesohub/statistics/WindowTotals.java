@@ -1,0 +1,178 @@
+package org.mesohub.statistics;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.query.VariableNames;
+import org.mesohub.query.aggregate.RunBounds;
+import org.mesohub.statistics.precipitation.Amount;
+import org.mesohub.statistics.series.AmountInput;
+import org.mesohub.statistics.series.AmountSeries;
+import org.mesohub.statistics.series.PeriodStore;
+import org.mesohub.statistics.series.SharedWorkspace;
+import org.mesohub.statistics.time.Micros;
+
+/**
+ * Totals of a window that ends at each report, from the amounts that hourly statistics add up.
+ * Times are microseconds. Not thread-safe.
+ */
+@Internal(shared = true)
+public final class WindowTotals {
+  /**
+   * The bounds of one total. A report is never divided, so one that crosses the window's start
+   * counts only for the upper bound.
+   *
+   * @param step the time that the last report covers
+   * @param complete whether the reports cover enough of the window for {@code most} to be a bound
+   */
+  @Internal(shared = true)
+  public record Total(long end, long step, double least, double most, boolean complete) {}
+
+  private record Station(AmountSeries series, List<Amount> reports) {}
+
+  private static final double COVERAGE_MIN = StatisticsRequest.coverageForNormals("", true);
+
+  private final StatisticsRequest request;
+  private final long window;
+  private final Function<StationKey, String> zones;
+  private final PeriodStore store = new PeriodStore(new SharedWorkspace(new HeapWorkspace(), 1));
+  private final Map<StationKey, Station> stations = new HashMap<>();
+
+  /**
+   * @param ends the stations, and the range in which the windows end
+   * @param zones the recorded zone of a station; empty if it has none
+   */
+  public WindowTotals(
+      String variable, Selection ends, long window, Function<StationKey, String> zones) {
+    var options = new StatisticsOptions();
+    TimeRange range = ends.range();
+    options.selection =
+        ends.withRange(new TimeRange(range.fromMicros() - window, range.toMicros()));
+    List<String> meant = VariableNames.common(variable);
+    options.variables =
+        List.of(
+            meant.size() > 1 ? Subject.PRECIPITATION : meant.isEmpty() ? variable : meant.get(0));
+    options.statistics = List.of("sum");
+    options.every = "hour";
+    options.zone = StationZones.RECORDED_OR_UTC;
+    this.request = new StatisticsRequest(options, range.toMicros(), false);
+    this.window = window;
+    this.zones = zones;
+  }
+
+  public Query query() {
+    return request.query();
+  }
+
+  /** The unit of the totals. */
+  public String unit() {
+    return request.subjects().get(0).amountUnit();
+  }
+
+  /** Takes the result of {@link #query}. */
+  public Consumer<ObservationBatch> rows(List<Column> header) {
+    var input = new AmountInput(request, request.subjects().get(0), header);
+    return batch -> add(input, batch);
+  }
+
+  private void add(AmountInput input, ObservationBatch batch) {
+    input.read(batch);
+    for (int row = 0, end; row < batch.rows(); row = end) {
+      end = RunBounds.end(batch.station(), row, batch.rows());
+      input.select(row, end);
+      stations.computeIfAbsent(batch.stationAt(row), key -> open(input, key)).series.add(row, end);
+    }
+  }
+
+  private Station open(AmountInput input, StationKey key) {
+    String zone = zones.apply(key);
+    Timing timing = request.timing();
+    var periods =
+        timing.in(StationZones.recordedOrUtc(key, zone), timing.zone().fallsBack(zone, Double.NaN));
+    var reports = new ArrayList<Amount>();
+    return new Station(new AmountSeries(input, periods, store, reports::add), reports);
+  }
+
+  /**
+   * A station's totals in time order. Once, after its last row. A report that is longer than the
+   * window ends none.
+   */
+  public Collection<Total> finish(StationKey key) {
+    Station station = stations.remove(key);
+    if (station == null) {
+      return List.of();
+    }
+    station.series.end();
+    var amounts = new TreeMap<Long, Amount>();
+    var kinds = new HashSet<Integer>();
+    var merged = station.series.amounts();
+    for (Amount one; (one = merged.get()) != null; ) {
+      amounts.put(one.end(), one);
+      kinds.add(one.kind());
+    }
+    var totals = new TreeMap<Long, Total>();
+    for (Amount last : amounts.values()) {
+      if (endsWindow(last)) {
+        totals.put(last.end(), total(last, amounts.headMap(last.end(), false), true));
+      }
+    }
+    // Sums skip rolling totals and special reports, which overlap others but may have the peak. An
+    // hourly amount may be that of a part of its hour.
+    for (Amount last : station.reports) {
+      if (endsWindow(last) && kinds.contains(last.kind())) {
+        boolean bounded = last.length() == window && window != Micros.HOUR;
+        totals.computeIfAbsent(
+            last.end(), end -> total(last, amounts.headMap(last.start(), true), bounded));
+      }
+    }
+    return totals.values();
+  }
+
+  private boolean endsWindow(Amount last) {
+    TimeRange range = request.selection().range();
+    return last.end() - window >= range.fromMicros()
+        && last.end() < range.toMicros()
+        && last.length() - jitter(last) <= window;
+  }
+
+  private Total total(Amount last, NavigableMap<Long, Amount> earlier, boolean bounded) {
+    long start = last.end() - window;
+    double least = 0;
+    double most = bounded ? 0 : Double.POSITIVE_INFINITY;
+    long covered = 0;
+    var rest = earlier.descendingMap().values().iterator();
+    for (Amount one = last;
+        one != null && one.end() - jitter(one) > start;
+        one = rest.hasNext() ? rest.next() : null) {
+      TimeRange spread = one.isWet() ? one.spread() : null;
+      boolean estimated =
+          spread != null
+              && (spread.fromMicros() + jitter(one) < start || spread.toMicros() > last.end());
+      double certain = estimated ? one.agreement() : 1;
+      least += one.start() + jitter(one) >= start ? certain * one.measured() : 0;
+      most += one.measured();
+      covered += (long) (certain * (double) (one.end() - Math.max(start, one.start())));
+    }
+    return new Total(
+        last.end(), last.length(), least, most, (double) covered / (double) window >= COVERAGE_MIN);
+  }
+
+  /** How far the time of a report may vary: 5 minutes for an hourly one. */
+  private long jitter(Amount amount) {
+    return Math.min(amount.length(), window) / 12;
+  }
+}
