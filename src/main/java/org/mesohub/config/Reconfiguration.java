@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.mesohub.Internal;
+import org.mesohub.api.Right;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -120,5 +121,23 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
         .findAny()
         .map(peer -> old.withCredentials(peer.token(), peer.tls()))
         .orElse(old);
+  }
+
+  /**
+   * The running configuration without the tokens and console keys that a pending restart will
+   * withdraw. New tokens wait for its policies, except those of administrators.
+   */
+  @Internal(shared = true)
+  public static NodeConfig untilRestart(
+      NodeConfig running, NodeConfig next, boolean hasStoredAdmin) {
+    List<NodeConfig.Token> tokens =
+        next.tokens().stream()
+            .filter(one -> running.tokens().contains(one) || one.rights().contains(Right.ADMIN))
+            .toList();
+    return running.toBuilder()
+        // Without any token, everyone would have all rights.
+        .tokens(tokens.isEmpty() && !hasStoredAdmin ? running.tokens() : tokens)
+        .senders(running.senders().reloaded(next.senders()))
+        .build();
   }
 }

@@ -317,6 +317,7 @@ final class ManagedMember implements AutoCloseable {
         supervisor.restartWith(loaded, () -> rejectUntil.accept(Instant.MAX)); // no restart loop
       } else {
         problem = "it is waiting to restart with the inherited configuration";
+        supervisor.withdrawFor(loaded.config());
         folder.writeShared(current);
       }
     } catch (ConfigException | IOException | RuntimeException e) {

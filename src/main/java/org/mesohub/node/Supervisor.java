@@ -20,6 +20,7 @@ import org.mesohub.cluster.LogStop;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigSource;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.Reconfiguration;
 import org.mesohub.host.BallastFile;
 import org.mesohub.host.SystemClock;
 import org.mesohub.node.warmup.JvmWarmup;
@@ -161,6 +162,17 @@ public final class Supervisor {
     ConfigSource.Loaded next = ConfigReload.apply(source, running, node);
     use(next);
     return next != running;
+  }
+
+  /** Withdraws the credentials that a configuration lacks, ahead of the restart that applies it. */
+  synchronized void withdrawFor(NodeConfig next) {
+    Node running = node;
+    if (running != null && !closed) {
+      NodeConfig reduced =
+          Reconfiguration.untilRestart(config, next, running.security().hasStoredAdmin());
+      running.reload(reduced);
+      config = reduced;
+    }
   }
 
   private synchronized void use(ConfigSource.Loaded next) {

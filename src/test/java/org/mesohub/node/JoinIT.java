@@ -106,6 +106,12 @@ class JoinIT {
     eventually("the new token", () -> assertThat(get("c", "second-guest-token")).contains("MAST"));
     assertThat(get("c", "first-guest-token")).startsWith("401");
 
+    Files.writeString(folder.resolve("guest.token"), "third-guest-token");
+    nodes.get("c").withdrawFor(founder("open").read().config());
+    assertThat(get("c", "second-guest-token")).as("before a restart").startsWith("401");
+    assertThat(get("c", "third-guest-token")).as("under the old policy").startsWith("401");
+    Files.writeString(folder.resolve("guest.token"), "second-guest-token");
+
     await(nodes.remove("a").close());
     eventually(
         "the inherited policy",
@@ -135,7 +141,11 @@ class JoinIT {
     join("b", run("a", "node", "invite").strip(), "");
     join("c", run("a", "node", "invite").strip(), "");
     await(nodes.remove("a").close());
+    Files.writeString(folder.resolve("guest.token"), "second-guest-token");
+
     start("a", founder("open"));
+    eventually("the withdrawal", () -> assertThat(get("c", "first-guest-token")).startsWith("401"));
+
     for (String name : nodes.keySet()) {
       eventually(
           name,
