@@ -27,8 +27,6 @@ import org.mesohub.statistics.StatisticsRequest;
  * statistics only if it arrives at the same hashes from its own dictionary, columns and records.
  */
 final class StatisticsHashes {
-  /** Increase it whenever a release computes other statistics from the same rows. */
-  private static final int REVISION = 3;
 
   private StatisticsHashes() {}
 
@@ -38,7 +36,7 @@ final class StatisticsHashes {
   static String ofRequest(StatisticsRequest request, Query resolved) {
     Selection rows = resolved.selection();
     return DependentRead.hash(
-        Stream.of(REVISION, request.cacheKey(), resolved.variables(), rows.range(), rows.where()));
+        Stream.of(request.cacheKey(), resolved.variables(), rows.range(), rows.where()));
   }
 
   /**

@@ -64,7 +64,9 @@ public final class StoredNames {
 
   /** A common name of several variables is one subject. */
   private static Future<String> subject(NodeApi node, Query rows, String name) {
-    if (name.equals(Subject.PRECIPITATION) || name.equals(WIND)) {
+    if (name.equals(Subject.PRECIPITATION)
+        || name.equals(WIND)
+        || Subject.ofElement(name).isPresent()) {
       return Future.succeededFuture(name);
     }
     return variables(node, rows, name)

@@ -51,7 +51,7 @@ final class AdjustedPeriods {
   private static boolean feeds(Column column, SeriesInput input) {
     Subject subject = input.subject();
     return switch (subject.kind()) {
-      case AMOUNT, DAILY_EXTREMES -> subject.reads(column);
+      case AMOUNT -> subject.reads(column);
       default ->
           input.name().equals(VariableNames.of(subject.meaning(column)))
               || input.readsExtreme(column);

@@ -95,7 +95,7 @@ final class Normals {
       return;
     }
     String basis = AdjustedPeriods.unmarked(row.basis());
-    bases.add(basis);
+    bases.addAll(List.of(basis.split(" ", -1)));
     adjusted |= !basis.equals(row.basis());
     if (complete) {
       years++;

@@ -243,15 +243,17 @@ final class Partition {
     for (int i = 0; all != null && i < all.length; i++) {
       Series series = all[i];
       SeriesInput input = inputs.get(i);
-      if (series != null && !(series.hasOnlyExtremes() && hasValues(all, input.subject()))) {
-        found.add(input.subject().variable());
+      if (series != null
+          && !series.isEmpty()
+          && !(series.hasOnlyExtremes() && hasValues(all, input.subject()))) {
+        found.add(input.subject().key());
         int index = i;
         pending.add(
             () -> rows(station, input.name(), series.unit(), results(station, index, series)));
       }
     }
     for (Subject subject : request.subjects()) {
-      if (isExpected(station, subject) && found.add(subject.variable())) {
+      if (isExpected(station, subject) && found.add(subject.key())) {
         pending.add(() -> rows(station, subject.label(), "", () -> null));
       }
     }
@@ -279,7 +281,7 @@ final class Partition {
   /** Whether some series of a station has values of the subject itself. */
   private boolean hasValues(@Nullable Series[] all, Subject subject) {
     return IntStream.range(0, all.length)
-        .filter(i -> inputs.get(i).subject().variable().equals(subject.variable()))
+        .filter(i -> inputs.get(i).subject().key().equals(subject.key()))
         .mapToObj(i -> all[i])
         .anyMatch(series -> series != null && !series.hasOnlyExtremes());
   }

@@ -36,6 +36,13 @@ public final class StatisticsRequest {
   @Internal(shared = true)
   public static final int NAMES_MAX = 100;
 
+  /** Rows that are further from a day do not affect its summary. */
+  @Internal(shared = true)
+  public static final long DAY_MARGIN = 50 * Micros.HOUR;
+
+  /** Increase it whenever a release computes other statistics from the same rows. */
+  private static final int REVISION = 4;
+
   private static final int SECTORS = 16;
   private static final long PERIODS_MAX = 200_000_000;
 
@@ -51,6 +58,7 @@ public final class StatisticsRequest {
   private final RuleMode rules;
   private final boolean derive;
   private final double minCoverage;
+  private final double dayCoverage;
   private final long cadence;
   private final boolean empty;
   private final boolean normals;
@@ -93,6 +101,7 @@ public final class StatisticsRequest {
     minCoverage =
         OptionParser.minCoverage(
             options.minCoverage, normals, has(one -> one.is(Measure.Trait.TOTAL)));
+    dayCoverage = coverageForNormals(options.minCoverage, false);
     cadence = OptionParser.cadence(options.cadence);
     empty = options.empty;
     optionsKey = StatisticsOption.cacheKey(options);
@@ -168,7 +177,7 @@ public final class StatisticsRequest {
         "where: a normal would omit the years without a match; leave out normals, and average the result");
     if (timing.isDailyCycle()) {
       refuse(
-          empty || has(one -> one.isDaily() || one.is(Measure.Trait.CONSECUTIVE)),
+          empty || readsDays() || has(one -> one.isDaily() || one.is(Measure.Trait.CONSECUTIVE)),
           "every: hour-of-day has no empty periods, statistics of days or times between values; leave them out");
       requireExtremes(has(Subject.Kind.AMOUNT) ? statistics : List.of(), "hour-of-day");
     }
@@ -252,6 +261,7 @@ public final class StatisticsRequest {
       // Independent of the periods, so that the days of a range add up to its total.
       margin = Micros.length(range) >= 7 * Micros.DAY ? 8 * Micros.DAY : Reports.MARGIN;
     }
+    margin = Math.max(margin, readsDays() ? DAY_MARGIN : 0);
     var read =
         new TimeRange(
             range.fromMicros() - margin, range.toMicros() + Math.max(margin, Micros.DAY / 2));
@@ -288,7 +298,10 @@ public final class StatisticsRequest {
   private ScanHint hint() {
     boolean namesExtremes =
         subjects.stream().map(Subject::variable).anyMatch(IntervalExtremes::includes);
-    return namesExtremes || !selection.where().isEmpty() || !computes(Measure::needsExtremes)
+    return namesExtremes
+            || readsDays()
+            || !selection.where().isEmpty()
+            || !computes(Measure::needsExtremes)
         ? ScanHint.BY_STATION
         : ScanHint.Order.STATIONS_WITHOUT_SHORT_EXTREMES;
   }
@@ -296,7 +309,9 @@ public final class StatisticsRequest {
   /** The variables that give the extremes of a subject's summaries; empty if none is needed. */
   @Internal
   public List<String> extremes(Subject subject) {
-    return computes(Measure::needsExtremes) ? Subject.extremes(subject.variable()) : List.of();
+    return computes(Measure::needsExtremes) || subject.kind() == Subject.Kind.DAILY_EXTREMES
+        ? Subject.extremes(subject.variable())
+        : List.of();
   }
 
   /** The rows that make the result depend on the clock, without conditions; null if none can. */
@@ -408,6 +423,16 @@ public final class StatisticsRequest {
     return timing.widest();
   }
 
+  /** The coverage from which a day of the daily summary is complete. */
+  @Internal
+  public double dayCoverage() {
+    return dayCoverage;
+  }
+
+  private boolean readsDays() {
+    return has(Subject.Kind.DAILY_EXTREMES) || has(Measure::isDegreeDays);
+  }
+
   double minCoverage() {
     return minCoverage;
   }
@@ -423,7 +448,13 @@ public final class StatisticsRequest {
   /** Everything that a result depends on beside its rows and stations. */
   public String cacheKey() {
     return List.of(
-            optionsKey, timing, subjects, statistics, new TreeMap<>(units.byVariable()), quality)
+            REVISION,
+            optionsKey,
+            timing,
+            subjects,
+            statistics,
+            new TreeMap<>(units.byVariable()),
+            quality)
         .toString();
   }
 }

@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
@@ -32,6 +35,7 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   static final String DAILY_TEMPERATURE = "daily_temperature";
 
   private static final Set<String> ALL_PRECIPITATION = Set.of(PRECIPITATION, "precip", "rain");
+  private static final Pattern ELEMENT = Pattern.compile("(\\w+)\\.(min|max|mean|midrange)");
   private static final String SPEED = "wind_speed";
   private static final String DIRECTION = "wind_from_direction";
   private static final Set<String> OTHER_AMOUNTS =
@@ -53,7 +57,7 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   public enum Kind {
     NUMBER,
     TEMPERATURE,
-    /** Daily maxima and minima as the source reports them. */
+    /** The daily summary, or one of its elements. */
     DAILY_EXTREMES,
     WIND_SPEED,
     DIRECTION,
@@ -70,11 +74,51 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
       return new Subject(name, Kind.AMOUNT, PlainNames.PRECIPITATION, 0);
     }
     return switch (name) {
-      case DAILY_TEMPERATURE ->
-          new Subject(name, Kind.DAILY_EXTREMES, "air_temperature_maximum", 86_400);
+      case DAILY_TEMPERATURE -> new Subject(name, Kind.DAILY_EXTREMES, "air_temperature", 0);
       case "wind" -> new Subject(name, Kind.WIND_SPEED, SPEED, 0);
-      default -> ofVariable(name, totals);
+      default -> ofElement(name).orElseGet(() -> ofVariable(name, totals));
     };
+  }
+
+  /** An element of the daily summary, such as {@code air_temperature.max}. */
+  @Internal(shared = true)
+  public static Optional<Subject> ofElement(String name) {
+    Matcher parts = ELEMENT.matcher(name);
+    return VariableDictionary.variable(parts.matches() ? parts.group(1) : "")
+        .filter(
+            one ->
+                one.kind() != ValueKind.TEXT
+                    && !isAmount(one.id())
+                    && kind(one, false) != Kind.DIRECTION)
+        .map(one -> new Subject(name, Kind.DAILY_EXTREMES, one.id(), 0));
+  }
+
+  /** The daily summary of this temperature. */
+  @Internal
+  public Subject daily() {
+    return new Subject(DAILY_TEMPERATURE, Kind.DAILY_EXTREMES, variable, intervalSeconds);
+  }
+
+  /** Whether a day of this summary has a low and a high beside its {@link #element}. */
+  @Internal
+  public boolean hasBothExtremes() {
+    return name.equals(DAILY_TEMPERATURE);
+  }
+
+  /** Of a daily summary: min, max, mean or midrange. */
+  @Internal
+  public String element() {
+    return hasBothExtremes() ? "midrange" : name.substring(variable.length() + 1);
+  }
+
+  @Internal
+  public boolean isGust() {
+    return name.equals("wind_speed_of_gust.max");
+  }
+
+  /** Equal for subjects whose rows are of one variable. */
+  String key() {
+    return kind == Kind.DAILY_EXTREMES ? name : variable;
   }
 
   private static Subject ofVariable(String name, boolean totals) {
@@ -161,13 +205,21 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
     if (isAllPrecipitation()) {
       return PRECIPITATION;
     }
-    return name.equals(DAILY_TEMPERATURE)
+    return kind == Kind.DAILY_EXTREMES
         ? name
         : VariableNames.of(Column.decimal(variable, intervalSeconds, ""));
   }
 
   /** The variables whose values are aggregated. */
   public List<String> variables() {
+    if (kind == Kind.DAILY_EXTREMES) {
+      Stream<String> reported =
+          extremes(variable).stream()
+              .filter(
+                  one ->
+                      element().equals("midrange") || one.startsWith(variable + "_" + element()));
+      return Stream.concat(reported, Stream.of(variable)).toList();
+    }
     return isAllPrecipitation() ? Reports.VARIABLES : List.of(variable);
   }
 
@@ -176,7 +228,7 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
     return switch (kind) {
       case WIND_SPEED -> DIRECTION;
       case DIRECTION -> Calms.speedOf(variable);
-      case DAILY_EXTREMES -> "air_temperature_minimum";
+      case DAILY_EXTREMES -> isGust() ? SPEED : "";
       case AMOUNT -> matches(Reports.METAR_HOUR) ? Reports.METAR : "";
       default -> "";
     };
@@ -186,9 +238,7 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   public boolean matches(Column column) {
     return column.kind() != ValueKind.TEXT
         && variables().contains(column.variable())
-        && (intervalSeconds == 0
-            || (kind == Kind.DAILY_EXTREMES && column.intervalSeconds() == 0)
-            || intervalSeconds == column.intervalSeconds());
+        && (intervalSeconds == 0 || intervalSeconds == column.intervalSeconds());
   }
 
   /** A logger's extreme counts as the dictionary's, unless it is requested under its own name. */

@@ -92,7 +92,8 @@ class ShortExtremesTest {
           """
           false | var=air_temperature
           false | var=air_temperature&every=day&stat=min,max,min_time,max_time&qc=keep
-          false | var=air_temperature&every=month&stat=mean_min,mean_max,hdd,gdd
+          false | var=air_temperature&every=month&stat=mean_min,mean_max
+          true  | var=air_temperature&every=month&stat=hdd,gdd
           false | var=air_temperature&normals=1&min-coverage=0.01
           false | var=air_temperature,battery_maximum
           false | var=air_temperature&stat=mean

@@ -211,8 +211,8 @@ class IndicesTest {
             "33.0 air_temperature",
             "35.0 air_temperature_maximum_1h",
             "36.0 air_temperature_maximum_1d",
-            "NaN ",
-            "33.0 air_temperature");
+            "33.0 air_temperature incomplete_TX",
+            "50.0 air_temperature_maximum_6h");
     assertThat(value("index=TX&every=day&from=2020-03-04&to=2020-03-05&min-coverage=0.6"))
         .isEqualTo(33);
   }

@@ -92,7 +92,7 @@ class StatisticsOracleTest {
     compare(
         data.run(
             query
-                + "&var=TMPF&units=metric&base=15&stat=min,max,mean,count,std,median,p90,min_time,max_time,days,mean_min,mean_max,hdd,cdd"),
+                + "&var=TMPF&units=metric&base=15&min-coverage=0&stat=min,max,mean,count,std,median,p90,min_time,max_time,days,mean_min,mean_max,hdd,cdd"),
         groups,
         StatisticsOracleTest::temperature);
     compare(

@@ -175,7 +175,7 @@ class StatisticsTest {
   void degreeDaysComeWithTheirBaseAndCapInTheUnitOfTheResult() {
     var data = new Observations().add("TMPF", "2T06:00=41 2T15:00=95");
     data.showsBases = true;
-    String query = "var=TMPF&stat=hdd,gdd&cap=30C";
+    String query = "var=TMPF&stat=hdd,gdd&cap=30C&min-coverage=0";
 
     assertThat(Observations.request(query).columns())
         .extracting(Statistic::name)

@@ -46,7 +46,7 @@ class SummariesTest {
             "[1.0, 12.0, 4.0, 4.0, 1.0] 1.0 reported_extremes",
             "[-3.0, 11.0, 6.0, 6.0, 1.0] 1.0 reported_extremes");
     assertThat(lines("var=air_temperature&stat=mean_min,mean_max,hdd&base=10C&every=all"))
-        .containsExactly("[-1.0, 11.5, 10.0] 1.0");
+        .containsExactly("[-1.0, 11.5, 9.5] 1.0");
     assertThat(lines("var=air_temperature&stat=gdd&base=5C&cap=11C&every=all"))
         .containsExactly("[6.0] 1.0");
     assertThat(data.run("var=air_temperature&stat=min_time,max_time&every=all").get(0).values())

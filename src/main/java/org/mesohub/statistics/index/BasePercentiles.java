@@ -26,13 +26,12 @@ final class BasePercentiles {
   private final double[][] sampled;
 
   private final BasePeriod base;
-  private final Daily values;
 
   /** By calendar day, the values of its windows in all years, ascending. */
   private final double[][] sorted = new double[DAYS][];
 
   BasePercentiles(Daily values, BasePeriod base) {
-    this.values = values;
+
     this.base = base;
     this.sampled = new double[base.years()][DAYS + 2 * MARGIN];
     for (int year = 0; year < base.years(); year++) {
@@ -84,8 +83,8 @@ final class BasePercentiles {
     return result;
   }
 
-  /** Against one percentile of the days with at least 1 mm. */
-  static Daily ofWetDays(Daily amounts, Criterion criterion, BasePeriod base) {
+  /** One percentile of the days with at least 1 mm; NaN if too many days are missing. */
+  static double ofWetDays(Daily amounts, Criterion criterion, BasePeriod base) {
     Span days = base.days();
     double[] wet =
         IntStream.range(days.from(), days.to())
@@ -95,13 +94,11 @@ final class BasePercentiles {
             .toArray();
     boolean isKnown =
         wet.length > 0 && BasePeriod.suffices(days.length() - amounts.missing(days), days.length());
-    return criterion.against(
-        amounts,
-        isKnown ? percentile(wet.length, rank -> wet[rank], criterion.threshold()) : Double.NaN);
+    return isKnown ? percentile(wet.length, rank -> wet[rank], criterion.threshold()) : Double.NaN;
   }
 
   /** Against the percentile of each calendar day. */
-  Daily hits(Criterion criterion, boolean bootstrap) {
+  Daily hits(Daily values, Criterion criterion, boolean bootstrap) {
     var ranks = new int[base.years() * WINDOW + 1];
     Arrays.setAll(ranks, count -> (int) position(count, criterion.threshold()));
     @Nullable Limit[] limits = new Limit[DAYS];

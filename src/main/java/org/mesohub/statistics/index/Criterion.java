@@ -1,5 +1,6 @@
 package org.mesohub.statistics.index;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,24 +22,38 @@ record Criterion(String sign, double threshold, boolean isPercentile) {
    *
    * @param bootstrap whether a day of the base period gets the share of its resampled percentiles
    *     that it meets
+   * @param bounds whether incomplete days are tested too; they never enter a percentile
    */
   static Daily hits(
-      @Nullable Criterion criterion, Element element, StationDays days, boolean bootstrap) {
+      @Nullable Criterion criterion,
+      Element element,
+      StationDays days,
+      boolean bootstrap,
+      boolean bounds) {
+    Daily complete = element.of(days);
+    Daily values = bounds ? complete.measured() : complete;
     if (criterion == null) {
-      return days.memo(element.name() + " known", same -> known(element.of(days)));
+      return days.memo(element.name() + " known " + bounds, same -> known(values));
     }
-    String name = element.name() + " " + criterion + " " + (bootstrap && criterion.isPercentile);
+    String name =
+        List.of(element.name(), criterion, bootstrap && criterion.isPercentile, bounds).toString();
     return days.memo(
         name,
         same -> {
-          Daily values = element.of(days);
-          if (criterion.isPercentile) {
-            return element.kind() == Element.Kind.AMOUNT
-                ? BasePercentiles.ofWetDays(values, criterion, days.request.base)
-                : days.percentiles(element).hits(criterion, bootstrap);
+          if (criterion.isPercentile && element.kind() != Element.Kind.AMOUNT) {
+            return days.percentiles(element).hits(values, criterion, bootstrap);
           }
-          return criterion.against(values, criterion.threshold);
+          return criterion.against(
+              values,
+              criterion.isPercentile
+                  ? BasePercentiles.ofWetDays(complete, criterion, days.request.base)
+                  : criterion.threshold);
         });
+  }
+
+  /** Whether a bound on one side that meets it shows that the true value does. */
+  boolean follows(int bound) {
+    return (sign.charAt(0) == '>') == (bound > 0);
   }
 
   private static Daily known(Daily values) {

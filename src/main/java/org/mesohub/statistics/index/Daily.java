@@ -1,6 +1,7 @@
 package org.mesohub.statistics.index;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One number for each day of a station, or for each hour; NaN where it is unknown.
@@ -16,10 +17,29 @@ final class Daily {
   /** Empty until a day has some. */
   private long[] marks = {};
 
+  /** 1 if the value of an incomplete day is a lower bound, -1 if an upper one, else 0. */
+  int bound;
+
+  private @Nullable Daily measured;
+
   Daily(Span span) {
     this.span = span;
     this.values = new double[span.length()];
     Arrays.fill(values, Double.NaN);
+  }
+
+  /** These values and those of incomplete days. */
+  Daily measured() {
+    return measured == null ? this : measured;
+  }
+
+  /** Starts {@link #measured} with the known days. */
+  Daily withBounds(int sign) {
+    bound = sign;
+    measured = new Daily(span);
+    System.arraycopy(values, 0, measured.values, 0, values.length);
+    measured.marks = marks.clone();
+    return measured;
   }
 
   double get(int day) {

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -50,16 +51,12 @@ record Element(
   }
 
   static final String TEMPERATURE = "air_temperature";
-  static final List<String> HIGHS = List.of(TEMPERATURE + "_maximum", TEMPERATURE);
-  static final List<String> LOWS = List.of(TEMPERATURE + "_minimum", TEMPERATURE);
+  static final List<String> HIGHS = List.of(TEMPERATURE + ".max");
+  static final List<String> LOWS = List.of(TEMPERATURE + ".min");
+  static final String WIND = "wind_speed.mean";
   static final String CELSIUS = "Cel";
   static final String FAHRENHEIT = "[degF]";
   static final String INCH = "[in_i]";
-
-  /** Fewer samples miss the extremes of a day by too much. */
-  private static final int SAMPLES_MIN = 6;
-
-  private static final long DAY_SECONDS_MIN = 23 * 3_600;
 
   /** Other heights, such as that of a grass minimum, give other quantities. */
   static final Predicate<InputSeries> IN_SCREEN =
@@ -67,11 +64,9 @@ record Element(
 
   private static final Set<Measure> EXTREMES = Set.of(Measure.MIN, Measure.MAX, Measure.MEAN);
 
-  static final Element TX =
-      temperature("TX", Kind.LEVEL, List.of(HIGHS), days -> extreme(days, HIGHS, Measure.MAX));
-  static final Element TN =
-      temperature("TN", Kind.LEVEL, List.of(LOWS), days -> extreme(days, LOWS, Measure.MIN));
-  static final Element TM = temperature("TM", Kind.LEVEL, List.of(HIGHS, LOWS), Element::midrange);
+  static final Element TX = temperature("TX", HIGHS.get(0), Measure.MAX);
+  static final Element TN = temperature("TN", LOWS.get(0), Measure.MIN);
+  static final Element TM = temperature("TM", TEMPERATURE + ".midrange", Measure.MEAN);
 
   private static final Map<String, Element> NAMED =
       Stream.concat(
@@ -79,7 +74,14 @@ record Element(
                   TX,
                   TN,
                   TM,
-                  temperature("DTR", Kind.DIFFERENCE, TM.needs, days -> ofExtremes(days, -1, 1)),
+                  new Element(
+                      "DTR",
+                      Kind.DIFFERENCE,
+                      CELSIUS,
+                      FAHRENHEIT,
+                      List.of(HIGHS, LOWS),
+                      EXTREMES,
+                      Element::range),
                   ofVariable("RR", Subject.PRECIPITATION, null, Measure.SUM, "mm", INCH),
                   new Element(
                       "Chill",
@@ -88,9 +90,7 @@ record Element(
                       "h",
                       List.of(List.of(TEMPERATURE)),
                       Set.of(Measure.CHILL_HOURS),
-                      days ->
-                          days.read(
-                              TEMPERATURE, "", IN_SCREEN, days.statistic(Measure.CHILL_HOURS)))),
+                      days -> days.read(TEMPERATURE, "", IN_SCREEN, Measure.CHILL_HOURS))),
               Evaporation.ELEMENTS.stream())
           .collect(Collectors.toMap(one -> one.name.toLowerCase(Locale.ROOT), one -> one));
 
@@ -120,6 +120,11 @@ record Element(
     return variable.matches() ? variable(text, variable.group(1), variable.group(2)) : null;
   }
 
+  /** The word of a basis that says that its incomplete days were used. */
+  String incomplete() {
+    return "incomplete_" + name;
+  }
+
   Daily of(StationDays days) {
     return days.memo(name, compute);
   }
@@ -136,79 +141,23 @@ record Element(
     return Digits.round(Units.convert(value, other, unit) - offset);
   }
 
-  private static Element temperature(
-      String name, Kind kind, List<List<String>> needs, Function<StationDays, Daily> compute) {
-    return new Element(name, kind, CELSIUS, FAHRENHEIT, needs, EXTREMES, compute);
-  }
-
-  /**
-   * The reported extreme of the day, else that of the reported extremes of up to an hour, else that
-   * of the samples. Extremes of six or twelve hours do not follow local days. Where the short
-   * extremes have gaps, both they and the samples count, because either may have caught the peak.
-   *
-   * @param variables the reported extreme, then the sampled variable
-   */
-  static Daily extreme(StationDays days, List<String> variables, Measure measure) {
-    String unit = VariableDictionary.variable(variables.get(1)).orElseThrow().unit();
-    StationDays.Reading value = days.statistic(measure);
-    int count = days.request.position(Measure.COUNT);
-    boolean isOfAir = VariableDictionary.usualLevel(variables.get(1)).equals("2");
-    Predicate<InputSeries> height = isOfAir ? IN_SCREEN : any -> true;
-    Predicate<InputSeries> reported =
-        height.and(one -> one.intervalSeconds <= 3_600 || one.intervalSeconds >= DAY_SECONDS_MIN);
-    Daily chosen =
-        days.fill(
-            days.read(variables.get(0), unit, reported, value),
-            variables.get(1),
-            unit,
-            height,
-            (track, entry) ->
-                track.value(entry, count) >= SAMPLES_MIN ? value.of(track, entry) : Double.NaN);
-    InputSeries extremes = days.primary(variables.get(0), unit, reported);
-    InputSeries samples = days.primary(variables.get(1), unit, height);
-    if (extremes == null || samples == null || !extremes.isOfSensor(samples)) {
-      return chosen;
-    }
-    int position = days.request.position(measure);
-    StationDays.Reading any = (track, entry) -> track.value(entry, position);
-    Daily complete =
-        days.read(
-            variables.get(0),
-            unit,
-            reported,
-            (track, entry) ->
-                track.isShort() && track.coverage(entry) < 1 ? Double.NaN : value.of(track, entry));
-    List<Daily> partial =
-        List.of(
-            days.read(variables.get(0), unit, one -> one.isShort() && one.isOfSensor(samples), any),
-            days.read(variables.get(1), unit, height, any));
-    int sign = measure == Measure.MAX ? 1 : -1;
-    for (int day = chosen.span.from(); day < chosen.span.to(); day++) {
-      Daily best = chosen;
-      for (Daily other : partial) {
-        best = sign * other.get(day) > sign * best.get(day) ? other : best;
-      }
-      complete.offer(day, best.get(day), best.marks(day));
-    }
-    return complete;
-  }
-
-  /** A reported daily mean stands in where an extreme is missing. */
-  private static Daily midrange(StationDays days) {
-    return days.fill(
-        ofExtremes(days, 0.5, 0.5),
-        TEMPERATURE,
+  private static Element temperature(String name, String element, Measure measure) {
+    return new Element(
+        name,
+        Kind.LEVEL,
         CELSIUS,
-        IN_SCREEN.and(one -> one.intervalSeconds >= DAY_SECONDS_MIN),
-        days.statistic(Measure.MEAN));
+        FAHRENHEIT,
+        List.of(List.of(element)),
+        Set.of(measure),
+        days -> days.read(element, CELSIUS, IN_SCREEN, measure));
   }
 
-  private static Daily ofExtremes(StationDays days, double lowWeight, double highWeight) {
+  private static Daily range(StationDays days) {
     Daily lows = TN.of(days);
     Daily highs = TX.of(days);
     var result = new Daily(days.span());
     for (int day = result.span.from(); day < result.span.to(); day++) {
-      double value = lowWeight * lows.get(day) + highWeight * highs.get(day);
+      double value = highs.get(day) - lows.get(day);
       result.offer(day, Digits.round(value), lows.marks(day) | highs.marks(day));
     }
     return result;
@@ -237,7 +186,7 @@ record Element(
         Kind.AMOUNT,
         unit,
         unit,
-        TM.needs,
+        Double.isNaN(cap) ? TM.needs : List.of(HIGHS, LOWS, TM.needs.get(0)),
         EXTREMES,
         days -> {
           Daily means = TM.of(days);
@@ -329,26 +278,39 @@ record Element(
       Measure measure,
       String unit,
       String englishUnit) {
-    String subject = Subject.isPrecipitation(id) ? Subject.PRECIPITATION : id;
-    boolean isExtreme = measure == Measure.MIN || measure == Measure.MAX;
-    List<String> reported = isExtreme && series == null ? Subject.extremes(id) : List.of();
-    String suffix = measure == Measure.MIN ? "_minimum" : "_maximum";
-    List<String> variables =
-        reported.contains(id + suffix) ? List.of(id + suffix, id) : List.of(subject);
+    Optional<Subject> daily =
+        Subject.ofElement(id + "." + measure.name().toLowerCase(Locale.ROOT))
+            .filter(any -> series == null);
+    String subject =
+        daily.map(Subject::name).orElse(Subject.isPrecipitation(id) ? Subject.PRECIPITATION : id);
+    boolean isGust = daily.filter(Subject::isGust).isPresent();
+    boolean needsScreen =
+        measure != Measure.MEAN
+            && !Subject.extremes(id).isEmpty()
+            && VariableDictionary.usualLevel(id).equals("2");
+    Predicate<InputSeries> usable =
+        series != null ? series::selects : needsScreen ? IN_SCREEN : any -> true;
     return new Element(
         name,
         measure == Measure.SUM ? Kind.AMOUNT : Kind.LEVEL,
         unit,
         englishUnit,
-        List.of(variables),
-        Set.of(measure),
-        days ->
-            variables.size() > 1
-                ? extreme(days, variables, measure)
-                : days.read(
-                    subject,
-                    unit,
-                    track -> series == null || series.selects(track),
-                    days.statistic(measure)));
+        List.of(isGust ? List.of(subject, WIND) : List.of(subject)),
+        isGust ? EXTREMES : Set.of(measure),
+        days -> {
+          Daily values = days.read(subject, unit, usable, measure);
+          return isGust ? withGustlessDays(values, days) : values;
+        });
+  }
+
+  /** A station that reports gusts only when there are any misses no day on which it has wind. */
+  private static Daily withGustlessDays(Daily gusts, StationDays days) {
+    Daily winds = days.read(WIND, "", any -> true, Measure.MEAN);
+    for (int day = winds.span.from(); day < winds.span.to(); day++) {
+      if (winds.has(day)) {
+        gusts.measured().offer(day, Double.NEGATIVE_INFINITY, 0);
+      }
+    }
+    return gusts;
   }
 }

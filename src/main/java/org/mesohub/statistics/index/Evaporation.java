@@ -20,9 +20,8 @@ final class Evaporation {
   /** The logarithmic wind profile does not hold lower down. */
   static final double WIND_HEIGHT_MIN = 0.5;
 
-  private static final String TEMPERATURE = "air_temperature";
-  private static final String DEW_POINT = "dew_point_temperature";
-  private static final String VAPOUR = "water_vapor_partial_pressure_in_air";
+  private static final String DEW_POINT = "dew_point_temperature.mean";
+  private static final String VAPOUR = "water_vapor_partial_pressure_in_air.mean";
   private static final String HUMIDITY = "relative_humidity";
   private static final String WIND = "wind_speed";
   private static final String INTEGRAL = "integral_wrt_time_of_" + PlainNames.RADIATION;
@@ -37,9 +36,9 @@ final class Evaporation {
 
   private static final List<List<String>> AIR =
       List.of(
-          List.of(TEMPERATURE + "_maximum", TEMPERATURE),
-          List.of(TEMPERATURE + "_minimum", TEMPERATURE),
-          List.of(DEW_POINT, VAPOUR, HUMIDITY, HUMIDITY + "_maximum", HUMIDITY + "_minimum"));
+          Element.HIGHS,
+          Element.LOWS,
+          List.of(DEW_POINT, VAPOUR, HUMIDITY + ".mean", HUMIDITY + ".max", HUMIDITY + ".min"));
 
   static final List<Element> ELEMENTS =
       List.of(
@@ -64,7 +63,7 @@ final class Evaporation {
   private Evaporation(StationDays days) {
     this.days = days;
     this.isHourly = days.request.isHourly;
-    this.lows = isHourly ? mean(TEMPERATURE, Element.CELSIUS) : Element.TN.of(days);
+    this.lows = isHourly ? mean(Element.TEMPERATURE, Element.CELSIUS) : Element.TN.of(days);
     this.highs = isHourly ? lows : Element.TX.of(days);
     this.vapour = days.memo("vapour pressure", same -> vapour());
   }
@@ -79,7 +78,7 @@ final class Evaporation {
             AIR.get(0),
             AIR.get(1),
             AIR.get(2),
-            List.of(WIND),
+            List.of(Element.WIND),
             List.of(PlainNames.RADIATION, INTEGRAL, SUNSHINE)),
         Set.of(
             Measure.MIN,
@@ -99,16 +98,16 @@ final class Evaporation {
   }
 
   private Daily mean(String variable, String unit) {
-    return days.read(variable, unit, Element.IN_SCREEN, days.statistic(Measure.MEAN));
+    return days.read(days.request.input(variable), unit, Element.IN_SCREEN, Measure.MEAN);
   }
 
   /** In FAO's order: as measured, from the dew point, from extreme and from mean humidity. */
   private Daily vapour() {
     Daily result = mean(VAPOUR, "kPa");
     Daily dewPoints = mean(DEW_POINT, Element.CELSIUS);
-    Daily means = mean(HUMIDITY, "%");
-    Daily dampest = Element.extreme(days, List.of(HUMIDITY + "_maximum", HUMIDITY), Measure.MAX);
-    Daily driest = Element.extreme(days, List.of(HUMIDITY + "_minimum", HUMIDITY), Measure.MIN);
+    Daily means = mean(HUMIDITY + ".mean", "%");
+    Daily dampest = days.read(HUMIDITY + ".max", "%", Element.IN_SCREEN, Measure.MAX);
+    Daily driest = days.read(HUMIDITY + ".min", "%", Element.IN_SCREEN, Measure.MIN);
     for (int day = result.span.from(); day < result.span.to(); day++) {
       double cold = ReferenceEt.saturation(lows.get(day));
       double warm = ReferenceEt.saturation(highs.get(day));
@@ -213,8 +212,8 @@ final class Evaporation {
    * The height is the request's, else the column's, else the sensor's record, else the usual one.
    */
   private Daily wind() {
-    Daily speeds = days.read(WIND, "m/s", ALOFT, days.statistic(Measure.MEAN));
-    InputSeries series = days.primary(WIND, "m/s", ALOFT);
+    Daily speeds = days.read(days.request.input(Element.WIND), "m/s", ALOFT, Measure.MEAN);
+    InputSeries series = days.primary(days.request.input(Element.WIND), "m/s", ALOFT);
     double stated = days.request.windHeight;
     stated = Double.isNaN(stated) && series != null ? series.level : stated;
     double usual = Double.parseDouble(VariableDictionary.usualLevel(WIND));

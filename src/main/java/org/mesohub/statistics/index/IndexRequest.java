@@ -28,6 +28,7 @@ import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.Timing;
 import org.mesohub.statistics.Workers;
@@ -101,7 +102,12 @@ public final class IndexRequest {
     this.windHeight = options.windHeight == 0 ? Double.NaN : options.windHeight;
     this.indices = indices(options.indices);
     this.variables =
-        elements().flatMap(one -> one.needs().stream()).flatMap(List::stream).distinct().toList();
+        elements()
+            .flatMap(one -> one.needs().stream())
+            .flatMap(List::stream)
+            .map(this::input)
+            .distinct()
+            .toList();
     this.measures =
         Stream.concat(elements().flatMap(one -> one.measures().stream()), Stream.of(Measure.COUNT))
             .distinct()
@@ -215,6 +221,16 @@ public final class IndexRequest {
     return elements().anyMatch(Evaporation::needsSite);
   }
 
+  /** The variable of an element of the daily summary; any other name is unchanged. */
+  static String plain(String name) {
+    return Subject.ofElement(name).map(Subject::variable).orElse(name);
+  }
+
+  /** Hours are made of the samples, and days of the daily summary. */
+  String input(String name) {
+    return isHourly ? plain(name) : name;
+  }
+
   /** The position of a statistic in the daily rows. */
   int position(Measure measure) {
     return measures.indexOf(measure);
@@ -238,6 +254,7 @@ public final class IndexRequest {
     daily.zone = options.zone;
     daily.dayStarts = options.dayStarts;
     daily.units = "metric";
+    daily.minCoverage = "0";
     daily.quality = options.quality;
     daily.derive = options.derive;
     daily.cadence = options.cadence;
@@ -281,7 +298,17 @@ public final class IndexRequest {
   /** Throws {@link InvalidQueryException} if an index can have a value at none of some stations. */
   public void check(List<Site> sites) {
     for (Index index : sites.isEmpty() ? List.<Index>of() : indices) {
-      for (List<String> needed : index.element().needs()) {
+      for (List<String> inputs : index.element().needs()) {
+        List<String> needed =
+            inputs.stream()
+                .flatMap(
+                    one ->
+                        Subject.ofElement(one)
+                            .map(Subject::variables)
+                            .orElse(List.of(one))
+                            .stream())
+                .distinct()
+                .toList();
         refuse(
             sites.stream().noneMatch(site -> needed.stream().anyMatch(id -> has(site, id))),
             "index: %s needs %s, which %s; choose other stations or indices"
@@ -363,6 +390,13 @@ public final class IndexRequest {
         sites.stream().collect(Collectors.toMap(Site::key, Site::timeline)),
         workers,
         roundBytes);
+  }
+
+  /**
+   * Whether incomplete days of the element of an index, given by position, count in a result row.
+   */
+  public boolean isIncomplete(StatisticsRow row, int index) {
+    return List.of(row.basis().split(" ", -1)).contains(indices.get(index).element().incomplete());
   }
 
   /** The columns of the rows of the {@link #stage}. */

@@ -89,7 +89,7 @@ final class IndexRows implements Iterator<StatisticsRow> {
   }
 
   private boolean isKnown(int day) {
-    return elements.stream().anyMatch(one -> one.element().has(day));
+    return series.stream().anyMatch(one -> one.uses(day));
   }
 
   @Override
@@ -127,10 +127,12 @@ final class IndexRows implements Iterator<StatisticsRow> {
   private StatisticsRow values(String label, Span period) {
     int width = request.hasDepartures ? 3 : 1;
     var values = new double[width * series.size()];
+    long marks = 0;
     for (int i = 0; i < series.size(); i++) {
       IndexSeries one = series.get(i);
       double value = one.days(period).to() > today ? Double.NaN : one.value(period);
       values[width * i] = value;
+      marks |= Double.isNaN(value) ? 0 : one.incompleteMarks(period);
       if (request.hasDepartures) {
         double normal = one.normal(period);
         values[width * i + 1] = normal;
@@ -138,12 +140,13 @@ final class IndexRows implements Iterator<StatisticsRow> {
             Double.isFinite(value - normal) ? Digits.round(value - normal) : Double.NaN;
       }
     }
-    return row(label, period, values, List.of(period));
+    return row(label, marks, period, values, List.of(period));
   }
 
   private StatisticsRow normals(String label, Span period) {
     return row(
         label,
+        0,
         request.base.days(),
         series.stream().mapToDouble(one -> one.normal(period)).toArray(),
         IntStream.rangeClosed(request.base.first(), request.base.last())
@@ -155,8 +158,9 @@ final class IndexRows implements Iterator<StatisticsRow> {
    * @param read the days that give the coverage, which is that of the element with the fewest, and
    *     the basis
    */
-  private StatisticsRow row(String label, Span bounds, double[] values, List<Span> read) {
-    long marks = constantMarks;
+  private StatisticsRow row(
+      String label, long incomplete, Span bounds, double[] values, List<Span> read) {
+    long marks = constantMarks | incomplete;
     double coverage = 1;
     for (IndexSeries one : elements) {
       double missing = 0;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.mesohub.statistics.series.Digits;
+import org.mesohub.statistics.time.Every;
 
 /** The values and the normals of one index at one station, in the unit of the result. */
 final class IndexSeries {
@@ -16,7 +17,17 @@ final class IndexSeries {
   private final Index index;
   private final IndexRequest request;
   private final Operation operation;
+
+  /** The complete days, of which normals are made. */
   private final Operation.Input input;
+
+  /** Also the incomplete days that decide the criterion, if the operation takes them. */
+  private final Operation.Input counted;
+
+  /** The days that are not missing. */
+  private final Daily present;
+
+  private final StationDays station;
 
   /** By their dates in {@link #ANY_YEAR}. */
   private final Map<Span, Double> normals = new HashMap<>();
@@ -26,8 +37,55 @@ final class IndexSeries {
     this.request = days.request;
     this.operation = index.operation();
     Element element = index.element();
-    Daily hits = Criterion.hits(index.criterion(), element, days, operation == Operation.PERCENT);
-    this.input = new Operation.Input(index, element.of(days), hits, request.isYearly, isSouthern);
+    Criterion criterion = index.criterion();
+    Daily complete = element.of(days);
+    Daily hits = Criterion.hits(criterion, element, days, operation == Operation.PERCENT, false);
+    this.station = days;
+    this.input = new Operation.Input(index, complete, hits, request.isYearly, isSouthern);
+    if (!takesBounds(complete)) {
+      this.counted = input;
+      this.present = hits;
+      return;
+    }
+    Daily tested = Criterion.hits(criterion, element, days, false, true);
+    boolean follows = criterion == null || criterion.follows(complete.bound);
+    var decided = new Daily(complete.span);
+    for (int day = decided.span.from(); day < decided.span.to(); day++) {
+      if (complete.has(day) || (tested.get(day) > 0) == follows) {
+        decided.offer(day, tested.get(day), 0);
+      }
+    }
+    this.counted =
+        new Operation.Input(index, complete.measured(), decided, request.isYearly, isSouthern);
+    this.present = follows && operation.result != Operation.Result.DATE ? tested : decided;
+  }
+
+  private boolean takesBounds(Daily complete) {
+    if (complete.measured().missing(complete.span) == complete.missing(complete.span)) {
+      return false;
+    }
+    if (index.criterion() != null) {
+      return operation.takes(complete.bound);
+    }
+    // The mean of a single day is its value, and a plain count is that of the complete days.
+    return operation == Operation.MEAN
+        ? request.timing.every().equals(Every.DAY) && !request.accumulates
+        : operation != Operation.COUNT && operation.takes(complete.bound);
+  }
+
+  /** Whether a day is complete, or adds to the index without being so. */
+  boolean uses(int day) {
+    return element().has(day) || (counted.meets(day) && counted.values().get(day) != 0);
+  }
+
+  /** The basis of the incomplete days that its value of a period is made of. */
+  long incompleteMarks(Span period) {
+    Span days = operation.reach(counted, period);
+    long marks = 0;
+    for (int day = days.from(); day < days.to(); day++) {
+      marks |= present.has(day) && !element().has(day) ? counted.values().marks(day) : 0;
+    }
+    return marks == 0 ? 0 : marks | station.mark(index.element().incomplete());
   }
 
   Daily element() {
@@ -41,7 +99,10 @@ final class IndexSeries {
 
   /** NaN if too many days are missing. */
   double value(Span period) {
-    return shown(metric(period));
+    Span days = days(period);
+    boolean isKnown =
+        request.missingDays.allow(present, days) && counted.hits().missing(days) < days.length();
+    return shown(isKnown ? operation.apply(counted, days) : Double.NaN);
   }
 
   private double metric(Span period) {

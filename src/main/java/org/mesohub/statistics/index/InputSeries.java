@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Subject;
 
 /** The daily or hourly statistics of one series, as the aggregation returned them. */
 final class InputSeries {
@@ -43,6 +44,7 @@ final class InputSeries {
   final String name;
   final String unit;
   final String variable;
+  final boolean isSummary;
   final long intervalSeconds;
 
   /** Metres; NaN at the usual height. */
@@ -70,6 +72,7 @@ final class InputSeries {
     Identity identity = plain ? new Identity(0, Double.NaN, 1) : Identity.of(parts);
     variable = plain ? name : parts.group(1);
     intervalSeconds = identity.intervalSeconds;
+    isSummary = Subject.ofElement(variable).isPresent();
     level = identity.level;
     sensor = identity.sensor;
     width = first.values().length + 1;
@@ -86,16 +89,6 @@ final class InputSeries {
     cells[++size * width - 1] = row.coverage();
     boolean repeats = size > 1 && bases.get(size - 2).equals(row.basis());
     bases.add(repeats ? bases.get(size - 2) : row.basis());
-  }
-
-  /** Whether each of its reports stands for an interval of up to an hour. */
-  boolean isShort() {
-    return intervalSeconds > 0 && intervalSeconds <= 3_600;
-  }
-
-  /** Whether it has the level and the sensor of another series. */
-  boolean isOfSensor(InputSeries other) {
-    return new Identity(0, level, sensor).selects(other);
   }
 
   int size() {

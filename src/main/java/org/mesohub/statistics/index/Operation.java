@@ -141,6 +141,18 @@ enum Operation {
     return this == WINDOW || this == SPELLS || this == SEASON;
   }
 
+  /**
+   * Whether days whose value is only a lower (1) or an upper (-1) bound give a bound of its result.
+   */
+  boolean takes(int bound) {
+    return switch (this) {
+      case MEAN, PERCENT, SEASON -> false;
+      case MAX -> bound > 0;
+      case MIN -> bound < 0;
+      default -> bound != 0;
+    };
+  }
+
   boolean dependsOnHemisphere() {
     return this == SEASON || this == FIRST_AUTUMN || this == LAST_SPRING;
   }
@@ -150,6 +162,15 @@ enum Operation {
     return this == SEASON && input.isSouthern && period.isCalendarYear()
         ? period.plusMonths(6)
         : period;
+  }
+
+  /** The days whose values may enter the result of a period. */
+  Span reach(Input input, Span period) {
+    return switch (this) {
+      case WINDOW -> new Span(period.from() - input.index.days() + 1, period.to());
+      case SPELL, SPELL_END -> new Span(input.ofEndedRuns(period).from(), period.to());
+      default -> period;
+    };
   }
 
   /** Whatever days are missing. */

@@ -112,12 +112,27 @@ final class StationDays {
         element.name(), name -> new BasePercentiles(element.of(this), request.base));
   }
 
-  /** A statistic of the entries that have enough coverage. */
-  Reading statistic(Measure measure) {
+  /** A statistic of the days that have enough coverage, with the bounds that the others give. */
+  Daily read(String variable, String unit, Predicate<InputSeries> usable, Measure measure) {
     int position = request.position(measure);
     double needed = request.coverageMin(measure);
-    return (track, entry) ->
-        track.coverage(entry) >= needed ? track.value(entry, position) : Double.NaN;
+    Daily complete =
+        read(
+            variable,
+            unit,
+            usable,
+            (track, entry) ->
+                track.coverage(entry) >= needed ? track.value(entry, position) : Double.NaN);
+    if (measure != Measure.MEAN) {
+      fill(
+          complete.withBounds(measure == Measure.MIN ? -1 : 1),
+          variable,
+          unit,
+          usable,
+          (track, entry) ->
+              complete.has(track.step(entry)) ? Double.NaN : track.value(entry, position));
+    }
+    return complete;
   }
 
   /** As {@link #fill}, into a new series. */
@@ -131,7 +146,7 @@ final class StationDays {
    *
    * @param unit of the result; empty for that of the series
    */
-  Daily fill(
+  private Daily fill(
       Daily into, String variable, String unit, Predicate<InputSeries> usable, Reading reading) {
     InputSeries primary = primary(variable, unit, usable);
     List<InputSeries> used =
@@ -148,7 +163,7 @@ final class StationDays {
       for (int entry = 0; entry < track.size(); entry++) {
         if (!track.basis(entry).equals(basis)) {
           basis = track.basis(entry);
-          marks = marks(track.name, basis);
+          marks = marks(track, basis);
         }
         double value = reading.of(track, entry);
         value = conversion.isIdentity() ? value : Digits.round(conversion.apply(value));
@@ -163,7 +178,7 @@ final class StationDays {
    * height, and of its sensors the first.
    */
   @Nullable InputSeries primary(String variable, String unit, Predicate<InputSeries> usable) {
-    String height = VariableDictionary.usualLevel(variable);
+    String height = VariableDictionary.usualLevel(IndexRequest.plain(variable));
     double usual = height.isEmpty() ? 0 : Double.parseDouble(height);
     return candidates(variable, unit, usable).stream()
         .min(
@@ -190,10 +205,11 @@ final class StationDays {
         .toList();
   }
 
-  private long marks(String series, String basis) {
-    long marks = mark(series);
-    for (String word : NOTED) {
-      marks |= basis.contains(word) ? mark(word) : 0;
+  /** The basis of the daily summary names its series. */
+  private long marks(InputSeries series, String basis) {
+    long marks = series.isSummary ? 0 : mark(series.name);
+    for (String word : basis.split(" ", -1)) {
+      marks |= series.isSummary || NOTED.contains(word) ? mark(word) : 0;
     }
     return marks;
   }
@@ -218,7 +234,7 @@ final class StationDays {
   long bytes() {
     long compared = request.indices.stream().filter(Index::needsBase).count();
     long bases = compared * request.base.years() * BasePercentiles.YEAR_BYTES;
-    long series = 4L + 2L * request.indices.size();
+    long series = 4L + 4L * request.indices.size();
     return tracks.stream().mapToLong(InputSeries::bytes).sum()
         + 16 * series * span().length()
         + bases;

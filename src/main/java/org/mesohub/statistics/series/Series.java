@@ -14,6 +14,11 @@ public interface Series {
   /** UCUM code of the results. */
   String unit();
 
+  /** Whether it turned out to have no values of its variable, and so has no rows. */
+  default boolean isEmpty() {
+    return false;
+  }
+
   /** Whether reported extremes are all that it has of its variable. */
   default boolean hasOnlyExtremes() {
     return false;

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.time.Periods;
@@ -18,10 +19,20 @@ public interface SeriesInput {
       return List.of(new AmountInput(request, subject, header));
     }
     var lone = new LoneExtremes(header, subject);
+    if (subject.kind() == Subject.Kind.DAILY_EXTREMES) {
+      return DayInput.of(request, subject, lone);
+    }
+    boolean needsDays =
+        subject.kind() == Subject.Kind.TEMPERATURE && request.has(Measure::isDegreeDays);
     List<Column> columns = lone.columns;
     List<Column> means = ReportedExtremes.means(request, subject, columns);
     return QuantityCells.of(columns, means, subject::matches).stream()
-        .<SeriesInput>map(cells -> new ValueInput(request, subject, cells, lone))
+        .map(cells -> new ValueInput(request, subject, cells, lone))
+        .<SeriesInput>map(
+            one ->
+                needsDays
+                    ? new DayInput(request, subject.daily(), one.cells.column(), lone, one)
+                    : one)
         .toList();
   }
 

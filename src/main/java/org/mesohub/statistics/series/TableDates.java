@@ -66,7 +66,7 @@ final class TableDates {
 
   /** The last minute of a summary's date in the zone of some periods; else the row's own time. */
   long summaryTime(int row, long own, Periods periods) {
-    return summarized[row] == NONE
+    return summarized.length == 0 || summarized[row] == NONE
         ? own
         : periods.dayOfDate(summarized[row]).toMicros() - Micros.MINUTE;
   }

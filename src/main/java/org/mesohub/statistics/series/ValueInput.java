@@ -64,15 +64,14 @@ final class ValueInput implements SeriesInput {
     Column own = cells.column();
     this.reported = new ReportedExtremes(request, subject, own, header);
     this.holdsMeans = ReportedExtremes.holdsMeans(own);
-    boolean extremes = subject.kind() == Subject.Kind.DAILY_EXTREMES;
+
     this.companions =
         QuantityCells.of(
                 header,
                 other ->
                     other.variable().equals(subject.companion())
                         && other.level().equals(own.level())
-                        && other.sensor() == own.sensor()
-                        && (!extremes || other.intervalSeconds() == own.intervalSeconds()))
+                        && other.sensor() == own.sensor())
             .stream()
             .sorted(
                 Comparator.comparingInt(
@@ -91,10 +90,7 @@ final class ValueInput implements SeriesInput {
 
   @Override
   public String name() {
-    String name = VariableNames.of(cells.column());
-    return subject.kind() == Subject.Kind.DAILY_EXTREMES
-        ? name.replaceFirst(subject.variable() + "(_1d)?", subject.label())
-        : name;
+    return VariableNames.of(cells.column());
   }
 
   @Override
@@ -162,10 +158,12 @@ final class ValueInput implements SeriesInput {
   }
 
   boolean hasDerived(int from, int to) {
-    ColumnVector.Texts texts = marks;
+    return hasDerived(marks, subject.variable(), from, to);
+  }
+
+  static boolean hasDerived(ColumnVector.@Nullable Texts texts, String variable, int from, int to) {
     for (int row = from; texts != null && row < to; row++) {
-      if (texts.isPresent(row)
-          && texts.dictionary()[texts.codes()[row]].contains(subject.variable())) {
+      if (texts.isPresent(row) && texts.dictionary()[texts.codes()[row]].contains(variable)) {
         return true;
       }
     }
@@ -178,9 +176,7 @@ final class ValueInput implements SeriesInput {
     if (stored == null && subject.kind() == Subject.Kind.DIRECTION && hasCalm(from, to)) {
       stored = cells.column().unit();
     }
-    if (stored == null && subject.kind() == Subject.Kind.DAILY_EXTREMES) {
-      stored = companionUnit(from, to);
-    }
+
     if (stored == null && holdsMeans) {
       stored = reported.unit(from, to);
     }
@@ -207,10 +203,7 @@ final class ValueInput implements SeriesInput {
       return own.or(row -> !Double.isNaN(lows.applyAsDouble(row)))
           .or(row -> !Double.isNaN(highs.applyAsDouble(row)));
     }
-    if (subject.kind() != Subject.Kind.DAILY_EXTREMES) {
-      return own;
-    }
-    return own.or(companion(unit)::isPresent);
+    return own;
   }
 
   /** An array as long as the current batch, shared by the series. */

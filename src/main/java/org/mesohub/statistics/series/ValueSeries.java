@@ -62,9 +62,6 @@ final class ValueSeries implements Series {
   private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
   private boolean derived;
 
-  /** Reports of the open period that have only one of the daily extremes. */
-  private long halves;
-
   /**
    * @param dated whether each value is that of a whole date
    */
@@ -92,20 +89,18 @@ final class ValueSeries implements Series {
       }
     }
     this.accumulators = own.toArray(Accumulator[]::new);
-    boolean both = kind == Subject.Kind.DAILY_EXTREMES;
+
     boolean summarized = input.holdsMeans || (dated && !input.reported.isEmpty());
     this.summaries = summarized ? new SummaryExtremes() : null;
     this.exceedsPeriods = interval / 3 * 2 > periods.usualMicros();
+    boolean isDaily = interval <= 25 * Micros.HOUR;
     var single =
-        interval > 25 * Micros.HOUR
-            ? new DailyExtremes.Single(false, false, false)
-            : new DailyExtremes.Single(
-                both || summarized || input.holdsMinima(),
-                both || summarized || input.holdsMaxima(),
-                both || dated || interval >= 23 * Micros.HOUR);
+        new DailyExtremes.Single(
+            isDaily && (summarized || input.holdsMinima()),
+            isDaily && (summarized || input.holdsMaxima()));
     this.days =
-        request.has(Measure::isDaily)
-            ? new DailyExtremes(request, periods, conversion, unit, single)
+        request.has(one -> one.isDaily() && !one.isDegreeDays())
+            ? new DailyExtremes(periods, conversion, single)
             : null;
     this.wind =
         kind == Subject.Kind.DIRECTION
@@ -142,9 +137,8 @@ final class ValueSeries implements Series {
     int end = firstAt(time, from, to, periods.range().toMicros());
     int start = firstAt(time, from, end, periods.range().fromMicros());
     addMargin(time, cells, from, start);
-    if (kind != Subject.Kind.DIRECTION
-        && kind != Subject.Kind.DAILY_EXTREMES
-        && summaries == null) {
+    if (kind != Subject.Kind.DIRECTION && summaries == null) {
+
       readSamples(time, cells, start, end);
     }
     for (int row = start, next; row < end; row = next) {
@@ -153,16 +147,12 @@ final class ValueSeries implements Series {
         period = periods.at(time[row] - shift);
       }
       next = firstAt(time, row + 1, end, period.toMicros());
-      switch (kind) {
-        case DIRECTION -> addDirections(time, cells, row, next);
-        case DAILY_EXTREMES -> addExtremes(time, cells, row, next);
-        default -> {
-          if (summaries == null) {
-            addSamples(input.samples);
-          } else {
-            addSummaries(summaries, time, cells, row, next);
-          }
-        }
+      if (kind == Subject.Kind.DIRECTION) {
+        addDirections(time, cells, row, next);
+      } else if (summaries == null) {
+        addSamples(input.samples);
+      } else {
+        addSummaries(summaries, time, cells, row, next);
       }
       derived = derived || input.hasDerived(row, next);
     }
@@ -262,7 +252,7 @@ final class ValueSeries implements Series {
       times.add(time[row]);
       extremes.add(time[row], minimum, mean, maximum);
       if (days != null) {
-        days.addSummary(time[row] - shift, minimum, mean, maximum);
+        days.add(time[row] - shift, minimum, maximum, 1);
       }
       if (!Double.isNaN(mean)) {
         hasMeans = true;
@@ -289,28 +279,6 @@ final class ValueSeries implements Series {
     }
   }
 
-  private void addExtremes(long[] time, ColumnVector.Decimals maxima, int from, int to) {
-    ColumnVector.Decimals minima = input.companion(storedUnit);
-    for (int row = from; row < to; row++) {
-      double minimum = QuantityCells.value(minima, row);
-      double maximum = QuantityCells.value(maxima, row);
-      if (Double.isNaN(minimum) && Double.isNaN(maximum)) {
-        continue;
-      }
-      times.add(time[row]);
-      if (Double.isNaN(minimum + maximum)) {
-        halves++;
-        scalars.addExtremes(time[row], minimum, maximum);
-      } else {
-        scalars.add(time[row], minimum);
-        scalars.add(time[row], maximum);
-      }
-      if (days != null) {
-        days.add(time[row] - shift, minimum, maximum, 1);
-      }
-    }
-  }
-
   private void close() {
     if (times.count() == 0) {
       return;
@@ -318,7 +286,7 @@ final class ValueSeries implements Series {
     List<Statistic> statistics = input.request.computed();
     // The statistics, the share of the reports' values that are present, and the basis.
     var values = new double[statistics.size() + 2];
-    double present = (double) times.count() - (double) halves / 2;
+    double present = (double) times.count();
     if (summaries != null) {
       summaries.applyTo(scalars);
       present = (double) summaries.fewest(statistics, times.count());
@@ -330,7 +298,7 @@ final class ValueSeries implements Series {
     }
     values[statistics.size()] = present / (double) times.count();
     log.append(new Summary(period, times.first(), times.last(), derived, times.drain(), values));
-    halves = 0;
+
     if (summaries != null) {
       summaries.clear();
     }
@@ -347,6 +315,7 @@ final class ValueSeries implements Series {
   private double value(Statistic statistic) {
     Measure measure = statistic.measure();
     if (!measure.appliesTo(kind)
+        || measure.isDegreeDays()
         || (measure == Measure.SUM && (exceedsPeriods || Units.convertible(unit, "K")))) {
       return Double.NaN;
     }
@@ -367,7 +336,7 @@ final class ValueSeries implements Series {
       return wind.value(statistic);
     }
     if (days != null && measure.isDaily()) {
-      return statistic.isParameter() ? days.parameter(statistic) : days.value(measure);
+      return days.value(measure);
     }
     return measure == Measure.COUNT ? (double) times.count() : scalars.value(statistic);
   }
@@ -405,10 +374,7 @@ final class ValueSeries implements Series {
     var gaps = new Gaps(summary.timing());
     long cadence = times.cadence(gaps);
     TimeRange closed = periods.closed(summary.period(), summary.first(), summary.last() + cadence);
-    long covered = summary.last() - summary.first() + cadence - gaps.uncovered(cadence);
-    long length = periods.elapsed(closed, summary.last() + cadence, 0);
-    // Less than half an interval is jitter or a clock change, and no missing report.
-    double coverage = 2 * (length - covered) < cadence ? 1 : (double) covered / length;
+    double coverage = coverage(periods, closed, summary.first(), summary.last(), gaps, cadence);
     int width = summary.values().length - 2;
     String basis = SummaryExtremes.basis((int) summary.values()[width + 1]);
     return new PeriodResult(
@@ -416,5 +382,14 @@ final class ValueSeries implements Series {
         Arrays.copyOf(summary.values(), width),
         Digits.share(coverage * summary.values()[width]),
         summary.derived() ? ("derived " + basis).strip() : basis);
+  }
+
+  /** The share of a period that the values from one time to another cover. */
+  static double coverage(
+      Periods periods, TimeRange period, long first, long last, Gaps gaps, long cadence) {
+    long covered = last - first + cadence - gaps.uncovered(cadence);
+    long length = periods.elapsed(period, last + cadence, 0);
+    // Less than half an interval is jitter or a clock change, and no missing report.
+    return 2 * (length - covered) < cadence ? 1 : (double) covered / length;
   }
 }

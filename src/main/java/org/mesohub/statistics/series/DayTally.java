@@ -1,0 +1,95 @@
+package org.mesohub.statistics.series;
+
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.statistics.time.Gaps;
+import org.mesohub.statistics.time.Micros;
+
+/** The values of one column on one day. A sign is 1 for the high and -1 for the low. */
+final class DayTally {
+  private static final int HOURS_MAX = 25;
+
+  int count;
+  double sum;
+  long first;
+  long last;
+
+  /** Whether some value is not at the time of a daily table's row. */
+  boolean hasClockTimes;
+
+  private final long dayStart;
+  private final Gaps gaps = new Gaps();
+  private long @Nullable [] drained;
+
+  /** The negated low and the high of the day, and then of each hour if they are needed. */
+  private final double[] peaks;
+
+  private final long[] peakTimes = new long[2];
+
+  DayTally(long dayStart, boolean byHour) {
+    this.dayStart = dayStart;
+    this.peaks = new double[byHour ? 2 + 2 * HOURS_MAX : 2];
+    Arrays.fill(peaks, Double.NEGATIVE_INFINITY);
+  }
+
+  void add(long time, double value) {
+    if (count++ == 0) {
+      first = time;
+    } else {
+      gaps.add(time - last, 1);
+    }
+    last = time;
+    sum += value;
+    for (int side = 0; side < 2; side++) {
+      double signed = side == 0 ? -value : value;
+      if (signed > peaks[side]) {
+        peaks[side] = signed;
+        peakTimes[side] = time;
+      }
+      if (peaks.length > 2) {
+        peaks[hour(time) + side] = Math.max(peaks[hour(time) + side], signed);
+      }
+    }
+  }
+
+  private int hour(long time) {
+    return 2 + 2 * (int) Math.max(0, Math.min(HOURS_MAX - 1, (time - dayStart) / Micros.HOUR));
+  }
+
+  /** The mean for the sign 0. */
+  double value(int sign) {
+    return sign == 0 ? sum / count : sign * peaks[Math.max(0, sign)];
+  }
+
+  long time(int sign) {
+    return sign == 0 ? last : peakTimes[Math.max(0, sign)];
+  }
+
+  /** The extreme of the hours between two times, times its sign; negative infinity without one. */
+  double peak(int sign, long from, long to) {
+    double peak = Double.NEGATIVE_INFINITY;
+    for (int at = hour(from); at <= hour(to) && at < peaks.length; at += 2) {
+      peak = Math.max(peak, peaks[at + Math.max(0, sign)]);
+    }
+    return peak;
+  }
+
+  /** The gaps within and between consecutive tallies, which have all their values. */
+  static Gaps gaps(List<DayTally> days) {
+    var all = new Gaps();
+    DayTally before = null;
+    for (DayTally day : days) {
+      long[] pairs = day.drained == null ? day.gaps.drain() : day.drained;
+      day.drained = pairs;
+      for (int at = 0; at < pairs.length; at += 2) {
+        all.add(pairs[at], pairs[at + 1]);
+      }
+      if (before != null) {
+        all.add(day.first - before.last, 1);
+      }
+      before = day;
+    }
+    return all;
+  }
+}
