@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.Horizon;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -61,22 +60,24 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) implem
             .toList();
     // The same for every part of the stations, so that a finding does not depend on its part.
     double rowsPerDay = sites.stream().mapToDouble(site -> Math.max(48, site.rowsPerDay())).sum();
-    var budget =
-        new CheckSuite.Budget(
-            HeapPlan.CHECKS.bytes() / HEAP_BYTES_PER_HOUR, (long) (HISTORY_ROWS / rowsPerDay));
+    long days = (long) (HISTORY_ROWS / rowsPerDay);
+    TimeRange range = Checked.range(days, nowMicros);
+    long earlierDays = days - (nowMicros - range.fromMicros()) / Day.MICROS;
+    var budget = new CheckSuite.Budget(HeapPlan.CHECKS.bytes() / HEAP_BYTES_PER_HOUR, earlierDays);
     Set<StationKey> keys = checked.stream().map(Status::key).collect(Collectors.toSet());
     var found = new HashMap<StationKey, List<Finding>>();
     new CheckSuite(this, sites, flags, budget)
         .run(
             keys::contains,
             Set.copyOf(CheckSuite.variables()),
-            new TimeRange(nowMicros - Checked.RANGE_MICROS, Horizon.at(nowMicros)),
+            range,
             one -> found.computeIfAbsent(one.station(), key -> new ArrayList<>()).add(one));
     return checked.stream()
         .collect(
             Collectors.toMap(
                 Status::key,
-                one -> Checked.of(one, found.getOrDefault(one.key(), List.of()), nowMicros)));
+                one ->
+                    Checked.of(one, found.getOrDefault(one.key(), List.of()), range, nowMicros)));
   }
 
   @Override

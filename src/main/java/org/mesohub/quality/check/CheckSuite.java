@@ -113,6 +113,7 @@ public final class CheckSuite {
       if (withGauges && plan.checked().stream().anyMatch(CheckedSite::hasGauge)) {
         readGauges(plan, stored, rules, outcomes).check(plan.checked(), sensors);
       }
+      EquipmentChecks.run(observations, plan, variables, stored, outcomes);
     }
   }
 

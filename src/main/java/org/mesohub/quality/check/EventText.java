@@ -29,6 +29,8 @@ record EventText(FindingGroup group, Event.Context station) {
     long since = station.lastMicros() - group.to;
     return switch (group.cause.check()) {
       case SPIKE, STEP -> false;
+      // These are reported only if they last until the end of the checked rows.
+      case STOPPED, BATTERY -> station.checked().contains(station.lastMicros());
       // These compare whole days, so the day in progress may be undecided.
       case OFFSET, LEVEL, DRY_GAUGE, WET_GAUGE -> since <= 30 * CheckedSeries.HOUR;
       default -> since <= 0;
@@ -65,6 +67,8 @@ record EventText(FindingGroup group, Event.Context station) {
                   ? label + " about " + Wording.difference(column, Math.abs(error)) + " too " + side
                   : "");
       case DRY_GAUGE -> phrase(gauge + " may be blocked", versus);
+      case STOPPED -> phrase(subject + " not reported", "");
+      case BATTERY -> phrase("battery low", cause.evidence());
       case WET_GAUGE -> phrase(gauge + " may read too much", versus);
       default ->
           phrase(subject + " " + cause.check().toString().replace('_', ' '), cause.evidence());
