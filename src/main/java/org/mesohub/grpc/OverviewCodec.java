@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.overview.OpenFindings;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.Overview.Heading;
 import org.mesohub.overview.Overview.Kind;
@@ -51,6 +52,7 @@ public final class OverviewCodec {
         cell.setTimeUs(time);
       } else if (value instanceof List<?> phrases) {
         cell.getListBuilder().addAllPhrases(phrases.stream().map(String::valueOf).toList());
+        OpenFindings.eventsOf(value).forEach(event -> row.addEvents(CheckCodec.write(event)));
       } else if (value != null) {
         cell.setText(value.toString());
       }
@@ -61,16 +63,21 @@ public final class OverviewCodec {
 
   public static List<@Nullable Object> cells(OverviewRow row) {
     var cells = new ArrayList<@Nullable Object>(row.getCellsCount());
-    row.getCellsList().forEach(cell -> cells.add(value(cell)));
+    row.getCellsList().forEach(cell -> cells.add(value(cell, row)));
     return cells;
   }
 
-  private static @Nullable Object value(OverviewCell cell) {
+  private static @Nullable Object value(OverviewCell cell, OverviewRow row) {
     return switch (cell.getValueCase()) {
       case TEXT -> cell.getText();
       case NUMBER -> cell.getNumber();
       case TIME_US -> cell.getTimeUs();
-      case LIST -> cell.getList().getPhrasesList();
+      case LIST ->
+          new OpenFindings(
+              cell.getList()
+                  .getPhrasesList()
+                  .subList(0, cell.getList().getPhrasesCount() - row.getEventsCount()),
+              row.getEventsList().stream().map(CheckCodec::read).toList());
       case VALUE_NOT_SET -> null;
     };
   }

@@ -24,6 +24,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.overview.Listing;
+import org.mesohub.overview.UsableRows;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Query;
@@ -67,6 +68,17 @@ public record PinnedReads(
         to = RunBounds.end(batch.station(), from, batch.rows());
         accept(batch.stationAt(from), batch, from, to);
       }
+    }
+  }
+
+  /** As {@link StationRows}, for a result of {@link TrackReads#values}. */
+  interface UsableStationRows {
+    void accept(StationKey station, UsableRows rows, int from, int to);
+
+    default void split(ObservationBatch marked) {
+      var usable = UsableRows.of(marked);
+      StationRows rows = (station, batch, from, to) -> accept(station, usable, from, to);
+      rows.split(marked);
     }
   }
 

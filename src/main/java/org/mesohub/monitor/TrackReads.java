@@ -56,9 +56,9 @@ record TrackReads(
     }
   }
 
-  /** All columns, with the values that statistics would use. */
+  /** All columns, with marks on the values that statistics would not use. */
   static Query values(Selection rows) {
-    return Query.builder(rows).quality(Quality.REMOVE).rules(RuleMode.WITHOUT_BAD).build();
+    return Query.builder(rows).quality(Quality.MARK).rules(RuleMode.WITHOUT_BAD).build();
   }
 
   /**
@@ -164,7 +164,7 @@ record TrackReads(
     long start = ends.getMin() - length;
     var recent = new HashMap<StationKey, Recent>();
     windows.forEach(window -> recent.put(window.track.key(), new Recent()));
-    PinnedReads.StationRows rows =
+    PinnedReads.UsableStationRows rows =
         (station, batch, from, to) -> {
           Recent own = recent.get(station);
           if (own != null) {

@@ -10,6 +10,7 @@ import org.mesohub.overview.Listing;
 import org.mesohub.overview.Recent;
 import org.mesohub.overview.Status;
 import org.mesohub.overview.Today;
+import org.mesohub.overview.UsableRows;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
 import org.mesohub.station.Change;
@@ -111,7 +112,8 @@ final class TrackedStation {
   }
 
   /** Takes rows that were stored or corrected since the last version, in time order. */
-  void add(ObservationBatch batch, int from, int to, long horizonMicros, long version) {
+  void add(UsableRows rows, int from, int to, long horizonMicros, long version) {
+    ObservationBatch batch = rows.batch();
     long[] times = batch.timeMicros();
     changed = version;
     status = null;
@@ -125,7 +127,7 @@ final class TrackedStation {
         || Math.max(times[to - 1], listing.lastMicros()) >= horizonMicros) {
       touch(version);
     } else {
-      recent.add(batch, from, to);
+      recent.add(rows, from, to);
       today.append(batch, from, to);
       if (rules.stream().anyMatch(this::affectsRain)) {
         today.invalidate(Today.Part.RAIN);
@@ -160,12 +162,14 @@ final class TrackedStation {
   Status status(Current.Factory values) {
     if (status == null) {
       boolean unreadable = hasFailed() && recent.isEmpty();
+      long lastRow = unreadable ? listing.lastMicros() : recent.lastMicros();
       Stream<String> failures =
           hasFailed() ? Stream.of("some values are unknown (" + failure + ")") : Stream.empty();
       status =
           new Status(
               listing,
-              unreadable ? listing.lastMicros() : recent.lastMicros(),
+              recent.isEmpty() ? lastRow : recent.lastReportMicros(listing.firstMicros()),
+              lastRow,
               recent.intervalMicros(),
               values.of(recent.current()),
               today.figures(),

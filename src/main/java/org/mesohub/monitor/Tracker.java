@@ -261,16 +261,16 @@ final class Tracker {
     long commit = snapshot.state().commit();
     long horizon = Horizon.at(nowMicros);
     var unlisted = new HashSet<StationKey>();
-    PinnedReads.StationRows rows =
-        (station, batch, from, to) -> {
+    PinnedReads.UsableStationRows rows =
+        (station, usable, from, to) -> {
           TrackedStation track = tracks.get(station);
           if (track != null) {
-            track.add(batch, from, to, horizon, version);
+            track.add(usable, from, to, horizon, version);
           }
           boolean outdated =
               track == null
                   || track.stale
-                  || batch.timeMicros()[from] < track.listing.firstMicros();
+                  || usable.batch().timeMicros()[from] < track.listing.firstMicros();
           if (outdated && !ignored.contains(station.network()) && unlisted.size() <= NAMED_MAX) {
             unlisted.add(station);
           }

@@ -1,18 +1,21 @@
 package org.mesohub.overview;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Horizon;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.Timestamps;
-import org.mesohub.quality.check.Check;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.quality.check.Reviews;
-import org.mesohub.query.VariableNames;
 
 /**
  * The outcome of the last check of a station.
@@ -20,7 +23,8 @@ import org.mesohub.query.VariableNames;
  * @param version that of {@link Status#changed} which it includes
  * @param checkedMicros the clock at the check
  * @param lastMicros of the station's last row at that time
- * @param findings those near that row
+ * @param range the rows that were checked
+ * @param events those that were open, with the evidence of all networks
  * @param failure why the check failed; empty if it did not
  * @param partial whether possible neighbours were unavailable, so that it may lack findings
  */
@@ -29,69 +33,75 @@ public record Checked(
     long version,
     long checkedMicros,
     long lastMicros,
-    List<Finding> findings,
+    TimeRange range,
+    List<Event> events,
     String failure,
     boolean partial) {
-  /** The rows that are checked. They cover the longest limit of the persistence check. */
-  public static final long RANGE_MICROS = TimeUnit.HOURS.toMicros(78);
+  /**
+   * The rows that are checked if their number allows it, and so the time for which a finding stays.
+   */
+  public static final long RANGE_MICROS = 30 * Day.MICROS;
 
-  /** A finding that begins this near to the start of the checked rows may have begun before. */
-  private static final long CLIPPED_MICROS = TimeUnit.HOURS.toMicros(3);
+  /** Covers the longest limit of the persistence check. */
+  private static final long RANGE_MICROS_MIN = TimeUnit.HOURS.toMicros(78);
+
+  /** Bounds the heap of a station. Older findings appear when newer ones have been reviewed. */
+  private static final int FINDINGS_MAX = 200;
 
   /** The appended rows by which a check may lag without counting as outdated. */
   private static final long LAG_MICROS_MAX = TimeUnit.MINUTES.toMicros(30);
 
-  /** Keeps the recent ones of a station's findings. */
-  public static Checked of(Status station, List<Finding> all, long nowMicros) {
+  /** The rows to check, if those of so many days can be read. */
+  public static TimeRange range(long days, long nowMicros) {
+    long length =
+        Math.max(RANGE_MICROS_MIN, Math.min(days, RANGE_MICROS / Day.MICROS) * Day.MICROS);
+    return new TimeRange(nowMicros - length, Horizon.at(nowMicros));
+  }
+
+  public static Checked of(Status station, List<Finding> all, TimeRange range, long nowMicros) {
+    List<Event> events = group(all.stream(), station, station.lastMicros(), range, any -> true);
     return new Checked(
-        station.changed(),
-        nowMicros,
-        station.lastMicros(),
-        all.stream()
-            .filter(one -> one.toMicros() >= station.lastMicros() - openMicros(one.check()))
-            .sorted(Finding.ORDER)
-            .toList(),
-        "",
-        false);
+        station.changed(), nowMicros, station.lastMicros(), range, events, "", false);
   }
 
   public static Checked failed(Status station, String failure, long nowMicros) {
     return new Checked(
-        station.changed(), nowMicros, station.lastMicros(), List.of(), failure, false);
+        station.changed(),
+        nowMicros,
+        station.lastMicros(),
+        TimeRange.ALL,
+        List.of(),
+        failure,
+        false);
   }
 
-  /** Marks this check as partial, and keeps the earlier findings that it could not repeat. */
+  /** Marks this check as partial, and keeps the earlier events that it could not repeat. */
   public Checked lacking(Set<StationKey> neighbours, @Nullable Checked earlier) {
-    var all = new ArrayList<>(findings);
-    for (Finding old : earlier == null ? List.<Finding>of() : earlier.findings) {
-      if (old.neighbours().stream().anyMatch(neighbours::contains)
-          && findings.stream()
-              .noneMatch(one -> one.check() == old.check() && one.column().equals(old.column()))) {
+    var all = new ArrayList<>(events);
+    for (Event old : earlier == null ? List.<Event>of() : earlier.events) {
+      if (old.cause().neighbours().stream().anyMatch(neighbours::contains)
+          && range.contains(old.toMicros())
+          && findings().noneMatch(one -> repeats(one, old.cause()))) {
         all.add(old);
       }
     }
-    return new Checked(version, checkedMicros, lastMicros, all, failure, true);
+    return new Checked(version, checkedMicros, lastMicros, range, all, failure, true);
+  }
+
+  private static boolean repeats(Finding one, Finding old) {
+    return one.check() == old.check()
+        && one.column().equals(old.column())
+        && one.fromMicros() <= old.toMicros()
+        && old.fromMicros() <= one.toMicros();
   }
 
   /** A copy that includes no version of the station, and so is due again. */
   public Checked outdated() {
-    return new Checked(-1, checkedMicros, lastMicros, findings, failure, partial);
+    return new Checked(-1, checkedMicros, lastMicros, range, events, failure, partial);
   }
 
   public boolean hasFailed() {
     return !failure.isEmpty();
-  }
-
-  /** A finding is open while it ends this near to the last row. */
-  private static long openMicros(Check check) {
-    return TimeUnit.HOURS.toMicros(
-        switch (check) {
-          // These compare whole days, so the day in progress may be undecided.
-          case OFFSET, LEVEL, DRY_GAUGE, WET_GAUGE -> 30;
-          // The value may be one of today's extremes.
-          case RANGE, SPIKE -> 24;
-          default -> 6;
-        });
   }
 
   /** Whether a station has rows to check. */
@@ -110,33 +120,47 @@ public record Checked(
   }
 
   /**
-   * The findings that no flag covers, each as a phrase.
+   * The events that are neither flagged nor dismissed, newest first.
    *
    * @param networks evidence from other networks is left out
    */
-  List<String> open(Status station, Predicate<String> networks) {
-    return findings.isEmpty()
-        ? List.of()
-        : findings.stream()
-            .filter(
-                finding ->
-                    !Reviews.isReviewed(finding, station.flags(), station.listing().history()))
-            .map(finding -> phrase(finding, networks))
-            .toList();
+  List<Event> open(Status station, Predicate<String> networks) {
+    boolean holds =
+        events.isEmpty()
+            || (version >= station.revised()
+                && !partial
+                && findings()
+                    .flatMap(one -> one.neighbours().stream())
+                    .map(StationKey::network)
+                    .allMatch(networks));
+    return holds ? events : group(findings(), station, lastMicros, range, networks);
   }
 
-  private String phrase(Finding finding, Predicate<String> networks) {
-    boolean clipped = finding.fromMicros() < checkedMicros - RANGE_MICROS + CLIPPED_MICROS;
-    boolean visible =
-        networks.test(finding.station().network())
-            && finding.neighbours().stream().allMatch(one -> networks.test(one.network()));
-    return "%s: %s %s %s%s%s"
-        .formatted(
-            VariableNames.of(finding.column()),
-            finding.check(),
-            finding.fromMicros() == finding.toMicros() ? "at" : "since",
-            Timestamps.format(finding.fromMicros()),
-            clipped ? " or earlier" : "",
-            visible ? " (" + finding.evidence() + ")" : "");
+  private Stream<Finding> findings() {
+    return events.stream().flatMap(event -> event.findings().stream());
+  }
+
+  private static List<Event> group(
+      Stream<Finding> all,
+      Status station,
+      long lastMicros,
+      TimeRange range,
+      Predicate<String> networks) {
+    Listing listing = station.listing();
+    List<Finding> open =
+        all.filter(one -> !Reviews.isReviewed(one, station.flags(), listing.history()))
+            .sorted(Comparator.comparingLong(Finding::toMicros).reversed())
+            .limit(FINDINGS_MAX)
+            .toList();
+    var context =
+        new Event.Context(listing.zoneAt(lastMicros), listing.variables(), lastMicros, range);
+    return Event.group(open, context, networks).stream()
+        .sorted(Comparator.comparingLong(Event::toMicros).reversed())
+        .toList();
+  }
+
+  /** The start of an event; 0 if it is so near that of the range that it may move with it. */
+  long startOf(Event event) {
+    return event.fromMicros() < range.fromMicros() + Day.MICROS ? 0 : event.fromMicros();
   }
 }

@@ -4,18 +4,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.quality.check.Housekeeping;
 import org.mesohub.query.VariableNames;
 
 /** The current values of a station. Immutable. */
 @Internal(shared = true)
 public final class Current {
-  /** The names that loggers and consoles give a battery's column. */
-  private static final Pattern BATTERY = Pattern.compile("(?i).*batt.*|v_?bat.*|bat(_.*|v)?|volt");
 
   private final Value[] values;
   private final Index index;
@@ -47,7 +45,7 @@ public final class Current {
         byName.putIfAbsent(column.variable(), at);
         byName.putIfAbsent(VariableNames.of(column), at);
         // A voltage says more than a level or a warning bit.
-        if (BATTERY.matcher(column.variable()).matches()
+        if (Housekeeping.isBattery(column)
             && (battery < 0 || (isVoltage(column) && !isVoltage(columns.get(battery))))) {
           battery = at;
         }

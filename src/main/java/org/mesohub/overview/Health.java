@@ -69,11 +69,7 @@ public record Health(
   }
 
   public State stateAt(long nowMicros) {
-    if (inMaintenance(nowMicros)) {
-      return State.MAINTENANCE;
-    }
-    return unreadable
-        ? State.SUSPECT
-        : State.of(nowMicros - lastMicros, intervalMicros, findings != null && !findings.isEmpty());
+    return State.of(
+        inMaintenance(nowMicros), unreadable, nowMicros - lastMicros, intervalMicros, findings);
   }
 }

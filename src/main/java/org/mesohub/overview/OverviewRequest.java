@@ -78,7 +78,7 @@ public record OverviewRequest(
                       new InvalidQueryException(
                           "state: '"
                               + name
-                              + "' is not one of ok, late, silent, suspect and unavailable")));
+                              + "' is not one of ok, late, silent, suspect, maintenance and unavailable")));
     }
     return states;
   }

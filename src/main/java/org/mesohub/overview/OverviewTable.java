@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.CustomNames;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Trace;
@@ -47,7 +48,8 @@ public final class OverviewTable {
           "surface_air_pressure");
 
   private static final List<State> URGENCY =
-      List.of(State.SILENT, State.SUSPECT, State.LATE, State.OK, State.UNAVAILABLE);
+      List.of(
+          State.SILENT, State.SUSPECT, State.LATE, State.MAINTENANCE, State.OK, State.UNAVAILABLE);
 
   /** The failed checks that notices name. All count as unchecked. */
   private static final int FAILURES_MAX = 10;
@@ -114,6 +116,11 @@ public final class OverviewTable {
         "m",
         row ->
             row.status().coordinate("surface_altitude", "m", row.status().listing().elevation()));
+    add(
+        "maintenance_until",
+        Kind.TIME,
+        "",
+        row -> row.state() == State.MAINTENANCE ? row.maintenanceEndMicros() : null);
     for (String name : shown) {
       if (field(name) == null) {
         fields.add(values++, current(name));
@@ -304,6 +311,17 @@ public final class OverviewTable {
           "the checks of %s lack the neighbours of a peer that does not respond; see 'mesohub peer status'"
               .formatted(share(partial)));
     }
+    selected.stream()
+        .map(StationStatus::checked)
+        .filter(Objects::nonNull)
+        .mapToLong(one -> one.checkedMicros() - one.range().fromMicros())
+        .filter(length -> length < Checked.RANGE_MICROS)
+        .min()
+        .ifPresent(
+            length ->
+                notices.add(
+                    "with so many rows, findings cover only the last %d days; 'mesohub check' finds earlier ones"
+                        .formatted(length / Day.MICROS)));
     long inUtc = selected.stream().filter(row -> row.status().assumesUtc(nowMicros)).count();
     if (inUtc > 0) {
       notices.add(

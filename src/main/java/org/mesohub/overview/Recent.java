@@ -1,10 +1,13 @@
 package org.mesohub.overview;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -14,11 +17,13 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.Wording;
+import org.mesohub.quality.check.Housekeeping;
 import org.mesohub.query.Unadjustable;
+import org.mesohub.query.ValueMark;
 import org.mesohub.query.VariableNames;
 
-/** The times of a station's last rows, and the last number in each column. Not thread-safe. */
+/** The times of a station's last reports, and the last number in each column. Not thread-safe. */
 @Internal(shared = true)
 public final class Recent {
   /** The number of rows from which the interval is estimated. */
@@ -34,22 +39,28 @@ public final class Recent {
 
   private final Map<Column, Value> values = new HashMap<>();
 
-  /** By label, the time of the last value that could not be adjusted. */
-  private final Map<String, Long> unadjustable = new TreeMap<>();
+  private record Marked(long timeMicros, ValueMark mark) {}
+
+  /** The last marked value of each column. */
+  private final Map<Column, Marked> marked = new TreeMap<>();
+
+  private long lastRowMicros = Long.MIN_VALUE;
 
   private long[] times = {};
   private long intervalMicros = -1;
 
   /** Takes rows of the station that are later than all before. */
-  public void add(ObservationBatch batch, int from, int to) {
-    int added = Math.min(ROWS, to - from);
-    int kept = Math.min(ROWS - added, times.length);
-    var next = new long[kept + added];
-    System.arraycopy(times, times.length - kept, next, 0, kept);
-    System.arraycopy(batch.timeMicros(), to - added, next, kept, added);
-    times = next;
+  public void add(UsableRows rows, int from, int to) {
+    ObservationBatch batch = rows.batch();
+    long[] added =
+        rows.reports().get(from, to).stream()
+            .mapToLong(row -> batch.timeMicros()[from + row])
+            .toArray();
+    long[] all = Arrays.copyOf(times, times.length + added.length);
+    System.arraycopy(added, 0, all, times.length, added.length);
+    times = Arrays.copyOfRange(all, Math.max(0, all.length - ROWS), all.length);
+    lastRowMicros = batch.timeMicros()[to - 1];
     intervalMicros = -1;
-    Unadjustable.find(batch, from, to, (station, time, label) -> unadjustable.put(label, time));
     for (ColumnVector cells : batch.columns()) {
       byte[] states = cells.states();
       int row = cells.column().kind() == ValueKind.TEXT ? -1 : to - 1;
@@ -61,26 +72,35 @@ public final class Recent {
         values.put(cells.column(), new Value(cells.column(), batch.timeMicros()[row], number));
       }
     }
-    for (ColumnVector cells : unadjustable.isEmpty() ? List.<ColumnVector>of() : batch.columns()) {
-      Long time = unadjustable.get(VariableDictionary.label(cells.column()));
-      if (time != null) {
-        // An older value in another unit must not stand in for the unknown one.
-        String name = VariableNames.of(cells.column());
-        values
-            .values()
-            .removeIf(
-                one -> one.timeMicros() < time && VariableNames.of(one.column()).equals(name));
-      }
+    for (var row : rows.marks().subMap(from, to).entrySet()) {
+      row.getValue()
+          .forEach((column, mark) -> mark(column, batch.timeMicros()[row.getKey()], mark));
+    }
+  }
+
+  private void mark(Column column, long time, ValueMark mark) {
+    marked.put(column, new Marked(time, mark));
+    if (mark.has(ValueMark.UNADJUSTABLE)) {
+      // An older value in another unit must not stand in for the unknown one.
+      String name = VariableNames.of(column);
+      values
+          .values()
+          .removeIf(one -> one.timeMicros() < time && VariableNames.of(one.column()).equals(name));
     }
   }
 
   public boolean isEmpty() {
-    return times.length == 0;
+    return lastRowMicros == Long.MIN_VALUE;
   }
 
   /** Long.MIN_VALUE without rows. */
   public long lastMicros() {
-    return isEmpty() ? Long.MIN_VALUE : times[times.length - 1];
+    return lastRowMicros;
+  }
+
+  /** The time of the last row with a measurement, or a default if there is none. */
+  public long lastReportMicros(long otherwise) {
+    return times.length == 0 ? otherwise : times[times.length - 1];
   }
 
   /** 0 if unknown. */
@@ -98,17 +118,45 @@ public final class Recent {
 
   /** Allows for stations whose rows alternate between sensors. */
   private long currentFromMicros() {
-    return lastMicros() - Math.max(CURRENT_MICROS_MIN, 2 * intervalMicros());
+    return lastReportMicros(lastRowMicros) - Math.max(CURRENT_MICROS_MIN, 2 * intervalMicros());
   }
 
-  /** A phrase for each value that would be current if it could be adjusted. */
+  /** A phrase for each reason for which values that would be current are not usable. */
   public Stream<String> faults() {
-    return unadjustable.entrySet().stream()
-        .filter(last -> last.getValue() >= currentFromMicros())
-        .map(last -> last.getKey() + ": unknown (" + Unadjustable.CAUSE + ")");
+    if (times.length == 0 && !isEmpty()) {
+      return Stream.of("Its rows have no measurements");
+    }
+    var labels = new TreeMap<String, Set<String>>();
+    marked.forEach(
+        (column, last) -> {
+          String fault = last.timeMicros < currentFromMicros() ? "" : fault(column, last);
+          if (!fault.isEmpty()) {
+            labels
+                .computeIfAbsent(fault, absent -> new LinkedHashSet<>())
+                .add(Wording.label(column));
+          }
+        });
+    return labels.entrySet().stream()
+        .map(one -> one.getKey() + ": " + String.join(", ", one.getValue()));
   }
 
-  /** The values that are about as new as the last row, the preferred columns first. */
+  /** Empty if the sensor has recovered, or has failed only some of its current values. */
+  private String fault(Column column, Marked last) {
+    Value kept = values.get(column);
+    long keptMicros = kept == null ? Long.MIN_VALUE : kept.timeMicros();
+    if (last.mark.has(ValueMark.UNADJUSTABLE)) {
+      return "Unknown (" + Unadjustable.CAUSE + ")";
+    }
+    if (keptMicros > last.timeMicros || !Housekeeping.isMeasurement(column)) {
+      return "";
+    }
+    if (last.mark.has(ValueMark.BAD) || last.mark.has(ValueMark.SUSPECT)) {
+      return last.mark.has(ValueMark.BAD) ? "Flagged bad" : "Flagged suspect";
+    }
+    return keptMicros < currentFromMicros() ? "Failing quality control" : "";
+  }
+
+  /** The values that are about as new as the last report, the preferred columns first. */
   public List<Value> current() {
     long from = currentFromMicros();
     var current = new ArrayList<>(values.values());

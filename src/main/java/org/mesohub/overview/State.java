@@ -1,6 +1,8 @@
 package org.mesohub.overview;
 
+import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 
 /** The state of a station. Where several apply, the order is maintenance, silent, suspect, late. */
@@ -41,6 +43,17 @@ public enum State {
       return SUSPECT;
     }
     return ageMicros > 2 * interval + GRACE_MICROS ? LATE : OK;
+  }
+
+  /** The silence of a station whose last rows are unreadable is unknown. */
+  static State of(
+      boolean maintained,
+      boolean unreadable,
+      long ageMicros,
+      long intervalMicros,
+      @Nullable List<String> findings) {
+    boolean suspect = findings != null && !findings.isEmpty();
+    return maintained ? MAINTENANCE : unreadable ? SUSPECT : of(ageMicros, intervalMicros, suspect);
   }
 
   @Override

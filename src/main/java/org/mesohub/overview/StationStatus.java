@@ -5,6 +5,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Wording;
+import org.mesohub.quality.check.Event;
+import org.mesohub.station.Maintenance;
 
 /**
  * A station with its findings at an instant.
@@ -14,6 +18,7 @@ import org.mesohub.Internal;
  * @param unchecked whether its check is missing, outdated or has failed
  * @param checked null if no check applies to it, and before the first
  * @param cluster the peer at which it reports; empty for this cluster
+ * @param maintenanceEndMicros see {@link Maintenance#endMicros}
  */
 @Internal(shared = true)
 public record StationStatus(
@@ -23,7 +28,8 @@ public record StationStatus(
     @Nullable List<String> findings,
     boolean unchecked,
     @Nullable Checked checked,
-    String cluster) {
+    String cluster,
+    long maintenanceEndMicros) {
   /**
    * @param checked null before the first check
    * @param networks those that the caller may read
@@ -31,42 +37,70 @@ public record StationStatus(
   public static StationStatus of(
       Status status, @Nullable Checked checked, Predicate<String> networks, long nowMicros) {
     long interval = status.intervalMicros(nowMicros);
+    long maintenance = Maintenance.endMicros(status.listing().history(), nowMicros);
     if (!status.hasRows()) {
-      return new StationStatus(status, State.SILENT, interval, null, false, null, "");
+      State state = nowMicros < maintenance ? State.MAINTENANCE : State.SILENT;
+      return new StationStatus(status, state, interval, null, false, null, "", maintenance);
     }
     boolean applies = Checked.appliesTo(status, nowMicros);
     Checked last = applies ? checked : null;
-    List<String> findings = applies ? findings(status, last, networks) : status.faults();
-    var health =
-        new Health(
-            status.key(), "", status.lastMicros(), interval, findings, status.unreadable(), "");
+    List<String> findings =
+        applies ? findings(status, last, networks, any -> true) : status.faults();
+
     return new StationStatus(
         status,
-        health.stateAt(nowMicros),
+        State.of(
+            nowMicros < maintenance,
+            status.unreadable(),
+            nowMicros - status.lastMicros(),
+            interval,
+            findings),
         interval,
         findings,
         applies
             && (last == null || last.hasFailed() || last.partial() || last.isOutdatedFor(status)),
         last,
-        "");
+        "",
+        maintenance);
   }
 
   /** This station at a peer, of which nothing is known while that is down. */
   public StationStatus at(String peer, boolean down) {
     return down
-        ? new StationStatus(status, State.UNAVAILABLE, 0, null, false, null, peer)
-        : new StationStatus(status, state, intervalMicros, findings, unchecked, checked, peer);
+        ? new StationStatus(
+            status, State.UNAVAILABLE, 0, null, false, null, peer, maintenanceEndMicros)
+        : new StationStatus(
+            status,
+            state,
+            intervalMicros,
+            findings,
+            unchecked,
+            checked,
+            peer,
+            maintenanceEndMicros);
   }
 
   private static @Nullable List<String> findings(
-      Status status, @Nullable Checked checked, Predicate<String> networks) {
-    List<String> open = checked == null ? List.of() : checked.open(status, networks);
+      Status status,
+      @Nullable Checked checked,
+      Predicate<String> networks,
+      Predicate<Event> wanted) {
+    List<Event> open =
+        checked == null
+            ? List.of()
+            : checked.open(status, networks).stream().filter(wanted).toList();
     if (checked == null || checked.hasFailed() || (checked.partial() && open.isEmpty())) {
       return status.faults().isEmpty() ? null : status.faults();
     }
-    return open.isEmpty()
-        ? status.faults()
-        : Stream.concat(status.faults().stream(), open.stream()).toList();
+    if (!networks.test(status.key().network())) {
+      // An event quotes values, which may come from a peer that does not show them to this caller.
+      Stream<String> bare =
+          open.stream()
+              .map(Event::cause)
+              .map(one -> Wording.label(one.column()) + " fails the check " + one.check());
+      return Stream.concat(status.faults().stream(), bare).toList();
+    }
+    return new OpenFindings(status.faults(), open);
   }
 
   /**
@@ -74,20 +108,31 @@ public record StationStatus(
    * whose rights are unknown, so they have no evidence from other networks.
    */
   public Health health() {
+    Predicate<Event> isCurrent =
+        event -> event.ongoing() || event.toMicros() >= status.lastMicros() - Day.MICROS;
+    List<String> current =
+        checked == null
+            ? findings
+            : findings(status, checked, status.key().network()::equals, isCurrent);
+    long noticed =
+        checked == null
+            ? 0
+            : OpenFindings.eventsOf(current).stream().mapToLong(checked::startOf).max().orElse(0);
+    boolean unreadable = status.unreadable() || state == State.UNAVAILABLE;
     Value battery = status.current().battery();
     return new Health(
         status.key(),
         status.listing().name(),
         status.lastMicros(),
         intervalMicros,
-        checked == null ? findings : findings(status, checked, status.key().network()::equals),
-        status.unreadable() || state == State.UNAVAILABLE,
+        current,
+        unreadable,
         cluster,
-        status.lastMicros(),
-        Long.MIN_VALUE,
-        status.listing().timeZone(),
+        status.lastRowMicros(),
+        maintenanceEndMicros,
+        status.listing().recordedZoneAt(status.lastMicros()),
         status.changed(),
         battery == null ? null : battery.column(),
-        0);
+        noticed);
   }
 }

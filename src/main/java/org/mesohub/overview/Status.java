@@ -10,7 +10,8 @@ import org.mesohub.station.Edit;
 /**
  * What the rows and records of a station say in one snapshot. Versions count snapshots.
  *
- * @param lastMicros of its last row before the horizon; Long.MIN_VALUE for none
+ * @param lastMicros of its last row with a measurement, else of its first row
+ * @param lastRowMicros of its last row before the horizon; Long.MIN_VALUE for none
  * @param gapMicros its observed interval; 0 if unknown
  * @param flags those in force
  * @param faults phrases that say which of its values are unknown, and why
@@ -23,6 +24,7 @@ import org.mesohub.station.Edit;
 public record Status(
     Listing listing,
     long lastMicros,
+    long lastRowMicros,
     long gapMicros,
     Current current,
     Today.Figures today,
@@ -79,7 +81,7 @@ public record Status(
   public Listing extendedListing() {
     var variables = new TreeSet<>(listing.variables());
     current.variables().forEach(variables::add);
-    long end = Math.max(lastMicros, listing.lastMicros());
+    long end = Math.max(lastRowMicros, listing.lastMicros());
     return new Listing(
         key(),
         listing.description(),

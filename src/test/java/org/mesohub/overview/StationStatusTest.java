@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.check.Check;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.station.Description;
@@ -22,6 +23,7 @@ class StationStatusTest {
         new Listing(
             KEY, Description.NONE, 0, lastMicros, 9, List.of(), List.of(), RecordHistory.NONE),
         lastMicros,
+        lastMicros,
         300_000_000,
         new Current.Factory().of(List.of()),
         new Today(ZoneOffset.UTC, NOW).figures(),
@@ -34,8 +36,8 @@ class StationStatusTest {
 
   @Test
   void aMissingOrOutdatedCheckIsReported() {
-    Checked first = Checked.of(status(NOW - 600_000_000, 1, 1), List.of(), NOW);
-    Checked old = Checked.of(status(NOW - Day.MICROS, 1, 1), List.of(), NOW);
+    Checked first = Checked.of(status(NOW - 600_000_000, 1, 1), List.of(), TimeRange.ALL, NOW);
+    Checked old = Checked.of(status(NOW - Day.MICROS, 1, 1), List.of(), TimeRange.ALL, NOW);
     StationStatus missing = StationStatus.of(status(NOW, 1, 1), null, any -> true, NOW);
     assertThat(missing.findings()).isNull();
     assertThat(missing.unchecked()).isTrue();
@@ -61,11 +63,13 @@ class StationStatusTest {
             "expected 5 Cel",
             null);
     Status status = status(NOW, 1, 1);
-    Checked checked = Checked.of(status, List.of(finding), NOW);
-    String phrase = "air_temperature: neighbours at 1971-02-05T00:00:00Z";
+    Checked checked = Checked.of(status, List.of(finding), TimeRange.ALL, NOW);
+    String phrase = "Temperature unlike nearby stations on Fri 5 Feb 1971 00:00 UTC (20.0 °C";
     assertThat(StationStatus.of(status, checked, "open"::equals, NOW).findings())
-        .containsExactly(phrase);
+        .containsExactly(phrase + ")");
+    assertThat(StationStatus.of(status, checked, any -> false, NOW).findings())
+        .containsExactly("temperature fails the check neighbours");
     assertThat(StationStatus.of(status, checked, any -> true, NOW).findings())
-        .containsExactly(phrase + " (expected 5 Cel)");
+        .containsExactly(phrase + ", expected about 5.0 °C)");
   }
 }

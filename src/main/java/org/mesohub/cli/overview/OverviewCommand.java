@@ -23,6 +23,7 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.grpc.OverviewCodec;
 import org.mesohub.overview.Overview;
+import org.mesohub.overview.State;
 import org.mesohub.proto.v1.OverviewHeader;
 import org.mesohub.proto.v1.OverviewRequest;
 import org.mesohub.proto.v1.OverviewResponse;
@@ -55,7 +56,7 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
       names = "--state",
       paramLabel = "STATE",
       split = ",",
-      description = "Only stations that are ok, late, silent or suspect.")
+      description = "Only stations in these states: ok, late, silent, suspect, maintenance.")
   List<String> states = new ArrayList<>();
 
   @Option(
@@ -192,6 +193,7 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
         .formatted(
             Numbers.count(all, "station"),
             overview.counts().entrySet().stream()
+                .filter(count -> count.getKey() != State.MAINTENANCE || count.getValue() > 0)
                 .map(count -> Numbers.grouped(count.getValue()) + " " + count.getKey())
                 .collect(Collectors.joining(", ")),
             shown < all ? "; " + Numbers.grouped(shown) + " shown" : "");

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.TextTable;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Trace;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.Overview.Heading;
@@ -79,6 +80,9 @@ final class OverviewText {
 
   private static String cell(Overview overview, List<@Nullable Object> row, int at) {
     Heading heading = overview.headings().get(at);
+    if (row.get(at) instanceof Long time) {
+      return Timestamps.format(time);
+    }
     if (!(row.get(at) instanceof Double number)) {
       boolean unchecked =
           heading.name().equals("state")

@@ -1,8 +1,10 @@
 package org.mesohub.cli.station;
 
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
@@ -13,6 +15,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
+import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
@@ -74,11 +77,60 @@ record EditRun(Console console, NodeClient client, EditText text, String reason,
     }
     if (undone.isEmpty()) {
       report("nothing changed: already withdrawn");
-    } else if (dryRun) {
+    } else {
+      reportCommit(done);
+    }
+  }
+
+  private void reportCommit(EditResponse done) {
+    if (dryRun) {
       report("dry run: nothing changed");
     } else {
       report("commit %d; undo with: mesohub revert --commit %1$d".formatted(done.getCommit()));
     }
+  }
+
+  /**
+   * Replaces the edits that last beyond a time with ones that end then.
+   *
+   * @param listed in their order. The others that follow an ended one are repeated, so that they
+   *     still override it.
+   */
+  void end(List<Edit> listed, Predicate<Edit> chosen, long timeMicros) {
+    var edits = new ArrayList<Edit>();
+    var lines = new ArrayList<String>();
+    for (Edit old : listed) {
+      TimeRange period = old.period();
+      if (chosen.test(old) && period.toMicros() > timeMicros) {
+        edits.add(Edit.withdrawal("", old.id(), reason));
+        period = period.intersect(new TimeRange(TimeRange.TIME_MIN_MICROS, timeMicros));
+        lines.add(
+            text.of(old)
+                + (period.isEmpty() ? ": withdrawn" : ": ends at " + text.time(timeMicros)));
+      }
+      if (!edits.isEmpty() && !period.isEmpty()) {
+        edits.add(new Edit(old.station(), period, old.change(), old.reason()));
+      }
+    }
+    if (edits.isEmpty()) {
+      report("nothing changed: none that matches lasts beyond " + text.time(timeMicros));
+      return;
+    }
+    EditResponse done = send(edits);
+    lines.forEach(this::report);
+    reportCommit(done);
+  }
+
+  /** The edits of one kind that are in force at a station, oldest first. */
+  List<Edit> list(StationKey station, String kind) {
+    var request =
+        ListEditsRequest.newBuilder()
+            .addKinds(kind)
+            .addStations(StationArguments.selector(station));
+    List<Edit> listed =
+        StationCalls.list(client, request.build()).stream().map(EditCodec::read).toList();
+    StationArguments.requireOneNetwork(station, listed);
+    return listed;
   }
 
   void report(String line) {

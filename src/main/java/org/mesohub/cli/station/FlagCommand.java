@@ -4,6 +4,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.observation.StationKey;
 import org.mesohub.station.Change;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,8 +25,35 @@ public final class FlagCommand extends RuleCommand {
               + " good: passes whatever the automatic checks say.")
   Change.@Nullable Grade grade;
 
+  @Option(
+      names = "--end",
+      description =
+          "End the station's open-ended flags now, or at --to; --var and --as filter them.")
+  boolean end;
+
   public FlagCommand(Console console) {
     super(console, "flag", "--as");
+  }
+
+  @Override
+  public Integer call() {
+    if (!end) {
+      return super.call();
+    }
+    refuse("--end only ends flags", "--list --withdraw --withdrawn --as-of --format --from");
+    StationKey key = station.one();
+    long time = times.endOrNow();
+    try (EditRun run = options.connect(console, times.zone())) {
+      run.end(
+          run.list(key, "flag"),
+          edit ->
+              !EditText.hasEnd(edit.period())
+                  && edit.change() instanceof Change.Flag flag
+                  && isListed(flag)
+                  && hasVariable(flag),
+          time);
+    }
+    return ExitCode.OK;
   }
 
   @Override

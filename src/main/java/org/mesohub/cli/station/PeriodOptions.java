@@ -80,4 +80,9 @@ abstract class PeriodOptions {
     long now = SelectionOptions.nowMicros() / 1_000_000 * 1_000_000;
     return TimeArgument.range(from(), to, zone(), now);
   }
+
+  long endOrNow() {
+    to = to == null ? "now" : to;
+    return period().toMicros();
+  }
 }

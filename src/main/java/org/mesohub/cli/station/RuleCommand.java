@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 
 /** What {@code flag} and {@code adjust} share: adding, listing and withdrawing rules. */
 abstract class RuleCommand implements Callable<Integer> {
-  private final Console console;
+  final Console console;
   private final String kind;
   private final String effectOptions;
 
@@ -155,7 +155,7 @@ abstract class RuleCommand implements Callable<Integer> {
     }
   }
 
-  private boolean hasVariable(Change.Rule rule) {
+  boolean hasVariable(Change.Rule rule) {
     Target target = Objects.requireNonNull(Target.parse(rule.variable()));
     return variables.isEmpty()
         || variables.stream()

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.station.Edit;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -91,5 +92,13 @@ final class StationArguments {
     return key.network().isEmpty() && !key.station().contains("/")
         ? key.station()
         : key.network() + "/" + key.station();
+  }
+
+  /** Refuses an id without a network that has selected the edits of several stations. */
+  static void requireOneNetwork(StationKey key, List<Edit> edits) {
+    if (edits.stream().map(edit -> edit.station().network()).distinct().count() > 1) {
+      throw CliException.usage(
+          "several networks have a station '%s'; add --network".formatted(key.station()));
+    }
   }
 }

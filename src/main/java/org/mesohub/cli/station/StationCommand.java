@@ -20,6 +20,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Join;
+import org.mesohub.station.Maintenance;
 import org.mesohub.station.Period;
 import org.mesohub.station.RecordHistory;
 import picocli.CommandLine.Command;
@@ -276,6 +277,51 @@ public record StationCommand(Console console) implements Runnable {
     try (EditRun run = options.connect(console, times.zone())) {
       run.commit(List.of(run.edit(key, period, note)), UNDO, edit -> {});
     }
+  }
+
+  @Command(
+      name = "maintain",
+      mixinStandardHelpOptions = true,
+      description =
+          "Put a station in maintenance until --to, from now unless --from is given. It raises no alerts meanwhile.")
+  void maintain(
+      @Mixin StationArguments station,
+      @Mixin PeriodOptions.Span times,
+      @Option(
+              names = "--end",
+              description = "End its present and planned maintenance now, or at --to.")
+          boolean end,
+      @Mixin EditOptions options) {
+    StationKey key = station.one();
+    if (end ? times.from != null : times.to == null) {
+      throw CliException.usage(
+          "give the end of the maintenance, as in --to now+2d, or --end without --from");
+    }
+    try (EditRun run = options.connect(console, times.zone())) {
+      existing(run, key);
+      if (end) {
+        long time = times.endOrNow();
+        run.end(
+            run.list(key, "note").stream()
+                .filter(note -> note.period().toMicros() > time)
+                .filter(Maintenance::is)
+                .toList(),
+            any -> true,
+            time);
+      } else {
+        times.from = times.from == null ? "now" : times.from;
+        run.commit(List.of(run.edit(key, times.period(), Maintenance.NOTE)), UNDO, edit -> {});
+      }
+    }
+  }
+
+  @Command(
+      name = "dismiss",
+      mixinStandardHelpOptions = true,
+      description =
+          "Dismiss a station's open findings, or with --from those of any period. No value changes, and a new fault shows again.")
+  void dismiss(@Mixin DismissOptions options) {
+    options.run(console, UNDO);
   }
 
   private static String either(

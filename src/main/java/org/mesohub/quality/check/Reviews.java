@@ -1,6 +1,5 @@
 package org.mesohub.quality.check;
 
-import java.util.Collection;
 import java.util.List;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
@@ -20,10 +19,11 @@ public final class Reviews {
 
   private Reviews() {}
 
-  /** The note that dismisses the findings of some checks, for some variables. */
-  public static Change.Note dismissal(Collection<String> checks, Collection<String> variables) {
+  /** The note that dismisses an event, if it has the event's period. */
+  public static Change.Note dismissal(Event event) {
+    var checks = event.findings().stream().map(one -> one.check().toString()).distinct().toList();
     return new Change.Note(
-        String.join(" ", DISMISSED, String.join(",", checks), String.join(",", variables)));
+        String.join(" ", DISMISSED, String.join(",", checks), String.join(",", event.variables())));
   }
 
   /**
@@ -51,6 +51,9 @@ public final class Reviews {
   }
 
   private static boolean covers(Edit flag, Finding finding) {
+    if (finding.check() == Check.STOPPED || finding.check() == Check.BATTERY) {
+      return false; // no value is wrong
+    }
     Target target = Target.parse(((Change.Flag) flag.change()).variable());
     TimeRange period = RulePeriod.rows(flag.period(), false, finding.column());
     // A gauge's finding ends with its last day, and a step lies between two rows.

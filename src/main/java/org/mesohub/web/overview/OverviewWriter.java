@@ -15,9 +15,12 @@ import org.mesohub.format.JsonText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.overview.OpenFindings;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.Overview.Heading;
 import org.mesohub.overview.Overview.Kind;
+import org.mesohub.quality.check.Event;
+import org.mesohub.quality.check.Reviews;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.OutputFormat;
@@ -150,7 +153,8 @@ public final class OverviewWriter {
         out.append(keys.get(at));
         out.append(json(page.get(row).get(at)));
       }
-      out.append('}');
+      Object findings = page.get(row).get(overview.indexOf("findings"));
+      out.append(",\"events\":" + json(OpenFindings.eventsOf(findings)) + "}");
     }
     out.append(last ? "\n]}\n" : "");
   }
@@ -196,6 +200,17 @@ public final class OverviewWriter {
     }
     if (cell instanceof Long time) {
       return '"' + Timestamps.format(time) + '"';
+    }
+    if (cell instanceof Event event) {
+      return "{\"from\":%s,\"to\":%s,\"ongoing\":%s,\"check\":%s,\"variables\":%s,\"text\":%s,\"dismissal\":%s}"
+          .formatted(
+              json(event.fromMicros()),
+              json(event.toMicros()),
+              event.ongoing(),
+              json(event.cause().check()),
+              json(event.variables()),
+              json(event.text()),
+              json(Reviews.dismissal(event).text()));
     }
     if (cell instanceof List<?> list) {
       return list.stream().map(OverviewWriter::json).collect(Collectors.joining(",", "[", "]"));

@@ -9,6 +9,8 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -254,5 +256,38 @@ class StationCommandsIT {
 
     assertThat(run.err).contains(message);
     assertThat(run.exit).isEqualTo(exit);
+  }
+
+  @Test
+  void findings_are_dismissed_and_maintenance_and_flags_are_ended() {
+    var rows = new StringBuilder("network,station,time,air_temperature[Cel],battery_ok[]\n");
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+    for (int i = 0; i < 50; i++) {
+      rows.append("7,LIVE,%s,%d,0\n".formatted(now.minusSeconds(600L * i), i == 20 ? 30 : i % 2));
+    }
+    node.put(rows.toString().getBytes(UTF_8));
+    String overview = "overview -s LIVE --format json";
+
+    ok("station dismiss LIVE --check battery");
+    assertThat(ok(overview).out).contains("\"check\":\"spike\"").doesNotContain("Battery low");
+    Run dismissed = ok("station dismiss LIVE --var temperature");
+    assertThat(ok(overview).out).contains("\"state\":\"ok\"");
+    assertThat(run("station dismiss LIVE").err).contains("has no such finding");
+    dismissed.undo("");
+
+    ok("station maintain LIVE --to 2150-01-01");
+    assertThat(ok("overview -s LIVE --format table").out).contains("maintenance", "2150-01-01");
+    ok("station maintain LIVE --end");
+    assertThat(ok(overview).out).contains("\"state\":\"suspect\"");
+
+    ok("flag LIVE -v temperature --from 2024-01 --as bad --reason frozen");
+    ok("flag LIVE -v temperature --from now-9h --to now-5h --as good --reason sound");
+    String usable = "get -s LIVE --qc remove --to now-6h --where 'air_temperature > -9'";
+    assertThat(ok(overview).out).contains("Flagged bad: temperature");
+    Run ended = ok("flag LIVE --end --to now-1h");
+    assertThat(ok(overview).out).contains("\"state\":\"ok\"");
+    assertThat(ok(usable).out).contains("7,LIVE");
+    ended.undo(" --yes");
+    assertThat(ok(overview).out).contains("Flagged bad: temperature");
   }
 }

@@ -119,7 +119,9 @@ class FederatedViewIT {
         .contains("agro@farm,NAVA,Navalcierzo,farm,suspect");
 
     for (String at : List.of("farm", "whole")) {
-      run(at, "flag -s NAVA --var air_temperature --from 2025-06-08 --as suspect --reason x");
+      run(
+          at,
+          "flag -s NAVA --var air_temperature --from 2025-06-08 --to 2025-06-10 --as suspect --reason x");
     }
     for (String at : List.of("lab", "whole")) {
       nodes
@@ -128,8 +130,12 @@ class FederatedViewIT {
               "network,station,time,battery_voltage[V]\nvalley,MONT,2025-06-10T11:59:00Z,9.5\n"
                   .getBytes(UTF_8));
       run(at, "adjust -s VALD --var air_temperature --from 2025-01-01 --offset 0.1Cel --reason x");
+      run(at, "station dismiss CAST");
+      run(at, "station maintain PENA --from 2025-06-10 --to 2025-06-12");
     }
     assertThat(stations("hub", ALL).get("NAVA").getString("state")).isEqualTo("ok");
+    assertThat(stations("hub", ALL).get("CAST").getString("state")).isEqualTo("ok");
+    assertThat(stations("hub", ALL).get("PENA").getString("state")).isEqualTo("maintenance");
     assertEqualsWhole();
   }
 
@@ -141,13 +147,13 @@ class FederatedViewIT {
         () -> assertThat(stations("portal", ALL + "&token=" + TOKEN)).hasSize(13));
     var full = stations("portal", ALL + "&token=" + TOKEN);
     assertThat(full.get("VALD").getString("cluster")).isEqualTo("lab");
-    assertThat(full.get("FUEN").getJsonArray("findings").encode()).contains("offset", "(");
+    assertThat(full.get("FUEN").getJsonArray("findings").encode()).contains("unlike nearby", "(");
 
     assertThat(stations("portal", ALL)).hasSize(12).doesNotContainKeys("CAST", "NAVA");
     var limited = stations("portal", ALL + "&token=" + TOKEN + "0");
     assertThat(limited).containsOnlyKeys("FUEN", "VALD");
     assertThat(limited.get("FUEN").getJsonArray("findings").encode())
-        .contains("offset")
+        .contains("unlike nearby")
         .doesNotContain("(");
     assertThat(get("portal", "/pages/networks")).contains("The Lab").doesNotContain("Hidden");
   }

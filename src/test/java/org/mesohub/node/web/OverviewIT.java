@@ -3,6 +3,7 @@ package org.mesohub.node.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -190,25 +191,29 @@ class OverviewIT {
         .isEqualTo(
             """
             network,station,name,state,time,age[s],interval[s],air_temperature[[degF]],wind_speed[m/s],relative_humidity[%],\
-            today_min[[degF]],today_max[[degF]],today_rain[mm],zone,battery,battery_unit,findings,latitude[deg],longitude[deg],elevation[m]
-            mix,A,,ok,2024-03-10T12:00:00Z,0,300,50,3.5,,50,88,,UTC,12.4,V,,,,
+            today_min[[degF]],today_max[[degF]],today_rain[mm],zone,battery,battery_unit,findings,latitude[deg],longitude[deg],elevation[m],maintenance_until
+            mix,A,,ok,2024-03-10T12:00:00Z,0,300,50,3.5,,50,88,,UTC,12.4,V,,,,,
             """);
     assertThat(column("network=mix&units=metric", "air_temperature")).containsExactly("10");
   }
 
   @Test
-  void aStuckSensorIsSuspectUntilItIsFlagged() {
+  void aStuckSensorIsSuspectUntilItIsFlaggedAndRecovers() {
     put(
         "network,station,time,air_temperature[Cel]\n"
             + rows("stuck/NOW", 0, HOUR, 120, i -> i < 30 ? 4.3 : 3 + i % 7 / 10.0)
             + rows("stuck/PAST", 0, HOUR, 120, i -> i > 20 && i < 50 ? 4.3 : 3 + i % 7 / 10.0));
-    assertThat(column("network=stuck", "state")).containsExactly("suspect", "ok");
+    assertThat(column("network=stuck", "state")).containsExactly("suspect", "suspect");
     assertThat(column("station=stuck/NOW", "findings").get(0))
-        .contains("air_temperature: persistence since 2024-03-09T07:00:00Z");
+        .contains("Temperature frozen since Sat 9 Mar 2024 07:00 UTC");
 
     String period = "'fromUs':" + NOW.minusSeconds(30 * HOUR).getEpochSecond() * 1_000_000;
     edit("stuck/NOW", period + ",'flag':{'variable':'air_temperature','grade':'SUSPECT'}");
-    assertThat(column("network=stuck", "state")).containsExactly("ok", "ok");
+    edit(
+        "stuck/PAST",
+        "'toUs':%d,'flag':{'variable':'all','grade':'SUSPECT'}".formatted(micros(-HOUR)));
+    assertThat(column("network=stuck", "findings"))
+        .containsExactly("[\"Flagged suspect: temperature\"]", "[]");
     edit("stuck/NOW", period + ",'flag':{'variable':'air_temperature','grade':'BAD'}");
     assertThat(stations("station=stuck/NOW"))
         .map(
@@ -217,18 +222,103 @@ class OverviewIT {
                     row.getString("state"),
                     row.getValue("air_temperature"),
                     row.getValue("today_max")))
-        .containsExactly(tuple("ok", null, null));
+        .containsExactly(tuple("suspect", null, null));
   }
 
   @Test
-  void aSpikeIsOpenForADay() {
+  void aSpikeIsOneEventUntilItIsDismissed() {
     put(
         "network,station,time,air_temperature[Cel]\n"
             + rows("spike/TODAY", 0, 600, 400, i -> i == 6 * 11 ? 21.5 : 3 + i % 7 / 10.0)
-            + rows("spike/PAST", 0, 600, 400, i -> i == 6 * 25 ? 21.5 : 3 + i % 7 / 10.0));
+            + rows(
+                "spike/PAST",
+                0,
+                HOUR,
+                800,
+                i -> i == 24 * 29 || i == 24 * 31 ? 21.5 : 3 + i % 7 / 10.0));
     assertThat(stations("network=spike"))
         .map(row -> tuple(row.getString("state"), row.getDouble("today_max")))
-        .containsExactly(tuple("suspect", 21.5), tuple("ok", 3.6));
+        .containsExactly(tuple("suspect", 3.6), tuple("suspect", 21.5));
+    JsonArray events = stations("station=spike/PAST").get(0).getJsonArray("events");
+    assertThat(events).hasSize(1);
+    assertThat(events.getJsonObject(0).getMap())
+        .containsEntry("check", "spike")
+        .containsEntry("from", "2024-02-10T12:00:00Z");
+
+    edit(
+        "spike/PAST",
+        "'toUs':%d,'note':'%s'"
+            .formatted(micros(-28 * DAY), events.getJsonObject(0).getString("dismissal")));
+    edit("spike/PAST", "'rename':'NEXT'");
+    edit("spike/TODAY", "'note':'[dismissed] persistence air_temperature'");
+    assertThat(column("network=spike&state=ok", "station")).containsExactly("NEXT");
+
+    put("network,station,time,air_temperature[Cel]\n" + rows("spike/NEXT", DAY, HOUR, 1, i -> 25));
+    assertThat(column("network=spike&state=ok", "station")).isEmpty();
+  }
+
+  private static long micros(long secondsFromNow) {
+    return (NOW.getEpochSecond() + secondsFromNow) * 1_000_000;
+  }
+
+  @Test
+  void aFlaggedSensorThatStaysFrozenIsSuspect() {
+    put(
+        "network,station,time,air_temperature[Cel]\n"
+            + rows("still/A", 0, HOUR, 120, i -> i < 30 ? 4.3 : 3 + i % 7 / 10.0));
+    edit(
+        "still/A",
+        "'fromUs':%d,'toUs':%d,'flag':{'variable':'all','grade':'BAD'}"
+            .formatted(micros(-29 * HOUR), micros(0)));
+    assertThat(column("network=still", "findings").get(0)).contains("frozen");
+  }
+
+  @Test
+  void onlyUsableMeasurementsMakeAStationOk() {
+    String head =
+        "network,station,time,air_temperature[Cel],relative_humidity[%],BattV[V],latitude[deg]\n";
+    IntFunction<String> sound = i -> "%d,%d,12.6,40".formatted(5 + i % 3, 60 + i % 5);
+    put(
+        head
+            + rows("use/EMPTY", HOUR, HOUR, 200, i -> i < 99 ? ",,12.6,40" : sound.apply(i))
+            + rows("use/FAILS", HOUR, HOUR, 50, i -> sound.apply(i))
+            + rows(
+                "use/STOPPED",
+                0,
+                HOUR,
+                1_200,
+                i -> i < 40 * 24 ? (5 + i % 3) + ",,12.6,40" : sound.apply(i)));
+    assertThat(column("network=use", "state")).containsExactly("silent", "suspect", "ok");
+
+    put(
+        head
+            + rows("use/EMPTY", 0, HOUR, 1, i -> ",,12.5,40")
+            + rows("use/FAILS", -HOUR, HOUR, 2, i -> "99,60,12.6,40"));
+    List<JsonObject> all = stations("network=use");
+    assertThat(all.get(0).getMap())
+        .containsEntry("state", "silent")
+        .containsEntry("age", 360_000)
+        .containsEntry("battery", 12.5);
+    assertThat(all.get(1).getJsonArray("findings"))
+        .contains("Failing quality control: temperature");
+    assertThat(all.get(1).getMap())
+        .containsEntry("air_temperature", null)
+        .containsEntry("today_max", 7);
+    assertThat(all.get(2).getJsonArray("findings").encode())
+        .contains("Relative humidity not reported since Tue 30 Jan 2024 13:00");
+  }
+
+  @Test
+  void maintenanceLastsUntilItsEnd() {
+    temperatures("work/A", DAY, HOUR, 5);
+    String note = "'fromUs':%d,'toUs':%d,'note':'[maintenance]'";
+    edit("work/A", note.formatted(micros(-DAY), micros(0)));
+    edit("work/A", note.formatted(micros(HOUR), micros(DAY)));
+    assertThat(column("network=work", "state")).containsExactly("silent");
+
+    edit("work/A", note.formatted(micros(0), micros(HOUR)));
+    assertThat(column("network=work&state=maintenance", "maintenance_until"))
+        .containsExactly("2024-03-11T12:00:00Z");
   }
 
   @Test

@@ -1,0 +1,113 @@
+package org.mesohub.quality.check;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.quality.Target;
+
+/** Finds the sensors that are stopped, and the batteries that are low, at the end of a range. */
+final class EquipmentChecks {
+  /** Metres per second. Up to 6 knots, a METAR may call the wind variable and give no direction. */
+  private static final double LIGHT_WIND = 3.1;
+
+  private static final double POLAR_LATITUDE = 65;
+
+  private final Map<StationKey, Map<Target, SensorWatch>> sensors = new HashMap<>();
+  private final Map<StationKey, Map<Column, BatteryWatch>> batteries = new HashMap<>();
+
+  private EquipmentChecks() {}
+
+  /**
+   * @param variables those to report; all that have checks stand for every column
+   */
+  static void run(
+      Observations observations,
+      ReadPlan plan,
+      Set<String> variables,
+      TimeRange range,
+      CheckSuite.Outcomes outcomes) {
+    var checks = new EquipmentChecks();
+    // A station that has moved is checked once, with its last site.
+    Map<StationKey, CheckedSite> sites =
+        plan.checked().stream()
+            .filter(site -> site.period().contains(range.toMicros() - 1))
+            .collect(Collectors.toMap(CheckedSite::station, site -> site));
+    if (sites.isEmpty()) {
+      return;
+    }
+    var history = new TimeRange(plan.context().fromMicros(), range.toMicros());
+    FailedRead.<ObservationBatch>guard(
+        sites.keySet(), checks::add, (some, to) -> observations.read(some, Set.of(), history, to));
+    boolean all = variables.containsAll(CheckSuite.variables());
+    sites.values().stream()
+        .flatMap(checks::findings)
+        .filter(
+            one ->
+                range.contains(one.toMicros())
+                    && (all || variables.contains(one.column().variable())))
+        .forEach(outcomes::found);
+  }
+
+  private void add(ObservationBatch batch) {
+    List<ColumnVector> columns =
+        batch.columns().stream().filter(one -> one.column().kind() != ValueKind.TEXT).toList();
+    var targets = columns.stream().map(one -> SensorWatch.sensorOf(one.column())).toList();
+    var levels = columns.stream().filter(one -> Housekeeping.isBattery(one.column())).toList();
+    BitSet reports = Housekeeping.reports(batch);
+    for (int row = 0; row < batch.rows(); row++) {
+      long time = batch.timeMicros()[row];
+      var own = sensors.computeIfAbsent(batch.stationAt(row), absent -> new LinkedHashMap<>());
+      boolean lightWind = false;
+      for (int at = 0; at < columns.size(); at++) {
+        if (targets.get(at) != null && columns.get(at).isPresent(row)) {
+          Column column = columns.get(at).column();
+          double value = columns.get(at).doubleAt(row);
+          own.computeIfAbsent(targets.get(at), absent -> new SensorWatch(column)).add(time, value);
+          lightWind |= isLightWind(column, value);
+        }
+      }
+      if (reports.get(row)) {
+        for (SensorWatch sensor : own.values()) {
+          sensor.report(time, lightWind);
+        }
+      }
+      for (ColumnVector cells : levels) {
+        if (cells.isPresent(row)) {
+          batteries
+              .computeIfAbsent(batch.stationAt(row), absent -> new HashMap<>())
+              .computeIfAbsent(cells.column(), BatteryWatch::new)
+              .add(time, cells.doubleAt(row));
+        }
+      }
+    }
+  }
+
+  private static boolean isLightWind(Column column, double value) {
+    return column.variable().equals("wind_speed")
+        && Units.convertible(column.unit(), "m/s")
+        && Units.convert(value, column.unit(), "m/s") <= LIGHT_WIND;
+  }
+
+  private Stream<Finding> findings(CheckedSite site) {
+    StationKey key = site.station();
+    boolean polar = Math.abs(site.latitude()) > POLAR_LATITUDE;
+    return Stream.concat(
+            sensors.getOrDefault(key, Map.of()).values().stream()
+                .map(one -> one.finding(key, polar)),
+            batteries.getOrDefault(key, Map.of()).values().stream().map(one -> one.finding(key)))
+        .filter(Objects::nonNull);
+  }
+}
