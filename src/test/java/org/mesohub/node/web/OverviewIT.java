@@ -293,7 +293,7 @@ class OverviewIT {
     put(
         head
             + rows("use/EMPTY", 0, HOUR, 1, i -> ",,12.5,40")
-            + rows("use/FAILS", -HOUR, HOUR, 2, i -> "99,60,12.6,40"));
+            + rows("use/FAILS", -2 * HOUR, HOUR, 3, i -> "99,60,12.6,40"));
     List<JsonObject> all = stations("network=use");
     assertThat(all.get(0).getMap())
         .containsEntry("state", "silent")
