@@ -1,5 +1,6 @@
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -8,6 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.mesohub.quality.check.Check;
 import org.mesohub.quality.check.CheckSuite;
+import org.mesohub.quality.check.CheckedSite;
+import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.Finding;
 
 /**
@@ -45,6 +48,31 @@ public final class CheckSkill {
       }
     }
     return reported;
+  }
+
+  /** Checks all variables of the unaltered files. A station-week is 168 hours with any value. */
+  private void events() {
+    List<Finding> findings = year.check(CheckSuite.variables(), 0, hours);
+    var faults = new EvidentFaults(year);
+    double weeks = 0;
+    int all = 0;
+    int others = 0;
+    for (int i = 0; i < stations; i++) {
+      CheckedSite site = year.sites.get(i);
+      weeks += year.reportedHours(i) / (double) WEEK;
+      List<Finding> own = findings.stream().filter(one -> one.station().equals(site.station())).toList();
+      var context =
+          new Event.Context(ZoneOffset.UTC, site.variables(), site.stored().toMicros(), site.stored());
+      for (Event event : Event.group(own, context, network -> true)) {
+        all++;
+        others += event.findings().stream().anyMatch(faults::covers) ? 0 : 1;
+      }
+    }
+    System.out.printf(
+        Locale.ROOT,
+        "%d stations, %,.0f station-weeks: %,d findings in %,d events, of which %,d are not evident"
+            + " faults, or %.2f per ten station-weeks%n%n",
+        stations, weeks, findings.size(), all, others, 10 * others / weeks);
   }
 
   /** Counts seeded and unseeded cases, and those of each that were reported. */
@@ -209,6 +237,7 @@ public final class CheckSkill {
   public static void main(String[] args) throws IOException {
     var skill = new CheckSkill(new InmetYear(Path.of(args[0])));
     int draws = Integer.parseInt(args[1]);
+    skill.events();
     System.out.println("| fault | found | unseeded data reported |\n|---|---|---|");
     skill.singleValues("none", TEMPERATURE, 0, 1);
     skill.singleValues("single value", TEMPERATURE, 5, draws);

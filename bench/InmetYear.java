@@ -145,6 +145,10 @@ final class InmetYear implements Observations {
         .filter(hour -> !Float.isNaN(series[hour]));
   }
 
+  long reportedHours(int station) {
+    return Stream.of(Field.values()).flatMapToInt(field -> present(station, field, 0, hours)).distinct().count();
+  }
+
   /** The unaltered total of some hours. */
   double rain(int station, int from, int to) {
     float[] series = original(station, Field.RAIN);

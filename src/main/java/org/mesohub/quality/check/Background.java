@@ -1,13 +1,13 @@
 package org.mesohub.quality.check;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -48,13 +48,17 @@ final class Background {
           for (CheckedCells cells : columns) {
             CheckedSeries series = null;
             for (int row = from; row < to; row++) {
-              if (cells.isPresent(row) && !cells.isBad(row)) {
+              if (cells.isPresent(row)) {
                 series = series == null ? series(site, cells) : series;
                 double value = cells.value(row);
                 if (!cells.possible().contains(value)) {
                   continue;
                 }
-                if (times[row] < context.fromMicros()) {
+                if (cells.isBad(row)) {
+                  if (times[row] >= context.fromMicros()) {
+                    series.temporal.addToRun(times[row], value);
+                  }
+                } else if (times[row] < context.fromMicros()) {
                   series.climate.add(times[row], value);
                 } else {
                   series.add(times[row], value);
@@ -67,13 +71,16 @@ final class Background {
 
   /** The series of a column; an empty one if it had no values. */
   CheckedSeries series(CheckedSite site, CheckedCells cells) {
-    return bySite
-        .computeIfAbsent(site, absent -> new HashMap<>())
-        .computeIfAbsent(
-            cells.quantity,
-            quantity ->
-                new CheckedSeries(
-                    site, quantity, cells.limits, site.stored().intersect(context).toMicros()));
+    Map<Column, CheckedSeries> own = bySite.computeIfAbsent(site, absent -> new HashMap<>());
+    return own.computeIfAbsent(
+        cells.quantity,
+        quantity ->
+            new CheckedSeries(
+                site,
+                quantity,
+                cells.limits.at(site, quantity),
+                site.stored().intersect(context).toMicros(),
+                own.values()));
   }
 
   /** Analyses the series after the last rows, and prepares the checks of some sites in a range. */
@@ -81,17 +88,24 @@ final class Background {
     bySite.values().forEach(site -> TemporalChecks.finish(site.values()));
     List<CheckedSeries> all =
         bySite.values().stream().flatMap(site -> site.values().stream()).toList();
+    // In the order of their ids, faulty temperatures are rejected before barometers need them.
     for (List<CheckedSeries> variable :
         all.stream()
             .filter(CheckedSeries::isHourly)
-            .collect(Collectors.groupingBy(series -> series.quantity.variable()))
+            .collect(
+                Collectors.groupingBy(
+                    series -> series.quantity.variable(), TreeMap::new, Collectors.toList()))
             .values()) {
       link(variable);
       List<CheckedSeries> linked =
           variable.stream().filter(series -> series.neighbours.size() >= NEIGHBOURS_MIN).toList();
+      linked.stream()
+          .filter(series -> AirColumn.VARIABLES.contains(series.quantity.variable()))
+          .forEach(series -> series.air = new AirColumn(series));
       rejectShifts(linked);
       for (CheckedSeries series : linked) {
         series.hourly = checked.contains(series.site) ? new HourlyCheck(series, range) : null;
+        series.air = null;
       }
     }
     all.forEach(CheckedSeries::sortFaults);
@@ -99,16 +113,10 @@ final class Background {
 
   /** Gives each series of a variable its neighbours, of which a site contributes one. */
   private static void link(List<CheckedSeries> variable) {
-    Comparator<CheckedSeries> preferred =
-        Comparator.<CheckedSeries>comparingInt(series -> series.firstHour() - series.endHour())
-            .thenComparing(series -> series.quantity);
-    var principal = new LinkedHashMap<CheckedSite, CheckedSeries>();
-    for (CheckedSeries series : variable) {
-      if (series.isStandard()) {
-        principal.merge(series.site, series, (a, b) -> preferred.compare(a, b) <= 0 ? a : b);
-      }
-    }
-    var index = new NearestSites<>(principal.values().stream(), series -> series.site);
+    var index =
+        new NearestSites<>(
+            variable.stream().filter(one -> one.equals(one.sibling(one.quantity.variable()))),
+            series -> series.site);
     variable.forEach(
         series -> series.neighbours = index.near(series.site, NEIGHBOURS_MAX, RADIUS_KM));
   }

@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
-import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -73,9 +72,7 @@ public final class CheckSuite {
 
   /** The variables that have checks, ascending. */
   public static List<String> variables() {
-    return Stream.concat(Limits.BY_VARIABLE.keySet().stream(), Gauges.VARIABLES.stream())
-        .sorted()
-        .toList();
+    return List.copyOf(Limits.VARIABLES);
   }
 
   /**
@@ -100,12 +97,16 @@ public final class CheckSuite {
             .orElseThrow()
             .intersect(range);
     var variables = new TreeSet<>(named);
+    // A wrong sample is in its extremes too.
+    Consistency.ALL.stream()
+        .filter(rule -> rule.isOfExtreme() && named.contains(rule.other()))
+        .forEach(rule -> variables.add(rule.variable()));
     // A total may come from any kind of report.
     boolean withGauges = Gauges.VARIABLES.stream().anyMatch(named::contains);
     if (withGauges) {
       variables.addAll(Gauges.VARIABLES);
     }
-    List<ReadPlan> plans = ReadPlan.of(sites, selected, variables, stored, budget);
+    List<ReadPlan> plans = ReadPlan.of(sites, selected, withWitnesses(variables), stored, budget);
     Rules rules = Rules.of(new Ledger(flags));
     Rules forHistory = withoutOwnFlags(stations, range);
     for (ReadPlan plan : plans) {
@@ -130,6 +131,18 @@ public final class CheckSuite {
     return Rules.of(new Ledger(flags.stream().filter(own.negate()).toList()));
   }
 
+  /** Adds the variables that confirm or contradict some others. */
+  private static Set<String> withWitnesses(Set<String> variables) {
+    var all = new TreeSet<>(variables);
+    Consistency.ALL.stream()
+        .filter(rule -> variables.contains(rule.variable()))
+        .forEach(rule -> all.add(rule.other()));
+    if (variables.stream().anyMatch(Limits.BY_VARIABLE::containsKey)) {
+      all.addAll(Witnesses.VARIABLES);
+    }
+    return all;
+  }
+
   private RowChecks checkValues(
       ReadPlan plan,
       Set<String> variables,
@@ -137,17 +150,11 @@ public final class CheckSuite {
       Rules rules,
       Rules forHistory,
       Outcomes outcomes) {
-    var read = new TreeSet<>(variables);
-    read.removeAll(Gauges.VARIABLES);
-    Consistency.ALL.stream()
-        .filter(rule -> variables.contains(rule.variable()))
-        .forEach(rule -> read.add(rule.other()));
-    if (read.contains("wind_from_direction")) {
-      read.add("wind_speed");
-    }
+    Set<String> read = withWitnesses(variables);
+    read.removeIf(id -> !Limits.BY_VARIABLE.containsKey(id) && !Gauges.VARIABLES.contains(id));
     Set<StationKey> checked = stations(plan.checked());
     var background = new Background(plan.needed(), forHistory, plan.context());
-    if (!read.isEmpty()) {
+    if (!Gauges.VARIABLES.containsAll(read)) {
       for (TimeRange months : plan.earlierYears()) {
         if (plan.checked().stream().anyMatch(site -> !site.stored().intersect(months).isEmpty())) {
           FailedRead.<ObservationBatch>guard(
@@ -170,11 +177,7 @@ public final class CheckSuite {
 
   private Gauges readGauges(ReadPlan plan, TimeRange range, Rules rules, Outcomes outcomes) {
     List<CheckedSite> needed = plan.needed().stream().filter(CheckedSite::hasGauge).toList();
-    TimeRange days =
-        new TimeRange(
-                range.firstDay().startMicros() - Gauges.HISTORY_DAYS * Day.MICROS,
-                range.lastDay().endMicros() + Day.MICROS)
-            .intersect(plan.context());
+    TimeRange days = plan.context();
     var gauges = new Gauges(needed, days, range, rules, outcomes);
     FailedRead.<Observations.DailyTotal>guard(
         stations(needed), gauges::add, (some, to) -> observations.readTotals(some, days, to));

@@ -1,6 +1,7 @@
 package org.mesohub.quality.check;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,10 @@ final class CheckedCells {
   final Column quantity;
 
   final Limits limits;
+
+  /** 1 for a maximum or a gust, -1 for a minimum, and 0 for a sample. */
+  final int side;
+
   private final ColumnVector vector;
   private final Units.Conversion conversion;
   private final ValueRange possible;
@@ -39,6 +44,11 @@ final class CheckedCells {
     this.vector = vector;
     this.limits = limits;
     column = vector.column();
+    side =
+        Consistency.ALL.stream()
+            .filter(rule -> rule.isOfExtreme() && rule.variable().equals(column.variable()))
+            .mapToInt(rule -> -rule.sign())
+            .sum();
     quantity = column.withUnit(unit).withKind(ValueKind.DECIMAL);
     conversion = Units.conversion(column.unit(), unit);
     possible =
@@ -47,6 +57,7 @@ final class CheckedCells {
     grades = flags.grades(column);
   }
 
+  /** Samples come before extremes. */
   static List<CheckedCells> of(ObservationBatch batch, Rules rules) {
     RuleCoverage flags =
         rules.cover(batch.rows(), batch::stationAt, row -> batch.timeMicros()[row]);
@@ -61,6 +72,7 @@ final class CheckedCells {
         }
       }
     }
+    all.sort(Comparator.comparing(cells -> cells.side != 0));
     return all;
   }
 

@@ -2,9 +2,11 @@ package org.mesohub.quality.check;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
@@ -29,6 +31,14 @@ final class CheckedSeries {
   final Limits limits;
   final TemporalChecks temporal;
   final MonthlyLimits climate;
+  final ExtremeCheck extremes = new ExtremeCheck(this);
+  final @Nullable Showers showers;
+
+  /** All series of the site, this one included. */
+  final Collection<CheckedSeries> siblings;
+
+  /** Only for a pressure that depends on the air below the site. */
+  @Nullable AirColumn air;
 
   /** Ordered by {@link #sortFaults}. */
   final List<Fault> faults = new ArrayList<>(0);
@@ -56,7 +66,14 @@ final class CheckedSeries {
   /**
    * @param endMicros the expected end of its values, which only sizes arrays
    */
-  CheckedSeries(CheckedSite site, Column quantity, Limits limits, long endMicros) {
+  CheckedSeries(
+      CheckedSite site,
+      Column quantity,
+      Limits limits,
+      long endMicros,
+      Collection<CheckedSeries> siblings) {
+    this.siblings = siblings;
+    showers = Showers.of(quantity);
     this.site = site;
     this.quantity = quantity;
     this.limits = limits;
@@ -75,10 +92,19 @@ final class CheckedSeries {
     return new TimeRange(from * HOUR - HOUR / 2, to * HOUR - HOUR / 2);
   }
 
+  /** The full hours from the last one up to {@code from} to the first one from {@code to}. */
+  static IntStream hoursAround(long from, long to) {
+    return IntStream.rangeClosed(
+        (int) Math.floorDiv(from, HOUR), (int) Math.floorDiv(to + HOUR - 1, HOUR));
+  }
+
   /** Adds a value that is later than all before it. */
   void add(long time, double value) {
     temporal.add(time, value);
     climate.add(time, value);
+    if (showers != null) {
+      showers.add(time, value);
+    }
     if (limits.spatial() == null || quantity.intervalSeconds() > 3_600) {
       return;
     }
@@ -127,6 +153,22 @@ final class CheckedSeries {
   float at(int hour) {
     int index = hour - firstHour;
     return index >= 0 && index < hours.length ? hours[index] : Float.NaN;
+  }
+
+  /** A neighbour's value, in the form that can be compared with this series. */
+  float at(int hour, CheckedSeries neighbour) {
+    return neighbour.at(hour) + (air == null ? 0 : air.excess(neighbour.site, hour));
+  }
+
+  /** The site's longest hourly series of a variable near the ground; null if it has none. */
+  @Nullable CheckedSeries sibling(String variable) {
+    return siblings.stream()
+        .filter(
+            one -> one.quantity.variable().equals(variable) && one.isHourly() && one.isStandard())
+        .min(
+            Comparator.<CheckedSeries>comparingInt(one -> one.firstHour - one.endHour)
+                .thenComparing(one -> one.quantity))
+        .orElse(null);
   }
 
   Limits.Spatial spatial() {

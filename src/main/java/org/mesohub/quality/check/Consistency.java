@@ -13,7 +13,7 @@ import org.mesohub.observation.Column;
 record Consistency(String variable, int sign, String other, double tolerance) {
   static final List<Consistency> ALL =
       List.of(
-          new Consistency("dew_point_temperature", 1, "air_temperature", 0.6),
+          new Consistency("dew_point_temperature", 1, "air_temperature", 1.05),
           new Consistency("wind_speed_of_gust", -1, "wind_speed", 0.6),
           new Consistency("wind_speed_maximum", -1, "wind_speed", 0.6),
           new Consistency("air_temperature_minimum", 1, "air_temperature_maximum", 0.05),
@@ -23,15 +23,24 @@ record Consistency(String variable, int sign, String other, double tolerance) {
           new Consistency("relative_humidity_maximum", -1, "relative_humidity", 5),
           new Consistency("relative_humidity_minimum", 1, "relative_humidity", 5));
 
+  /** Whether it relates an extreme to the samples of its sensor. */
+  boolean isOfExtreme() {
+    return variable.startsWith(other);
+  }
+
   /** Whether two columns are its variables, of one instrument and of comparable intervals. */
   boolean relates(Column own, Column second) {
     int a = own.intervalSeconds();
     int b = second.intervalSeconds();
+    return isOfSensor(own, second) && (a == b || (Math.min(a, b) == 0 && Math.max(a, b) <= 3_600));
+  }
+
+  /** As {@link #relates}, at any intervals. */
+  boolean isOfSensor(Column own, Column second) {
     return own.variable().equals(variable)
         && second.variable().equals(other)
         && own.level().equals(second.level())
-        && own.sensor() == second.sensor()
-        && (a == b || (Math.min(a, b) == 0 && Math.max(a, b) <= 3_600));
+        && own.sensor() == second.sensor();
   }
 
   boolean fails(double value, double second) {

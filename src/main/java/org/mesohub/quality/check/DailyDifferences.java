@@ -66,7 +66,7 @@ final class DailyDifferences {
     for (int day = 0; day < days; day++) {
       double sum = 0;
       for (int hour = 0, first = hour(day); hour < 24; hour++) {
-        float difference = series.at(first + hour) - other.at(first + hour);
+        float difference = series.at(first + hour) - series.at(first + hour, other);
         if (!Float.isNaN(difference)) {
           sum += difference;
           present[day] |= 1 << hour;

@@ -4,6 +4,7 @@ import java.util.List;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Wording;
 
 /** Collects consecutive values that failed in the same way into a {@link Finding}. */
 final class FailureRun {
@@ -79,12 +80,12 @@ final class FailureRun {
   }
 
   private String evidence() {
-    String own = Finding.amount(value, column.unit());
+    String own = Wording.value(column, value);
     if (cause instanceof Fault fault && check == Check.PERSISTENCE) {
-      return own + " unchanged for " + Finding.amount(Math.rint(fault.amount()), "hours");
+      return own + " unchanged for " + Math.round(fault.amount()) + " hours";
     }
     String side = value > expected ? " above " : " below ";
-    String difference = Finding.amount(Math.abs(value - expected), column.unit()) + side;
+    String difference = Wording.difference(column, Math.abs(value - expected)) + side;
     return switch (check) {
       case OFFSET -> "on average " + difference + "its usual relation to its neighbours";
       case LEVEL -> "on average " + difference + "the level of its neighbours";
@@ -93,8 +94,8 @@ final class FailureRun {
               .formatted(
                   own,
                   difference,
-                  check == Check.SPIKE ? "the reports before and after it" : cause,
-                  Finding.amount(expected, column.unit()));
+                  cause instanceof Fault ? "the reports before and after it" : cause,
+                  Wording.value(column, expected));
     };
   }
 }

@@ -1,7 +1,5 @@
 package org.mesohub.quality.check;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -57,7 +55,7 @@ public record Finding(
    */
   private static final String WITHHELD = "compared with nearby stations";
 
-  /** The flag of its values; null without {@link #wrong}. */
+  /** The flag of its values, at most suspect if they are only rare; null without {@link #wrong}. */
   public @Nullable Edit flag(Grade grade) {
     if (wrong == null) {
       return null;
@@ -82,7 +80,10 @@ public record Finding(
               .map(StationKey::toString)
               .collect(Collectors.joining(" ", NEIGHBOURS, ""));
     }
-    return new Edit(station, wrong, new Change.Flag(target.toString(), grade), reason);
+    boolean isOnlyRare =
+        check == Check.CLIMATE || (check == Check.WET_GAUGE && neighbours.isEmpty());
+    Grade given = isOnlyRare && grade == Grade.BAD ? Grade.SUSPECT : grade;
+    return new Edit(station, wrong, new Change.Flag(target.toString(), given), reason);
   }
 
   /**
@@ -106,15 +107,5 @@ public record Finding(
     return edit.reason().startsWith(REASON_PREFIX)
         && Stream.of(Check.values())
             .anyMatch(check -> edit.reason().startsWith(check + ": ", REASON_PREFIX.length()));
-  }
-
-  /** A number for evidence: at most two decimal places, and its unit. */
-  static String amount(double value, String unit) {
-    return BigDecimal.valueOf(value)
-            .setScale(2, RoundingMode.HALF_UP)
-            .stripTrailingZeros()
-            .toPlainString()
-        + " "
-        + unit;
   }
 }

@@ -2,8 +2,10 @@ package org.mesohub.quality.check;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Wording;
 import org.mesohub.quality.Rules;
 import org.mesohub.quality.Target;
 import org.mesohub.station.Change;
@@ -35,10 +38,7 @@ final class Gauges {
       new Target(TOTAL.variable(), null, Target.ANY, Target.ANY);
   static final List<String> VARIABLES = ANY_GAUGE.variables();
 
-  /** Earlier days that may belong to a dry spell. */
-  static final int HISTORY_DAYS = 7;
-
-  private static final double RADIUS_KM = 100;
+  private static final double RADIUS_KM = 150;
   private static final int NEIGHBOURS_MAX = 5;
   private static final double COVERAGE_MIN = 0.8;
 
@@ -58,9 +58,33 @@ final class Gauges {
   /** A wet gauge must also exceed this multiple of its wettest neighbour. */
   private static final double WET_FACTOR = 5;
 
-  /** The nearest neighbours with a total on a day; the amounts ascend. */
+  /**
+   * The sum of {@link Around#wetness} that a gauge must miss if no single rain proves it blocked.
+   */
+  private static final double WETNESS_MIN = 5;
+
+  private static final double WETNESS_PER_KM = 0.03;
+
+  /**
+   * Millimetres in a day that are reported unless a neighbour has a third as much. Twice this is
+   * always reported, as the gauges of a network may share a mistake.
+   */
+  private static final double RARE = 300;
+
+  /**
+   * The nearest neighbours with a total on a day; the amounts ascend.
+   *
+   * @param kilometres the distance of the second nearest
+   * @param wetness their mean of ln(1 + mm), weighted by nearness, times the share that had rain.
+   *     Many wet days thus count for more than one storm, which may miss a gauge.
+   */
   @SuppressWarnings("ArrayRecordComponent")
-  private record Around(List<CheckedSite> sites, double[] amounts, double limit) {
+  private record Around(
+      List<CheckedSite> sites, double[] amounts, double kilometres, double wetness) {
+    double limit() {
+      return AMOUNT_MIN + AMOUNT_PER_KM * kilometres;
+    }
+
     double median() {
       return Sample.median(amounts);
     }
@@ -68,6 +92,10 @@ final class Gauges {
 
   private final Map<StationKey, List<CheckedSite>> sites;
   private final Map<CheckedSite, float[]> totals = new LinkedHashMap<>();
+
+  /** The days whose totals are more than lower bounds. */
+  private final Map<CheckedSite, BitSet> complete = new HashMap<>();
+
   private final int firstDay;
   private final int days;
   private final TimeRange range;
@@ -88,7 +116,6 @@ final class Gauges {
     days = context.lastDay().epochDay() + 1 - firstDay;
   }
 
-  /** A day with low coverage is stored as infinity: it has reports, but no total. */
   void add(Observations.DailyTotal total) {
     int day = total.day().epochDay() - firstDay;
     for (CheckedSite site : sites.getOrDefault(total.station(), List.of())) {
@@ -99,10 +126,10 @@ final class Gauges {
           Arrays.fill(own, Float.NaN);
           totals.put(site, own);
         }
-        own[day] =
-            total.coverage() >= COVERAGE_MIN
-                ? (float) total.millimetres()
-                : Float.POSITIVE_INFINITY;
+        own[day] = (float) total.millimetres();
+        complete
+            .computeIfAbsent(site, absent -> new BitSet())
+            .set(day, total.coverage() >= COVERAGE_MIN);
       }
     }
   }
@@ -139,11 +166,15 @@ final class Gauges {
     }
   }
 
+  /** NaN unless the day is complete. */
   private double total(CheckedSite site, int day) {
-    float[] own = totals.get(site);
-    return own != null && day >= 0 && day < days && Float.isFinite(own[day])
-        ? own[day]
+    return day >= 0 && Objects.requireNonNull(complete.get(site)).get(day)
+        ? measured(site, day)
         : Double.NaN;
+  }
+
+  private double measured(CheckedSite site, int day) {
+    return Objects.requireNonNull(totals.get(site))[day];
   }
 
   private long start(int day) {
@@ -160,6 +191,7 @@ final class Gauges {
     private final List<Edit> flags;
 
     private final @Nullable Around[] around = new @Nullable Around[days];
+    private final BitSet reported = new BitSet();
 
     Gauge(
         CheckedSite site,
@@ -181,12 +213,12 @@ final class Gauges {
       var omitted = new EnumMap<Unchecked.Reason, List<Integer>>(Unchecked.Reason.class);
       for (int day = 0; day < days; day++) {
         if (!Float.isNaN(own[day]) && !isSettled(day)) {
-          around[day] = Float.isFinite(own[day]) ? around(day) : null;
-          if (around[day] == null && isSelected(day)) {
+          around[day] = around(day);
+          if (!isCompared(day) && isSelected(day)) {
             Unchecked.Reason reason =
                 !site.hasPosition()
                     ? Unchecked.Reason.NO_POSITION
-                    : Float.isFinite(own[day])
+                    : Double.isFinite(total(site, day))
                         ? Unchecked.Reason.TOO_FEW_NEIGHBOURS
                         : Unchecked.Reason.TOO_FEW_REPORTS;
             omitted.computeIfAbsent(reason, absent -> new ArrayList<>()).add(day);
@@ -194,8 +226,22 @@ final class Gauges {
         }
       }
       omitted.forEach((reason, some) -> omit(site, reason, some));
-      forEachSpell(day -> own[day] < DRY, this::checkDry);
-      forEachSpell(day -> own[day] >= WET + WET_FACTOR * wettestAround(day), this::checkWet);
+      forEachSpell(day -> !(own[day] >= DRY), this::checkDry);
+      forEachSpell(
+          day -> around[day] != null && own[day] >= WET + WET_FACTOR * wettestAround(day),
+          this::checkWet);
+      forEachSpell(this::isRare, spell -> report(Check.WET_GAUGE, spell, List.of()));
+    }
+
+    private boolean isCompared(int day) {
+      return around[day] != null && !Double.isNaN(total(site, day));
+    }
+
+    private boolean isRare(int day) {
+      return own[day] >= RARE
+          && !reported.get(day)
+          && (own[day] >= 2 * RARE
+              || near.stream().noneMatch(other -> measured(other, day) >= own[day] / 3));
     }
 
     private boolean isSelected(int day) {
@@ -217,10 +263,20 @@ final class Gauges {
       if (used.size() < Background.NEIGHBOURS_MIN) {
         return null;
       }
+      double sum = 0;
+      double weights = 0;
+      int wet = 0;
+      for (CheckedSite other : used) {
+        double weight = 1 / (10 + site.kilometresTo(other));
+        sum += weight * Math.log1p(total(other, day));
+        weights += weight;
+        wet += total(other, day) < DRY ? 0 : 1;
+      }
       return new Around(
           used,
           used.stream().mapToDouble(other -> total(other, day)).sorted().toArray(),
-          AMOUNT_MIN + AMOUNT_PER_KM * site.kilometresTo(used.get(1)));
+          site.kilometresTo(used.get(1)),
+          sum / weights * wet / used.size());
     }
 
     private Around at(int day) {
@@ -242,7 +298,7 @@ final class Gauges {
     private void forEachSpell(IntPredicate belongs, Consumer<List<Integer>> action) {
       var spell = new ArrayList<Integer>();
       for (int day = 0; day <= days; day++) {
-        if (day < days && around[day] != null && belongs.test(day)) {
+        if (day < days && belongs.test(day) && !isSettled(day)) {
           spell.add(day);
         } else if (!spell.isEmpty()) {
           action.accept(List.copyOf(spell));
@@ -252,13 +308,24 @@ final class Gauges {
     }
 
     private void checkDry(List<Integer> spell) {
-      List<Integer> missed = spell.stream().filter(this::missesRain).toList();
-      if (!missed.isEmpty()
-          && missed.stream().mapToDouble(day -> at(day).median()).sum()
-              >= at(missed.get(0)).limit) {
-        int first = spell.indexOf(missed.get(0));
-        int last = spell.indexOf(missed.get(missed.size() - 1));
-        report(Check.DRY_GAUGE, spell.subList(first, last + 1));
+      List<Integer> wet =
+          spell.stream().filter(day -> isCompared(day) && at(day).wetness > 0).toList();
+      List<Integer> missed = wet.stream().filter(day -> at(day).median() >= WET).toList();
+      if (missed.isEmpty()) {
+        return;
+      }
+      Around first = at(missed.get(0));
+      if (missed.stream().filter(this::missesRain).mapToDouble(day -> at(day).median()).sum()
+              >= first.limit()
+          || (wet.stream().mapToDouble(day -> at(day).wetness).sum()
+                  >= WETNESS_MIN + WETNESS_PER_KM * first.kilometres
+              && missed.stream().mapToDouble(day -> at(day).median()).sum() >= AMOUNT_MIN)) {
+        // A gauge that has measured no rain since is still blocked.
+        int last = spell.contains(days - 1) ? days - 1 : missed.get(missed.size() - 1);
+        report(
+            Check.DRY_GAUGE,
+            spell.subList(spell.indexOf(missed.get(0)), spell.indexOf(last) + 1),
+            first.sites);
       }
     }
 
@@ -279,20 +346,37 @@ final class Gauges {
       double surplus =
           spell.stream().mapToDouble(day -> own[day] - WET_FACTOR * wettestAround(day)).sum();
       // A shower over one gauge is more common than a gap in widespread rain.
-      if (surplus >= 2 * at(spell.get(0)).limit) {
-        report(Check.WET_GAUGE, spell);
+      if (surplus >= 2 * at(spell.get(0)).limit()) {
+        spell.forEach(reported::set);
+        report(Check.WET_GAUGE, spell, at(spell.get(0)).sites);
       }
     }
 
-    private void report(Check check, List<Integer> spell) {
-      List<Integer> selected = spell.stream().filter(this::isSelected).toList();
+    /**
+     * @param neighbours empty for totals that are only rare
+     */
+    private void report(Check check, List<Integer> spell, List<CheckedSite> neighbours) {
+      List<Integer> selected =
+          spell.stream().filter(day -> isSelected(day) && !Float.isNaN(own[day])).toList();
       if (selected.isEmpty()) {
         return;
       }
       long from = start(selected.get(0));
       long to = start(selected.get(selected.size() - 1) + 1);
       double value = Math.rint(selected.stream().mapToDouble(day -> own[day]).sum() * 100) / 100;
-      double expected = selected.stream().mapToDouble(day -> at(day).median()).sum();
+      // The rain that a gauge has missed may have fallen before the range.
+      List<Integer> counted = check == Check.DRY_GAUGE ? spell : selected;
+      double expected =
+          neighbours.isEmpty()
+              ? Double.NaN
+              : counted.stream()
+                  .filter(day -> around[day] != null)
+                  .mapToDouble(day -> at(day).median())
+                  .sum();
+      String evidence =
+          neighbours.isEmpty()
+              ? ", which is very rare anywhere"
+              : " while its neighbours had " + Wording.value(TOTAL, expected);
       // An amount belongs to the day in which it ends. The time of a daily table's row depends on
       // the zone of its put.
       TimeRange wrong = isDaily(site) ? null : new TimeRange(from + 1, to + 1);
@@ -314,9 +398,8 @@ final class Gauges {
               value,
               Double.NaN,
               expected,
-              at(selected.get(0)).sites.stream().map(CheckedSite::station).toList(),
-              "%s while its neighbours had %s"
-                  .formatted(Finding.amount(value, "mm"), Finding.amount(expected, "mm")),
+              neighbours.stream().map(CheckedSite::station).toList(),
+              Wording.value(TOTAL, value) + evidence,
               wrong));
     }
   }

@@ -18,12 +18,14 @@ final class HourlyCheck {
   /** The share of the adjacent hours' residual that is expected to persist. */
   private static final double PERSISTENCE = 0.9;
 
-  /** Limits in standard deviations, and their least values in {@link Limits.Spatial#scale}. */
+  /**
+   * Limits in standard deviations, and the least value of the first in {@link
+   * Limits.Spatial#scale}.
+   */
   private static final double FAR_DEVIATIONS = 5.5;
 
   private static final double FAR_MIN = 6;
   private static final double ISOLATED_DEVIATIONS = 5;
-  private static final double ISOLATED_MIN = 3;
 
   /** The growth of the spread when only one adjacent hour is known. */
   private static final double ONE_SIDED = 1.4;
@@ -32,6 +34,10 @@ final class HourlyCheck {
   private final int firstHour;
   private final float[] expected;
   private final float[] tolerance;
+
+  /** From the neighbours alone, without what the adjacent hours suggest. */
+  private final float[] residual;
+
   private final List<List<StationKey>> neighbours = new ArrayList<>(1);
 
   /** Covers the hours of a range. */
@@ -41,6 +47,7 @@ final class HourlyCheck {
     int end = Math.min(series.endHour(), CheckedSeries.hourOf(range.toMicros()) + 2);
     expected = new float[Math.max(0, end - firstHour)];
     tolerance = new float[expected.length];
+    residual = new float[expected.length];
     for (int from = firstHour; from < end; from += BLOCK_HOURS) {
       fit(from, Math.min(end, from + BLOCK_HOURS));
     }
@@ -65,21 +72,29 @@ final class HourlyCheck {
     }
     var isolated = new double[residuals.length];
     Arrays.setAll(isolated, i -> residuals[i] - carried(residuals, i));
-    double[] near = limits(isolated, start, ISOLATED_DEVIATIONS, ISOLATED_MIN);
+    double[] near = limits(isolated, start, ISOLATED_DEVIATIONS, series.spatial().isolated());
     for (int hour = from; hour < to; hour++) {
       int i = hour - start;
       int ofDay = Math.floorMod(hour, 24);
+      residual[hour - firstHour] = (float) (series.at(hour) - estimates[i]);
 
       boolean oneSided = Double.isNaN(residuals[i - 1] + residuals[i + 1]);
       double limit = near[ofDay] * (oneSided ? ONE_SIDED : 1);
       boolean dominates =
           Math.abs(isolated[i]) <= limit
               || !(Double.isNaN(isolated[i])
+                  || isOnRamp(hour, isolated[i])
                   || explains(residuals, isolated, i - 1, i)
                   || explains(residuals, isolated, i + 1, i));
       expected[hour - firstHour] = (float) (estimates[i] + (dominates ? carried(residuals, i) : 0));
       tolerance[hour - firstHour] = (float) (dominates ? limit : far[ofDay]);
     }
+  }
+
+  /** Whether an adjacent hour is at least as far out, as when a front comes early or late. */
+  private boolean isOnRamp(int hour, double departure) {
+    return (series.at(hour - 1) - series.at(hour)) * departure >= 0
+        || (series.at(hour + 1) - series.at(hour)) * departure >= 0;
   }
 
   /** Whether an error in an adjacent hour is what makes an hour stand out. */
@@ -131,14 +146,18 @@ final class HourlyCheck {
     return limits;
   }
 
-  private double expected(int hour) {
+  private double at(float[] byHour, int hour) {
     int index = hour - firstHour;
-    return index >= 0 && index < expected.length ? expected[index] : Double.NaN;
+    return index >= 0 && index < byHour.length ? byHour[index] : Double.NaN;
+  }
+
+  double residual(int hour) {
+    return at(residual, hour);
   }
 
   /** The report of an hour if it passed, else the expected value. */
   private double accepted(int hour) {
-    double estimate = expected(hour);
+    double estimate = at(expected, hour);
     return !Double.isNaN(estimate)
             && Math.abs(series.at(hour) - estimate) <= tolerance[hour - firstHour]
         ? series.at(hour)
@@ -151,7 +170,7 @@ final class HourlyCheck {
    */
   double expected(long time, double value) {
     int hour = CheckedSeries.hourOf(time);
-    double estimate = expected(hour);
+    double estimate = at(expected, hour);
     if (Double.isNaN(estimate) || (float) value == series.at(hour)) {
       return estimate;
     }

@@ -17,11 +17,13 @@ final class HourlyModel {
   static final double PRIOR_DAYS = 2;
 
   final List<CheckedSeries> neighbours = new ArrayList<>();
+  private final CheckedSeries series;
   private final double[][] usual = new double[NEIGHBOURS_MAX][];
   private final double[] weights = new double[NEIGHBOURS_MAX];
 
   /** Fits the hours {@code from} to {@code to - 1}, without those in {@code excluded}. */
   HourlyModel(CheckedSeries series, int from, int to, TimeRange excluded) {
+    this.series = series;
     var own = new float[Math.max(0, to - from)];
     int present = 0;
     for (int i = 0; i < own.length; i++) {
@@ -42,7 +44,7 @@ final class HourlyModel {
     double sum = 0;
     int count = 0;
     for (int i = 0; i < own.length; i++) {
-      float difference = own[i] - other.at(from + i);
+      float difference = own[i] - series.at(from + i, other);
       if (!Float.isNaN(difference)) {
         sum += difference;
         count++;
@@ -57,7 +59,7 @@ final class HourlyModel {
     var byHour = new double[24];
     var counts = new int[24];
     for (int i = 0, hour = Math.floorMod(from, 24); i < own.length; i++) {
-      double anomaly = own[i] - other.at(from + i) - mean;
+      double anomaly = own[i] - series.at(from + i, other) - mean;
       if (!Double.isNaN(anomaly)) {
         anomaly = anomaly > clip ? clip : anomaly < -clip ? -clip : anomaly;
         byHour[hour] += anomaly;
@@ -88,7 +90,7 @@ final class HourlyModel {
     double highWeight = 0;
     int count = 0;
     for (int i = 0; i < neighbours.size(); i++) {
-      double estimate = neighbours.get(i).at(hour) + usual[i][ofDay];
+      double estimate = series.at(hour, neighbours.get(i)) + usual[i][ofDay];
       if (!Double.isNaN(estimate)) {
         sum += weights[i] * estimate;
         total += weights[i];

@@ -1,8 +1,15 @@
 package org.mesohub.quality.check;
 
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.DoubleUnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.quality.Target;
 
 /**
  * The limits of a variable, in the dictionary's unit. NaN disables a check.
@@ -48,6 +55,7 @@ record Limits(Step step, Persistence persistence, double climateMargin, @Nullabl
 
   /**
    * @param scale the difference that corresponds to 1 K of air temperature
+   * @param isolated the least error of a single hour that is reported, in {@code scale}
    * @param level the least departure from the neighbours' level that is a fault without history
    * @param profile the usual value at an elevation in metres, up to a constant
    * @param allowancePerKm the uncertainty of the profile
@@ -56,6 +64,7 @@ record Limits(Step step, Persistence persistence, double climateMargin, @Nullabl
    */
   record Spatial(
       double scale,
+      double isolated,
       double level,
       DoubleUnaryOperator profile,
       double allowancePerKm,
@@ -72,7 +81,7 @@ record Limits(Step step, Persistence persistence, double climateMargin, @Nullabl
       new Limits(NO_STEP, new Persistence(0.25, 24, 48, NONE, NONE, NONE), 12, null);
   private static final Limits ONLY_CONSISTENCY =
       new Limits(NO_STEP, new Persistence(NONE, NONE, NONE, NONE, NONE, NONE), NONE, null);
-  private static final Limits SEA_LEVEL = pressure(new Spatial(70, 500, z -> 0, 400, 0));
+  private static final Limits SEA_LEVEL = pressure(new Spatial(70, 5, 500, z -> 0, 400, 0));
 
   static final Map<String, Limits> BY_VARIABLE =
       Map.ofEntries(
@@ -82,28 +91,28 @@ record Limits(Step step, Persistence persistence, double climateMargin, @Nullabl
                   new Step(3, 12, true),
                   TEMPERATURE,
                   10,
-                  new Spatial(1, 4.5, z -> -0.006 * z, 2, 1))),
+                  new Spatial(1, 3, 4.5, z -> -0.006 * z, 2, 1))),
           Map.entry(
               "dew_point_temperature",
               new Limits(
                   new Step(4, 16, true),
                   new Persistence(0.25, 12, 36, -0.5, 0.5, 36),
                   15,
-                  new Spatial(1.4, 6, z -> -0.004 * z, 3, 1))),
+                  new Spatial(1.4, 5, 6, z -> -0.004 * z, 3, 1))),
           Map.entry(
               "relative_humidity",
               new Limits(
                   new Step(25, 60, true),
                   new Persistence(1, 18, 36, 90, Double.MAX_VALUE, NONE),
                   NONE,
-                  new Spatial(6, 25, z -> 0, 20, 0))),
+                  new Spatial(6, 5, 25, z -> 0, 20, 0))),
           Map.entry("air_pressure_at_mean_sea_level", SEA_LEVEL),
           Map.entry("altimeter_setting", SEA_LEVEL),
           Map.entry(
               "surface_air_pressure",
               pressure(
                   new Spatial(
-                      70, 700, z -> 101_325 * Math.pow(1 - 2.25577e-5 * z, 5.25588), 900, 0))),
+                      70, 5, 700, z -> 101_325 * Math.pow(1 - 2.25577e-5 * z, 5.25588), 900, 0))),
           Map.entry("wind_speed", new Limits(new Step(20, 20, false), WIND, NONE, null)),
           Map.entry("wind_speed_of_gust", new Limits(NO_STEP, WIND, NONE, null)),
           Map.entry(
@@ -115,10 +124,31 @@ record Limits(Step step, Persistence persistence, double climateMargin, @Nullabl
           Map.entry("relative_humidity_minimum", ONLY_CONSISTENCY),
           Map.entry("wind_speed_maximum", ONLY_CONSISTENCY));
 
-  /** Null for a variable without checks. The values of gauges have only their range. */
+  /** The variables that have checks, ascending. Those without limits have only their range. */
+  static final SortedSet<String> VARIABLES =
+      VariableDictionary.variables().stream()
+          .map(variable -> Column.decimal(variable.id(), 3_600, variable.unit()))
+          .filter(new Target(Target.ALL, null, Target.ANY, Target.ANY)::covers)
+          .filter(
+              column ->
+                  VariableDictionary.range(column).isPresent()
+                      || Gauges.VARIABLES.contains(column.variable()))
+          .map(Column::variable)
+          .collect(Collectors.toCollection(TreeSet::new));
+
+  /** Null for a variable without checks. */
   static @Nullable Limits of(String variable) {
-    return BY_VARIABLE.getOrDefault(
-        variable, Gauges.VARIABLES.contains(variable) ? ONLY_CONSISTENCY : null);
+    return VARIABLES.contains(variable)
+        ? BY_VARIABLE.getOrDefault(variable, ONLY_CONSISTENCY)
+        : null;
+  }
+
+  /** Hourly extremes of temperature are checked like samples at a site that has none. */
+  Limits at(CheckedSite site, Column column) {
+    boolean isHourly = column.intervalSeconds() > 0 && column.intervalSeconds() <= 3_600;
+    return isHourly && equals(EXTREME) && !site.variables().contains(Witnesses.TEMPERATURE)
+        ? Objects.requireNonNull(of(Witnesses.TEMPERATURE))
+        : this;
   }
 
   private static Limits pressure(Spatial spatial) {

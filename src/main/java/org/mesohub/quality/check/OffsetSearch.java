@@ -150,7 +150,7 @@ final class OffsetSearch {
       int from, int to, Sample window, Sample baseline, double factor, boolean ambiguous) {
     double shift = window.mean() - baseline.mean();
     double size = Math.abs(shift) / scale;
-    if (size < LIMIT_MIN) {
+    if (size < LIMIT_MIN || Witnesses.isDrySummit(differences.series, shift)) {
       return null;
     }
     double growth =

@@ -79,7 +79,7 @@ record ReadPlan(
         hours = 0;
       }
       checked.add(site);
-      hours += 2 * hours(site, range);
+      hours += 3 * hours(site, range);
       for (CheckedSite other : needed(site, neighbours)) {
         if (needed.add(other)) {
           hours += hours(other, context) + (other.hasGauge() ? gaugeDays : 0);
@@ -125,9 +125,9 @@ record ReadPlan(
     Set<List<CheckedSite>> holders = new LinkedHashSet<>();
     for (String variable : variables) {
       Limits limits = Limits.BY_VARIABLE.get(variable);
-      if (limits == null) {
+      if (Gauges.VARIABLES.contains(variable)) {
         holders.add(active.stream().filter(CheckedSite::hasGauge).toList());
-      } else if (limits.spatial() != null) {
+      } else if (limits != null && limits.spatial() != null) {
         // Daily tables must not displace the stations that report by the hour.
         List<CheckedSite> own =
             active.stream().filter(site -> site.variables().contains(variable)).toList();

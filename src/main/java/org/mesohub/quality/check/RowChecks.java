@@ -2,6 +2,7 @@ package org.mesohub.quality.check;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,11 +61,19 @@ final class RowChecks {
           for (int i = 0; i < own.length; i++) {
             CheckedCells cells = columns.get(i);
             SeriesReport report = null;
+            CheckedSeries samples = null;
             boolean reported = variables.contains(cells.column.variable());
             for (int row = from; row < to; row++) {
               if (cells.isPresent(row)) {
-                report = report == null ? report(site, cells) : report;
-                failed[i][row] = report.test(cells, row, times[row]);
+                if (report == null) {
+                  report = report(site, cells);
+                  samples = cells.side == 0 ? null : samples(site, cells);
+                }
+                double replacement =
+                    samples == null
+                        ? Double.NaN
+                        : samples.extremes.replacement(cells, columns, row, times[row]);
+                failed[i][row] = report.test(cells, row, times[row], replacement);
                 if (reported) {
                   counted.set(row);
                 }
@@ -87,6 +96,19 @@ final class RowChecks {
             }
           }
         });
+  }
+
+  /** The samples of which a column has the extremes; null if the site has none. */
+  private @Nullable CheckedSeries samples(CheckedSite site, CheckedCells cells) {
+    return background.series(site, cells).siblings.stream()
+        .filter(
+            other ->
+                Consistency.ALL.stream()
+                    .anyMatch(
+                        rule ->
+                            rule.isOfExtreme() && rule.isOfSensor(cells.quantity, other.quantity)))
+        .max(Comparator.comparingInt(other -> other.endHour() - other.firstHour()))
+        .orElse(null);
   }
 
   private static List<Partner> partners(CheckedCells own, List<CheckedCells> columns) {

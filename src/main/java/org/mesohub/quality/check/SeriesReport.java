@@ -8,6 +8,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueRange;
+import org.mesohub.observation.Wording;
 
 /**
  * Tests the values of one series, in time order, and reports the outcomes. A value is reported for
@@ -46,8 +47,12 @@ final class SeriesReport {
     this.outcomes = outcomes;
   }
 
-  /** Tests a present value; returns whether it is wrong. */
-  boolean test(CheckedCells cells, int row, long time) {
+  /**
+   * Tests a present value; returns whether it is wrong.
+   *
+   * @param replacement as {@link ExtremeCheck#replacement}; NaN for a sample
+   */
+  boolean test(CheckedCells cells, int row, long time, double replacement) {
     from = Math.min(from, time);
     to = time + 1;
     if (cells.isSettled(row)) {
@@ -56,13 +61,15 @@ final class SeriesReport {
       return false;
     }
     double value = cells.value(row);
-    boolean failed = fails(cells, row, time, value);
+    boolean failed = fails(cells, row, time, value, replacement);
     if (!failed) {
       span = close(span);
     }
     Limits.Step step = series.limits.step();
     double change = Math.abs(value - lastValue);
-    if (change > step.base() && change > step.limit(time - lastTime)) {
+    if (change > step.base()
+        && change > step.limit(time - lastTime)
+        && (failed || lastFailed || !Witnesses.explains(series, time, value - lastValue))) {
       reportStep(cells, row, time, failed);
     } else if (!series.temporal.hasSteps() && !Double.isNaN(step.base())) {
       omit(Check.STEP, Unchecked.Reason.TOO_FEW_REPORTS, time);
@@ -76,7 +83,7 @@ final class SeriesReport {
     return failed;
   }
 
-  private boolean fails(CheckedCells cells, int row, long time, double value) {
+  private boolean fails(CheckedCells cells, int row, long time, double value, double replacement) {
     if (!cells.possible().contains(value)) {
       double limit = nearest(cells.possible(), value);
       return fail(cells, row, time, Check.RANGE, "what is possible", limit, List.of());
@@ -91,13 +98,18 @@ final class SeriesReport {
           };
       return fail(cells, row, time, fault.check(), fault, expected, fault.neighbours());
     }
+    if (!Double.isNaN(replacement)) {
+      String source = "the sound samples of its interval";
+      return fail(cells, row, time, Check.SPIKE, source, replacement, List.of());
+    }
     boolean confirmed = false;
     if (series.limits.spatial() != null) {
       HourlyCheck hourly = series.hourly;
       double expected = hourly == null ? Double.NaN : hourly.expected(time, value);
       if (hourly == null || Double.isNaN(expected)) {
         omit(Check.NEIGHBOURS, whyNotCompared(), time);
-      } else if (Math.abs(value - expected) > hourly.tolerance(time)) {
+      } else if (Math.abs(value - expected) > hourly.tolerance(time)
+          && !Witnesses.explains(series, time, value - expected)) {
         String source = "the estimate from its neighbours";
         return fail(cells, row, time, Check.NEIGHBOURS, source, expected, hourly.neighbours(time));
       } else {
@@ -164,16 +176,19 @@ final class SeriesReport {
           new FailureRun(series.site.station(), cells.column, check, cause, neighbours, true, time);
     }
     span.add(time, cells.shown(row), cells.toShown(expected));
+    if (check == Check.RANGE || check == Check.SPIKE || check == Check.NEIGHBOURS) {
+      series.extremes.reject(time, cells.value(row), expected);
+    }
     return true;
   }
 
   private void reportStep(CheckedCells cells, int row, long time, boolean failed) {
     double before = cells.toShown(lastValue);
     String evidence =
-        "changed by %s in %s; %s"
+        "changed by %s within %s min; %s"
             .formatted(
-                Finding.amount(cells.shown(row) - before, cells.column.unit()),
-                Finding.amount((time - lastTime) / 60e6, "minutes"),
+                Wording.difference(cells.column, cells.shown(row) - before),
+                Math.max(1, Math.round((time - lastTime) / 60e6)),
                 failed && lastFailed
                     ? "both values fail other checks"
                     : failed || lastFailed
@@ -201,7 +216,7 @@ final class SeriesReport {
    * @param explained whether one of the two has failed another check
    */
   void contradicts(CheckedCells cells, CheckedCells other, int row, long time, boolean explained) {
-    String cause = other.column.variable();
+    String cause = "the " + Wording.label(other.column.variable());
     if (inconsistent == null || !inconsistent.continues(cells.column, cause, !explained, time)) {
       close(inconsistent);
       inconsistent =

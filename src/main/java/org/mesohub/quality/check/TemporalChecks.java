@@ -2,7 +2,10 @@ package org.mesohub.quality.check;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.mesohub.observation.TimeRange;
 
 /** Finds spikes and frozen values in the reports of one series, which come in time order. */
@@ -26,14 +29,21 @@ final class TemporalChecks {
     }
   }
 
+  /**
+   * @param isSudden whether it ended too fast for weather
+   */
+  private record Spike(Fault fault, double departure, boolean isSudden) {}
+
   private final Limits limits;
   private final List<Run> runs = new ArrayList<>(0);
-  private final List<Fault> spikes = new ArrayList<>(0);
+  private final List<Spike> spikes = new ArrayList<>(0);
   private long reports;
   private long firstTime;
   private long lastTime;
   private double lastValue = Double.NaN;
   private long runStart;
+  private long runEnd;
+  private double runValue = Double.NaN;
   private int runReports;
   private int changes;
   private int fineChanges;
@@ -53,13 +63,9 @@ final class TemporalChecks {
   void add(long time, double value) {
     double change = value - lastValue;
     firstTime = reports++ == 0 ? time : firstTime;
-    hasSteps |= runReports > 0 && time - lastTime <= Limits.Step.GAP_MAX;
-    if (change == 0) {
-      runReports++;
-    } else {
-      endRun();
-      runStart = time;
-      runReports = 1;
+    hasSteps |= reports > 1 && time - lastTime <= Limits.Step.GAP_MAX;
+    addToRun(time, value);
+    if (change != 0) {
       changes++;
       fineChanges += Math.abs(change) <= limits.persistence().fineChange() ? 1 : 0;
       if (Math.abs(change) > limits.step().base() / 2) {
@@ -68,6 +74,19 @@ final class TemporalChecks {
     }
     lastTime = time;
     lastValue = value;
+  }
+
+  /**
+   * Also takes values that are flagged bad, so that a sensor is still frozen after its flag ends.
+   */
+  void addToRun(long time, double value) {
+    if (value != runValue) {
+      endRun();
+      runStart = time;
+      runValue = value;
+    }
+    runEnd = time;
+    runReports++;
   }
 
   private void addChange(long time, double value, double change) {
@@ -82,7 +101,9 @@ final class TemporalChecks {
     if (returns
         && (lastTime == jumpTime || (isStep && jumpIsStep && time - jumpTime <= SPIKE_MAX))) {
       var period = new TimeRange(jumpTime, lastTime + 1);
-      spikes.add(new Fault(Check.SPIKE, period, (jumpBase + value) / 2, List.of()));
+      double expected = (jumpBase + value) / 2;
+      var fault = new Fault(Check.SPIKE, period, expected, List.of());
+      spikes.add(new Spike(fault, lastValue - expected, time - jumpTime < CheckedSeries.HOUR / 2));
       jump = 0;
     } else {
       jumpTime = time;
@@ -93,8 +114,8 @@ final class TemporalChecks {
   }
 
   private void endRun() {
-    if (runReports >= REPORTS_MIN && lastTime - runStart >= FROZEN_MIN) {
-      runs.add(new Run(runStart, lastTime, lastValue));
+    if (runReports >= REPORTS_MIN && runEnd - runStart >= FROZEN_MIN) {
+      runs.add(new Run(runStart, runEnd, runValue));
     }
     runReports = 0;
   }
@@ -125,25 +146,61 @@ final class TemporalChecks {
    * for its own limit counts if another variable froze with it, as when a logger repeats a report.
    */
   static void finish(Collection<CheckedSeries> site) {
-    var frozen = new ArrayList<Run>();
-    for (CheckedSeries series : site) {
-      series.temporal.endRun();
-      series.temporal.runs.stream().filter(series.temporal::isFrozen).forEach(frozen::add);
-    }
+    var frozen = new HashMap<String, List<Run>>();
+    var faults = new ArrayList<Map.Entry<CheckedSeries, Fault>>();
     for (CheckedSeries series : site) {
       TemporalChecks own = series.temporal;
-      own.spikes.forEach(series::reject);
-      for (Run run : own.runs) {
-        boolean fails =
-            own.isFrozen(run)
-                ? !isCalm(series, run, site)
-                : !own.limits.persistence().isNatural(run.value)
-                    && frozen.stream().anyMatch(other -> coincide(run, other));
-        if (fails) {
-          series.reject(run.fault());
+      own.endRun();
+      own.runs.stream()
+          .filter(
+              run ->
+                  own.isFrozen(run)
+                      && !own.limits.persistence().isNatural(run.value)
+                      && !isVane(series))
+          .forEach(frozen.computeIfAbsent(series.quantity.unit(), unit -> new ArrayList<>())::add);
+      for (Spike spike : own.spikes) {
+        if (spike.isSudden
+            || !Witnesses.explains(series, spike.fault.period().fromMicros(), spike.departure)) {
+          faults.add(Map.entry(series, spike.fault));
         }
       }
     }
+    // Not earlier, because a spike of one sensor may confirm that of another.
+    faults.forEach(spike -> spike.getKey().reject(spike.getValue()));
+    for (CheckedSeries series : site) {
+      for (Run run : series.temporal.runs) {
+        if (series.temporal.isFrozen(run) && !isCalm(series, run, site)) {
+          series.reject(run.fault());
+        } else if (!Gauges.VARIABLES.contains(series.quantity.variable())) {
+          frozenParts(run, frozen.values()).forEach(part -> series.reject(part.fault()));
+        }
+      }
+    }
+  }
+
+  /**
+   * The whole run if another sensor froze with it. Otherwise the parts in which two kinds of sensor
+   * froze together, as a calm or a fog may have begun earlier.
+   *
+   * @param frozen the site's frozen runs, in a list for each unit
+   */
+  private static List<Run> frozenParts(Run run, Collection<List<Run>> frozen) {
+    ToLongFunction<Run> kinds =
+        one ->
+            frozen.stream()
+                .filter(kind -> kind.stream().anyMatch(other -> coincide(one, other)))
+                .count();
+    return kinds.applyAsLong(run) > 0
+        ? List.of(run)
+        : frozen.stream()
+            .flatMap(List::stream)
+            .filter(
+                part -> run.from <= part.from && part.to <= run.to && kinds.applyAsLong(part) > 1)
+            .toList();
+  }
+
+  private static boolean isVane(CheckedSeries series) {
+    return series.quantity.variable().equals("wind_from_direction");
   }
 
   private static boolean coincide(Run a, Run b) {
@@ -153,7 +210,7 @@ final class TemporalChecks {
 
   /** Whether a run is of a vane that rested in a calm for most of the time. */
   private static boolean isCalm(CheckedSeries series, Run run, Collection<CheckedSeries> site) {
-    return series.quantity.variable().equals("wind_from_direction")
+    return isVane(series)
         && site.stream()
                 .filter(other -> other.quantity.variable().equals("wind_speed"))
                 .flatMap(speed -> speed.temporal.runs.stream())
