@@ -25,7 +25,7 @@ final class HourlyCheck {
   private static final double FAR_DEVIATIONS = 5.5;
 
   private static final double FAR_MIN = 6;
-  private static final double ISOLATED_DEVIATIONS = 5;
+  private static final double ISOLATED_DEVIATIONS = 4.5;
 
   /** The growth of the spread when only one adjacent hour is known. */
   private static final double ONE_SIDED = 1.4;

@@ -27,6 +27,10 @@ import org.mesohub.station.Edit;
 
 class CheckSuiteTest {
   private static final Column DEW_POINT = Column.decimal("dew_point_temperature", 0, "Cel");
+  private static final Column HUMIDITY = Column.decimal("relative_humidity", 0, "%");
+  private static final Column PRESSURE = Column.decimal("surface_air_pressure", 0, "hPa");
+  private static final Column MAXIMUM = Column.decimal("air_temperature_maximum", 3_600, "Cel");
+  private static final Column MINIMUM = Column.decimal("air_temperature_minimum", 3_600, "Cel");
   private static final Column HOURLY_RAIN = Column.decimal(Gauges.TOTAL.variable(), 3_600, "mm");
 
   /** Station, check, first and last hour, and rows. */
@@ -48,6 +52,10 @@ class CheckSuiteTest {
     var network = new Network();
     network.place(0, 0, days);
     return network;
+  }
+
+  private static Grade grade(Finding finding) {
+    return ((Change.Flag) finding.flag(Grade.BAD).change()).grade();
   }
 
   private static Edit flag(int station, double from, double to, Grade grade) {
@@ -225,9 +233,9 @@ class CheckSuiteTest {
     assertThat(network.check())
         .extracting(Finding::evidence)
         .containsExactly(
-            "6 Cel is 1 Cel above air_temperature_maximum (5 Cel)",
-            "12 Cel is 2 Cel above air_temperature (10 Cel)",
-            "8 m/s is 2.29 m/s below wind_speed (10.29 m/s)");
+            "6.0 °C is 1.0 °C above the temperature maximum (5.0 °C)",
+            "12.0 °C is 2.0 °C above the temperature (10.0 °C)",
+            "8.0 m/s is 2.3 m/s below the wind speed (10.3 m/s)");
   }
 
   @Test
@@ -251,6 +259,7 @@ class CheckSuiteTest {
     }
     assertThat(spans(network.check(any -> true, new TimeRange(at(679 * 24), at(682 * 24)))))
         .containsExactly("S0 climate 16320-16320 1");
+    assertThat(grade(network.findings.get(0))).isEqualTo(Grade.SUSPECT);
     assertThat(network.unchecked)
         .extracting(Unchecked::check, Unchecked::reason)
         .containsExactly(
@@ -273,8 +282,8 @@ class CheckSuiteTest {
       }
     }
     List<Finding> found = network.check();
-    assertThat(spans(found)).containsExactly("S2 dry_gauge 48-120 3", "S8 wet_gauge 144-168 1");
-    assertThat(found.get(0).evidence()).isEqualTo("0 mm while its neighbours had 40 mm");
+    assertThat(spans(found)).containsExactly("S2 dry_gauge 48-192 6", "S8 wet_gauge 144-168 1");
+    assertThat(found.get(0).evidence()).isEqualTo("0.0 mm while its neighbours had 40.0 mm");
   }
 
   @Test
@@ -357,5 +366,186 @@ class CheckSuiteTest {
                   .limit(5)
                   .toList());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-6, 18, , false",
+    "-6, 0, , true",
+    "6, 18, , true",
+    "-6, 18, 25, false",
+    "-6, 18, 0, true",
+    "6, 0, -25, false",
+    "6, 0, 25, true",
+    "-11, 18, 30, false",
+    "-25, 18, 30, true"
+  })
+  void a_departure_is_weather_if_rain_or_humidity_confirms_it(
+      int kelvins, int rain, Integer humidity, boolean fails) {
+    var network = Network.withTemperatures(10, 10);
+    network.shift(6, 100, 101, kelvins);
+    network.put(6, HOURLY_RAIN, 100 * HOUR, rain);
+    for (int hour = 0; hour < 240 && humidity != null; hour++) {
+      network.put(6, HUMIDITY, hour * HOUR, 60 + (hour == 100 ? humidity : hour % 2));
+    }
+    assertThat(network.check().isEmpty()).isEqualTo(!fails);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "precipitation_gauge_total, mm, 40, 48, false",
+    "precipitation_gauge_total, mm, 40, 40, true",
+    "precipitation_since_0000_utc, mm, 40, 0, true",
+    "wind_speed_of_gust, m/s, 4, 16, false",
+    "wind_speed_of_gust, m/s, 15, 16, true"
+  })
+  void a_rising_counter_or_a_squall_shows_a_shower(
+      String variable, String unit, int before, int after, boolean fails) {
+    var network = alone(1);
+    for (int hour = 0; hour < 8; hour++) {
+      network.put(0, TEMPERATURE, hour * HOUR, hour == 4 ? 21 : 30);
+      network.put(0, Column.decimal(variable, 0, unit), hour * HOUR, hour < 4 ? before : after);
+    }
+    assertThat(network.check()).hasSize(fails ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 0", "0, -3", "10, 3"})
+  void cold_air_below_a_hill_is_neither_an_offset_nor_hides_one(int cooling, int error) {
+    var network = new Network();
+    for (int station = 0; station < 6; station++) {
+      int metres = station == 0 ? 1_000 : 0;
+      network.place(station, metres, 40);
+      for (int hour = 0; hour < 960; hour++) {
+        int spell = hour >= 480 && hour < 648 ? 1 : 0;
+        double plain = 15 + 3 * Math.sin(hour * Math.PI / 12) - cooling * spell;
+        double pressure =
+            (1_013 + Math.sin(hour / 3.0))
+                * Math.exp(-9.81 * metres / 287 / (273.15 + plain - 0.00325 * metres));
+        network.put(station, TEMPERATURE, hour * HOUR, plain - 0.0065 * metres);
+        network.put(station, PRESSURE, hour * HOUR, pressure + (station == 0 ? error * spell : 0));
+      }
+    }
+    assertThat(spans(network.check()))
+        .isEqualTo(error == 0 ? List.of() : List.of("S0 offset 480-647 168"));
+  }
+
+  private static Network withExtremes() {
+    var network = alone(1);
+    for (int hour = 0; hour < 12; hour++) {
+      network.put(0, TEMPERATURE, hour * HOUR, hour);
+      network.put(0, MAXIMUM, hour * HOUR, hour + 0.5);
+      network.put(0, MINIMUM, hour * HOUR, hour - 1.5);
+    }
+    return network;
+  }
+
+  @Test
+  void an_extreme_far_beyond_the_samples_of_its_interval_is_a_spike() {
+    var network = withExtremes();
+    network.put(0, MAXIMUM, 3 * HOUR, 13);
+    network.put(0, MINIMUM, 11 * HOUR, 0);
+    network.put(0, MINIMUM.withInterval(10 * 3_600), 10 * HOUR, -1);
+    assertThat(spans(network.check())).containsExactly("S0 spike 3-3 1", "S0 spike 11-11 1");
+  }
+
+  @Test
+  void a_wrong_sample_is_flagged_in_the_extremes_that_contain_it() {
+    var network = withExtremes();
+    network.put(0, TEMPERATURE, 5 * HOUR, 14);
+    network.put(0, MAXIMUM, 5 * HOUR, 14);
+    network.put(0, MAXIMUM, 6 * HOUR, 14);
+    network.put(0, MAXIMUM.withInterval(10 * 3_600), 10 * HOUR, 14);
+    new CheckSuite(network, network.sites, List.of())
+        .run(any -> true, Set.of("air_temperature"), TimeRange.ALL, network);
+    assertThat(spans(network.findings))
+        .containsExactlyInAnyOrder("S0 spike 5-5 1", "S0 spike 5-6 2", "S0 spike 10-10 1");
+    network.findings.forEach(one -> network.flag(one.flag(Grade.BAD)));
+    assertThat(network.check()).isEmpty();
+  }
+
+  @Test
+  void hourly_extremes_without_samples_are_checked_like_samples() {
+    var network = new Network();
+    network.sites.add(
+        new CheckedSite(
+            key(0),
+            TimeRange.ALL,
+            new TimeRange(at(0), at(9)),
+            45,
+            10,
+            0,
+            Set.of(MAXIMUM.variable()),
+            24));
+    for (int hour = 0; hour < 9; hour++) {
+      network.put(0, MAXIMUM, hour * HOUR, hour == 4 ? 14 : hour);
+    }
+    assertThat(spans(network.check())).containsExactly("S0 spike 4-4 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "integral_wrt_time_of_surface_downwelling_shortwave_flux_in_air, MJ/m2, 22, 220",
+    "duration_of_sunshine, s, 30000, 99000",
+    "water_temperature, Cel, 12, 99"
+  })
+  void every_variable_with_a_range_is_checked(String id, String unit, int sound, int wrong) {
+    var network = alone(2);
+    network.put(0, Column.decimal(id, 86_400, unit), 0, sound);
+    network.put(0, Column.decimal(id, 86_400, unit), 24 * HOUR, wrong);
+    assertThat(spans(network.check())).containsExactly("S0 range 24-24 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 700, 0, SUSPECT",
+    "1, 200, 0, ",
+    "5, 700, 0, BAD",
+    "5, 400, 200, ",
+    "5, 1060, 900, SUSPECT"
+  })
+  void extreme_rain_is_reported_on_an_incomplete_day(
+      int stations, int own, int others, Grade grade) {
+    var network = new Network();
+    for (int i = 0; i < stations; i++) {
+      network.place(i, 0, 1);
+      network.totals.add(
+          new Observations.DailyTotal(
+              key(i), Day.of(at(0)), i == 0 ? own : others, i == 0 ? 0.2 : 1));
+    }
+    assertThat(network.check(key(0)::equals, TimeRange.ALL))
+        .extracting(CheckSuiteTest::grade)
+        .isEqualTo(grade == null ? List.of() : List.of(grade));
+  }
+
+  @Test
+  void a_gauge_that_missed_many_small_rains_is_still_blocked_after_a_gap_and_a_dry_month() {
+    var network = new Network();
+    for (int i = 0; i < 5; i++) {
+      network.place(i, 0, 60);
+      for (int day = 0; day < 60; day++) {
+        network.totals.add(
+            new Observations.DailyTotal(
+                key(i), Day.of(at(24 * day)), i != 2 && day < 7 ? 3 : 0, day == 3 ? 0.5 : 1));
+      }
+    }
+    assertThat(spans(network.check(any -> true, new TimeRange(at(59 * 24), at(60 * 24)))))
+        .containsExactly("S2 dry_gauge 1416-1440 1");
+  }
+
+  @Test
+  void humid_and_calm_values_are_frozen_with_their_logger_also_after_a_flag_ends() {
+    var network = alone(1);
+    for (int hour = 0; hour < 20; hour++) {
+      double drift = Math.min(hour, 5) / 10.0;
+      network.put(0, TEMPERATURE, hour * HOUR, 16 + drift);
+      network.put(0, PRESSURE, hour * HOUR, 1_000 + drift);
+      network.put(0, HUMIDITY, hour * HOUR, 92 + drift);
+      network.put(0, Column.decimal("wind_speed", 0, "m/s"), hour * HOUR, 0);
+      network.put(0, Column.decimal("wind_from_direction", 0, "deg"), hour * HOUR, 90 + drift);
+    }
+    assertThat(spans(network.check())).hasSize(5).containsOnly("S0 persistence 5-19 15");
+    network.flag(flag(0, 5, 19, Grade.BAD));
+    assertThat(spans(network.check())).hasSize(5).containsOnly("S0 persistence 19-19 1");
   }
 }
