@@ -63,7 +63,7 @@ class ArchitectureTest {
       store: disk concurrent segment placement;
       replication: proto concurrent segment placement catalog routing tls store;
       cluster: disk concurrent proto placement catalog;
-      api: observation station format segment placement catalog query statistics overview routing store;
+      api: proto observation station format segment placement catalog query statistics overview routing store;
       settings: concurrent proto observation catalog routing tls cluster api;
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
@@ -83,7 +83,7 @@ class ArchitectureTest {
       backup: proto settings concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep disk config;
       feed: disk proto segment config;
-      alerts: proto routing hash concurrent observation station catalog query statistics overview cluster api analysis config;
+      alerts: settings proto routing hash concurrent observation station catalog query statistics overview cluster api analysis config;
       mqtt: heap hash concurrent observation format api config;
       http: heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
       grpc: heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;

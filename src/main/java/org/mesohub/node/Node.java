@@ -32,6 +32,7 @@ import org.mesohub.cluster.RaftVerticle;
 import org.mesohub.cluster.RosterFile;
 import org.mesohub.concurrent.NameResolution;
 import org.mesohub.concurrent.WorkerPools;
+import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.deletion.Deletion;
 import org.mesohub.format.profile.Profiles;
@@ -40,6 +41,7 @@ import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.host.DiskSpaceMonitor;
 import org.mesohub.host.FolderPermissions;
+import org.mesohub.host.HostNames;
 import org.mesohub.host.NodeIdentity;
 import org.mesohub.host.SystemClock;
 import org.mesohub.ingest.Ingest;
@@ -388,10 +390,18 @@ public final class Node {
   }
 
   private AlertService alertService(NodeParts parts) {
+    Members members = config.cluster().members();
+    String host = config.listen().isWildcard() ? HostNames.address() : config.listen().host();
+    String scheme = config.secure() == null ? "http://" : "https://";
     return new AlertService(
         new AlertService.Parts(
             vertx,
             () -> names.get().cluster(),
+            () ->
+                scheme
+                    + (members == null
+                        ? new HostPort(host, port())
+                        : members.self().publicAddress()),
             parts.api().calledBy(new Caller("(alerts)", Long.MAX_VALUE)),
             started(monitor)::health,
             started(monitor)::federationHealth,

@@ -52,6 +52,8 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           read(V1 + "OverviewService/List", Right.READ),
           read(V1 + "AlertService/List", Right.READ),
           read(V1 + "AlertService/Test", Right.ADMIN),
+          change(V1 + "AlertService/Set", Right.CURATE),
+          change(V1 + "AlertService/Remove", Right.CURATE),
           change(V1 + "ObjectService/Put", Right.PUT),
           stale(V1 + "ObjectService/Get", GetObjectRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           stale(V1 + "ObjectService/Stat", StatObjectRequest.MAX_STALENESS_MS_FIELD_NUMBER),
