@@ -151,6 +151,10 @@ install_prometheus() { unpack_debian prometheus bin/promtool MESOHUB_PROMETHEUS 
 # For the slow suite: services that receive alerts.
 install_alert_receivers() {
   unpack_debian alertmanager bin/prometheus-alertmanager '' prometheus-alertmanager
+  # Debian's build reads its templates from a fixed path.
+  local templates=/usr/share/prometheus/alertmanager
+  [ -d "$templates" ] || [ ! -d "target/tools/alertmanager$templates" ] ||
+    as_root install -D -m 644 -t "$templates" "target/tools/alertmanager$templates"/*.tmpl
   install_forged ntfy bin/ntfy '' ntfy=2.21
 }
 

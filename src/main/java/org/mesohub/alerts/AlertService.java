@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
@@ -25,11 +28,16 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.alerts.Outbox.Attempt;
+import org.mesohub.alerts.Outbox.Result;
 import org.mesohub.api.Alerts;
+import org.mesohub.api.Alerts.Editor;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.NodeApi;
+import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.Retention;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
@@ -39,6 +47,8 @@ import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
 import org.mesohub.proto.internal.v1.AlertMessage;
+import org.mesohub.proto.v1.AlertDefinition;
+import org.mesohub.settings.Settings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +78,7 @@ public final class AlertService implements Alerts {
   /**
    * What the service uses of a node.
    *
+   * @param address the URL of its public port
    * @param node a view of all networks, which reads this cluster unless it is given a reach
    * @param untracked the networks that {@code health} lacks
    * @param featureLevel the highest that all voters support
@@ -76,6 +87,7 @@ public final class AlertService implements Alerts {
   public record Parts(
       Vertx vertx,
       Supplier<String> cluster,
+      Supplier<String> address,
       NodeApi node,
       Supplier<Future<List<Health>>> health,
       Supplier<FederationHealth> federation,
@@ -93,7 +105,7 @@ public final class AlertService implements Alerts {
   private final Timeline time;
   private final LedgerStore store;
   private final Evaluator evaluator;
-  private final Courier courier;
+
   private final AlertMetrics metrics;
   private final Outbox outbox = new Outbox();
   private final Set<Future<?>> deliveries = new HashSet<>();
@@ -102,19 +114,19 @@ public final class AlertService implements Alerts {
   private final Map<String, String> errors = new HashMap<>();
   private final Map<String, Long> dropped = new HashMap<>();
   private long lastRestMs;
-  private volatile AlertSettings settings;
+  private volatile RuleSet ruleSet;
   private volatile List<RuleState> states = List.of();
   private volatile boolean closing;
 
   public AlertService(Parts parts, AlertSettings settings) {
     CatalogueLog catalogue = parts.catalogue();
     this.parts = parts;
-    this.settings = settings;
+    this.ruleSet = new RuleSet(settings, RuleSet.KIND.in(catalogue.state().registers()));
     this.context = parts.vertx().getOrCreateContext();
     this.time = new Timeline(parts.clockMicros(), System::nanoTime, this::lastCommitBefore);
     this.store = new LedgerStore(() -> catalogue.state().registers(), catalogue::propose);
     this.evaluator = new Evaluator(context, parts);
-    this.courier = new Courier(parts.vertx(), parts.cluster());
+
     this.metrics = new AlertMetrics(parts.registry(), this::rules);
     publish();
   }
@@ -129,22 +141,75 @@ public final class AlertService implements Alerts {
   }
 
   public void start() {
-    settings.warning().ifPresent(LOG::warn);
+    ruleSet.configured.warning().ifPresent(LOG::warn);
     thread.execute(this::tick);
   }
 
-  /** Replaces the rules. Those that keep their name keep their state. */
+  /** Replaces the configured rules. Those that keep their name keep their state. */
   public void reload(AlertSettings next) {
     thread.execute(
         () -> {
-          removed.addAll(names());
-          settings = next;
+          ruleSet.configured.rules().forEach(rule -> removed.add(rule.name()));
+          ruleSet = new RuleSet(next, ruleSet.stored);
           next.warning().ifPresent(LOG::warn);
-          removed.removeAll(names());
+          removed.removeIf(ruleSet::isConfigured);
           dropped.clear();
           outbox.retryNow();
           publish();
         });
+  }
+
+  @Override
+  public Future<String> change(Editor editor, String name, @Nullable AlertDefinition definition) {
+    return Future.fromCompletionStage(
+        CompletableFuture.supplyAsync(() -> apply(editor, name, definition), thread),
+        parts.vertx().getOrCreateContext());
+  }
+
+  private String apply(Editor editor, String name, @Nullable AlertDefinition asked) {
+    readRules(parts.catalogue().confirmed().registers());
+    var text = new StringJoiner("\nwarning: ");
+    AlertDefinition next = asked == null ? null : ruleSet.admit(editor, asked, states);
+    if (next == null) {
+      ruleSet.admitRemoval(editor, name, states);
+      text.add("removed the rule " + name);
+    } else {
+      Rule rule = ruleSet.parse(next);
+      text.add("set the rule " + name + ": " + MessageText.when(rule));
+      new AlertSettings(List.of(rule), ruleSet.configured.mail(), null)
+          .warning()
+          .ifPresent(text::add);
+      if (!ruleSet.stored.containsKey(name)) {
+        forget(name); // a former rule of this name may have covered other networks
+      }
+    }
+    new Settings(parts.catalogue(), parts.featureLevel()).update(RuleSet.KIND, name, old -> next);
+    readRules(parts.catalogue().state().registers());
+    if (!names().contains(name)) {
+      forget(name);
+    }
+    return text.toString();
+  }
+
+  private void forget(String name) {
+    store.delete(name);
+    evaluator.retain(names());
+    dropped.remove(name);
+  }
+
+  private void readRules(Registers registers) {
+    Map<String, AlertDefinition> stored = RuleSet.KIND.in(registers);
+    if (!stored.equals(ruleSet.stored)) {
+      ruleSet = new RuleSet(ruleSet.configured, stored);
+      publish();
+    }
+  }
+
+  private Courier courier() {
+    AlertSettings settings = ruleSet.configured;
+    String site = Objects.requireNonNullElseGet(settings.publicUrl(), parts.address());
+    return new Courier(
+        parts.vertx(), new MessageText(parts.cluster().get(), site), settings.mail());
   }
 
   /** Waits briefly for the deliveries in flight, so that a restart does not repeat them. */
@@ -165,9 +230,9 @@ public final class AlertService implements Alerts {
 
   @Override
   public Future<List<TestResult>> test(Set<String> names) {
-    AlertSettings current = settings;
+    Courier courier = courier();
     var results = new ArrayList<Future<TestResult>>();
-    for (Rule rule : current.rules().stream().filter(one -> names.contains(one.name())).toList()) {
+    for (Rule rule : active().stream().filter(one -> names.contains(one.name())).toList()) {
       AlertMessage message =
           RuleMachine.message(rule, MessageText.TEST, parts.clockMicros().getAsLong())
               .setId(UUID.randomUUID().toString())
@@ -178,24 +243,35 @@ public final class AlertService implements Alerts {
                   Collectors.groupingBy(
                       Destination::channel, LinkedHashMap::new, Collectors.toList()))
               .values()) {
-        var sent = courier.send(new Attempt(message, group), current.mail());
+        var sent = courier.send(new Attempt(message, group));
         for (Destination to : group) {
           results.add(
-              sent.map(
-                  all -> new TestResult(rule.name(), to.toString(), all.getOrDefault(to, ""))));
+              sent.map(all -> Objects.requireNonNull(all.get(to)).failure())
+                  .map(failure -> new TestResult(rule.name(), to.toString(), failure)));
         }
+      }
+    }
+    for (RuleState rule : ruleSet.inactive) {
+      if (names.contains(rule.name())) {
+        results.add(
+            Future.succeededFuture(new TestResult(rule.name(), "", rule.problems().get(0))));
       }
     }
     return Future.all(results).map(all -> all.<TestResult>list());
   }
 
   private Set<String> names() {
-    return settings.rules().stream().map(Rule::name).collect(Collectors.toSet());
+    return ruleSet.active.keySet();
+  }
+
+  private Collection<Rule> active() {
+    return ruleSet.active.values();
   }
 
   private void tick() {
     long started = System.nanoTime();
     try {
+      readRules(parts.catalogue().state().registers());
       time.advance(!parts.catalogue().status().leaderId().isEmpty());
       if (parts.isLeader().getAsBoolean()) {
         lead();
@@ -227,7 +303,7 @@ public final class AlertService implements Alerts {
     evaluator.retain(names());
     errors.keySet().retainAll(names());
     forgetOtherRules();
-    if (settings.rules().isEmpty()) {
+    if (active().isEmpty()) {
       return;
     }
     // Any register proves that all voters know them, even while one is down.
@@ -238,7 +314,7 @@ public final class AlertService implements Alerts {
     }
     try {
       var round = evaluator.begin();
-      for (Rule rule : settings.rules()) {
+      for (Rule rule : active()) {
         try {
           AlertLedger ledger = store.load(rule.name());
           save(rule, ledger, evaluator.step(rule, ledger, round, time));
@@ -284,7 +360,7 @@ public final class AlertService implements Alerts {
   private void deliver() {
     var ledgers = new LinkedHashMap<Rule, AlertLedger>();
     var unsaved = new HashSet<String>();
-    for (Rule rule : settings.rules()) {
+    for (Rule rule : active()) {
       try {
         AlertLedger before = store.load(rule.name());
         AlertLedger applied = outbox.apply(rule, before);
@@ -311,24 +387,24 @@ public final class AlertService implements Alerts {
   private void send(Attempt attempt) {
     Promise<Void> noted = Promise.promise();
     deliveries.add(noted.future());
-    AlertSettings current = settings;
+    Courier courier = courier();
     context.runOnContext(
         started ->
             courier
-                .send(attempt, current.mail())
+                .send(attempt)
                 .onSuccess(
-                    failures -> {
+                    results -> {
                       if (!thread.isShutdown()) {
-                        thread.execute(() -> finish(attempt.message(), failures, noted));
+                        thread.execute(() -> finish(attempt.message(), results, noted));
                       }
                     }));
   }
 
-  private void finish(
-      AlertMessage message, Map<Destination, String> failures, Promise<Void> noted) {
-    failures.forEach(
-        (to, failure) -> {
-          outbox.finish(message, to, failure, time.elapsed());
+  private void finish(AlertMessage message, Map<Destination, Result> results, Promise<Void> noted) {
+    results.forEach(
+        (to, result) -> {
+          String failure = result.failure();
+          outbox.finish(message, to, result, time.elapsed());
           metrics.deliveries(to.channel(), failure.isEmpty()).increment();
           if (!failure.isEmpty() && !failure.equals(message.getFailuresOrDefault(to.key(), ""))) {
             LOG.warn(
@@ -355,7 +431,7 @@ public final class AlertService implements Alerts {
   }
 
   private void publish() {
-    states = settings.rules().stream().map(this::state).toList();
+    states = Stream.concat(active().stream().map(this::state), ruleSet.inactive.stream()).toList();
   }
 
   private RuleState state(Rule rule) {
@@ -370,18 +446,21 @@ public final class AlertService implements Alerts {
     }
     var destinations = new ArrayList<DestinationState>();
     for (Destination to : Destination.of(rule)) {
-      List<AlertMessage> pending = Outbox.pending(ledger, to);
-      String failure = pending.isEmpty() ? "" : pending.get(0).getFailuresOrDefault(to.key(), "");
-      destinations.add(new DestinationState(to.channel(), to.address(), pending.size(), failure));
+      int pending = Outbox.pending(ledger, to).size();
+      String failure = outbox.failure(ledger, to);
+      destinations.add(new DestinationState(to.channel(), to.address(), pending, failure));
     }
     var problems = new ArrayList<String>();
     if (errors.containsKey(name)) {
       problems.add(errors.get(name));
     }
-    if (settings.lacksServer(rule)
+    if (ruleSet.configured.lacksServer(rule)
         && destinations.stream()
             .noneMatch(to -> to.failure().equals(AlertSettings.NO_MAIL_SERVER))) {
       problems.add(AlertSettings.NO_MAIL_SERVER);
+    }
+    if (ruleSet.isConfigured(name) && ruleSet.stored.containsKey(name)) {
+      problems.add("it overrides a stored rule of this name; rename it, or use 'alerts --remove'");
     }
     if (store.isUnstored(name)) {
       problems.add(TOO_LARGE);
@@ -399,6 +478,7 @@ public final class AlertService implements Alerts {
         ledger.firing(),
         destinations,
         problems,
-        errors.containsKey(name) ? Evaluation.UNKNOWN : evaluator.evaluation(rule));
+        errors.containsKey(name) ? Evaluation.UNKNOWN : evaluator.evaluation(rule),
+        ruleSet.definition(name));
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.alerts;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.config.AlertSettings.Webhook;
 
@@ -25,6 +26,16 @@ record Destination(String key, @Nullable Webhook webhook) {
 
   String channel() {
     return webhook == null ? MAIL : WEBHOOK;
+  }
+
+  /** Whether it ends the alerts that are not repeated. */
+  boolean expiresAlerts() {
+    return webhook != null && webhook.body() == AlertSettings.Body.alertmanager;
+  }
+
+  /** Equal for the destinations that one server receives for. */
+  Object server() {
+    return webhook == null ? MAIL : webhook;
   }
 
   /** Without secrets. */

@@ -1,28 +1,49 @@
 package org.mesohub.alerts;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.net.URLEncoder;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.config.Units;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.UnitSymbols;
+import org.mesohub.observation.Wording;
 import org.mesohub.proto.internal.v1.AlertMessage;
 import org.mesohub.proto.internal.v1.AlertStation;
 
-/** Renders messages as text and as a webhook's JSON. */
-final class MessageText {
+/**
+ * Renders messages as text and as the default JSON of a webhook.
+ *
+ * @param site the address of the web pages
+ */
+record MessageText(String cluster, String site) {
   static final String TEST = "test";
 
   /** The name and the condition of the alert for a peer that does not respond. */
   static final String UNREACHABLE = "unreachable";
 
-  private static final int LINES_MAX = 50;
+  static final int LINES_MAX = 50;
   private static final int LINE_CHARS_MAX = 300;
+  private static final String NUMBER = "-?[0-9]+(\\.[0-9]+)?";
 
-  private MessageText() {}
+  private static final DateTimeFormatter LOCAL =
+      DateTimeFormatter.ofPattern("d MMM HH:mm z", Locale.ENGLISH);
+
+  /** A line of a message, with its station's page or an empty link. */
+  record Line(String text, String link) {}
 
   static String subject(AlertMessage message) {
     String start = name(message) + " " + message.getState();
@@ -43,44 +64,95 @@ final class MessageText {
     return isOfPeers(message) ? UNREACHABLE : message.getAlert();
   }
 
-  static String text(AlertMessage message) {
-    var text = new StringJoiner("\n").add(subject(message));
-    if (message.getState().equals(TEST)) {
-      text.add("This is a test; no station is affected.");
+  /** The subject, at most {@code listed} stations, and the rule. */
+  List<Line> lines(AlertMessage message, int listed) {
+    var lines = new ArrayList<Line>(List.of(new Line(subject(message), "")));
+    message.getStationsList().stream().limit(listed).map(this::line).forEach(lines::add);
+    int more = message.getCount() - (lines.size() - 1);
+    if (more > 0) {
+      lines.add(new Line("and " + more + " more", page("stations")));
+    } else if (message.getState().equals(TEST)) {
+      lines.add(new Line("This is a test; no station is affected.", page("stations")));
     }
-    message.getStationsList().stream().limit(LINES_MAX).forEach(one -> text.add(line(one)));
-    if (message.getCount() > LINES_MAX) {
-      text.add("and " + (message.getCount() - LINES_MAX) + " more");
-    }
-    return text.add(
-            "Rule: %s. Checked at %s.".formatted(message.getWhen(), time(message.getTimeUs())))
-        .toString();
+    lines.add(new Line(inert("Rule: " + message.getWhen().replaceAll("\\bCel\\b", "°C")), ""));
+    return lines;
   }
 
-  private static String line(AlertStation one) {
-    String state =
-        one.getDetail().isEmpty()
-            ? (one.getValue() + " " + one.getUnit()).strip() + " at " + time(one.getTimeUs())
-            : one.getDetail()
-                + (one.getTimeUs() == 0 ? "" : ", last report " + time(one.getTimeUs()));
-    String line = label(one) + ": " + oneLine(state);
-    return line.length() > LINE_CHARS_MAX ? line.substring(0, LINE_CHARS_MAX) + "…" : line;
+  static String join(List<Line> lines, UnaryOperator<String> escape) {
+    var text = new StringJoiner("\n");
+    lines.forEach(line -> text.add((escape.apply(line.text()) + "\n" + line.link()).strip()));
+    return text.toString();
+  }
+
+  String text(AlertMessage message) {
+    return join(lines(message, LINES_MAX), text -> text);
+  }
+
+  Line line(AlertStation one) {
+    var state = new StringJoiner(", ");
+    String time = localTime(one, one.getTimeUs());
+    if (!one.getValue().isEmpty()) {
+      String from = " from " + localTime(one, one.getFromUs()) + " to ";
+      state.add(value(one).strip() + (one.getFromUs() == 0 ? " at " : from) + time);
+    }
+    if (!one.getDetail().isEmpty()) {
+      state.add(one.getDetail());
+    }
+    if (one.getValue().isEmpty() && one.getTimeUs() != 0) {
+      state.add("last report " + time);
+    }
+    String id = URLEncoder.encode(one.getNetwork() + "/" + one.getStation(), UTF_8);
+    return new Line(
+        inert(label(one) + ": " + state),
+        one.getNetwork().isEmpty() ? "" : page("station?station=" + id.replace("%2F", "/")));
+  }
+
+  private String page(String fragment) {
+    return site.replaceFirst("/+$", "") + "/#/" + fragment;
+  }
+
+  /**
+   * In the unit of the rule, but hPa for Pa. A small value keeps two digits, so it never reads 0.
+   */
+  private static String value(AlertStation one) {
+    String unit = one.getUnit();
+    if (unit.isEmpty() || !one.getValue().matches(NUMBER)) {
+      return one.getValue();
+    }
+    var number = new BigDecimal(one.getValue());
+    double value = number.doubleValue();
+    if (Math.abs(value) < 1) {
+      number = number.round(new MathContext(2)).stripTrailingZeros();
+      return number.toPlainString() + " " + UnitSymbols.of(unit);
+    }
+    return unit.equals("Pa") ? Wording.rounded(value / 100, "hPa") : Wording.rounded(value, unit);
+  }
+
+  private static String localTime(AlertStation one, long micros) {
+    ZoneId zone = ZoneId.of(one.getZone().matches("Z?") ? "UTC" : one.getZone());
+    return LOCAL.format(Instant.ofEpochSecond(MICROSECONDS.toSeconds(micros)).atZone(zone));
   }
 
   private static String label(AlertStation one) {
     if (one.getNetwork().isEmpty()) {
-      return oneLine("cluster " + one.getCluster());
+      return inert("cluster " + one.getCluster());
     }
     String id = one.getNetwork() + "/" + one.getStation();
     String at = one.getCluster().isEmpty() ? "" : " at " + one.getCluster();
-    return oneLine((one.getName().isEmpty() ? id : id + " (" + one.getName() + ")") + at);
+    return inert((one.getName().isEmpty() ? id : id + " (" + one.getName() + ")") + at);
   }
 
-  private static String oneLine(String text) {
-    return text.replaceAll("\\p{Cntrl}", " ");
+  /**
+   * Users' text as one bounded line in which no chat service finds a mention or a disguised link.
+   */
+  static String inert(String text) {
+    String line =
+        text.replaceAll("[\\s\\p{C}\\p{Z}]+", " ")
+            .replaceAll("<(?=[!@#a-zA-Z])|(?<!\\p{Alnum})@(?=\\w)|](?=\\()", "$0 ");
+    return line.replaceFirst("^(.{" + LINE_CHARS_MAX + "}).+", "$1…").strip();
   }
 
-  static JsonObject json(AlertMessage message, String cluster) {
+  JsonObject json(AlertMessage message) {
     var stations = new JsonArray();
     for (AlertStation one : message.getStationsList()) {
       String value = one.getValue();
@@ -92,9 +164,7 @@ final class MessageText {
               .put("time", one.getTimeUs() == 0 ? null : Timestamps.format(one.getTimeUs()))
               .put(
                   "value",
-                  value.matches("-?[0-9]+(\\.[0-9]+)?")
-                      ? new BigDecimal(value)
-                      : value.isEmpty() ? null : value)
+                  value.matches(NUMBER) ? new BigDecimal(value) : value.isEmpty() ? null : value)
               .put("unit", one.getUnit())
               .put("detail", one.getDetail()));
       if (!one.getCluster().isEmpty()) {
@@ -103,8 +173,7 @@ final class MessageText {
     }
     return new JsonObject()
         .put("id", message.getId())
-        // Chat services read <...> as a link or a mention, and names come from stations.
-        .put("text", text(message).replaceAll("<(?=[!@#a-zA-Z])", "< "))
+        .put("text", text(message))
         .put("cluster", cluster)
         .put("alert", name(message))
         .put("when", message.getWhen())
@@ -128,7 +197,7 @@ final class MessageText {
     return seconds < 2 * 86_400 ? seconds / 3_600 + " h" : seconds / 86_400 + " days";
   }
 
-  private static String time(long micros) {
+  static String time(long micros) {
     return Timestamps.format(micros - Math.floorMod(micros, 1_000_000L));
   }
 }

@@ -11,17 +11,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.AlertMessage;
+import org.mesohub.proto.internal.v1.AlertStation;
 
 /**
  * Schedules deliveries: one at a time and in order for each destination, with exponential back-off.
- * Pure; all times are microseconds.
+ * Later messages pass one that was refused, and supersede what it says about their stations. Pure;
+ * all times are microseconds.
  */
 final class Outbox {
   static final int MESSAGES_MAX = 200;
   static final long AGE_MAX = DAYS.toMicros(3);
 
+  static final long REFUSED_PAUSE = MINUTES.toMicros(10);
+  static final long REPEAT_PAUSE = SECONDS.toMicros(30);
+
+  private static final String REPEAT = "repeat/";
   private static final int STATIONS_MAX = 4 * AlertLedger.LISTED_MAX;
   private static final long BACK_OFF_MIN = SECONDS.toMicros(2);
   private static final long BACK_OFF_MAX = MINUTES.toMicros(1);
@@ -30,11 +38,21 @@ final class Outbox {
   record Attempt(AlertMessage message, List<Destination> destinations) {}
 
   /**
-   * @param failure empty if the message was accepted
+   * The end of an attempt at one destination.
+   *
+   * @param failure without secrets; empty if the message was accepted
+   * @param refused whether the cause may lie in this message alone
+   * @param pauseS how long the webhook or the mail server must get no request
    */
+  record Result(String failure, boolean refused, long pauseS) {
+    static Result of(String failure) {
+      return new Result(failure, false, 0);
+    }
+  }
+
   private record Outcome(AlertMessage message, String failure) {}
 
-  private record BackOff(long length, long until) {}
+  private record BackOff(long length, long until, String failure) {}
 
   private final Set<Destination> inFlight = new HashSet<>();
   private final Map<Destination, BackOff> backOffs = new HashMap<>();
@@ -42,72 +60,151 @@ final class Outbox {
   /** Outcomes that may not be stored yet; their destinations wait for that. */
   private final Map<Destination, Outcome> outcomes = new HashMap<>();
 
+  /** The ends of pauses: of a {@link Destination#server}, or of a destination and a message id. */
+  private final Map<Object, Long> pauses = new HashMap<>();
+
+  /** By rule, the entries that repeats use, as Alertmanager keeps only the last text. */
+  private final Map<String, Map<StationKey, AlertStation>> lastEntries = new HashMap<>();
+
   /** The attempts to start now, for stored ledgers. */
   List<Attempt> start(Map<Rule, AlertLedger> ledgers, long elapsed) {
+    pauses.values().removeIf(end -> end <= elapsed);
+    lastEntries.keySet().retainAll(ledgers.keySet().stream().map(Rule::name).toList());
     var oldest = new LinkedHashMap<Destination, AlertMessage>();
     ledgers.forEach(
         (rule, ledger) -> {
           for (Destination to : Destination.of(rule)) {
-            pending(ledger, to).stream()
-                .findFirst()
-                .ifPresent(
-                    first ->
-                        oldest.merge(to, first, (a, b) -> b.getTimeUs() < a.getTimeUs() ? b : a));
+            AlertMessage next = isReady(to, elapsed) ? next(rule, ledger, to) : null;
+            if (next != null) {
+              oldest.merge(to, next, (a, b) -> b.getTimeUs() < a.getTimeUs() ? b : a);
+            }
           }
         });
-    var attempts = new LinkedHashMap<String, Attempt>();
+    inFlight.addAll(oldest.keySet());
+    var attempts = new LinkedHashMap<List<?>, Attempt>();
     oldest.forEach(
-        (to, message) -> {
-          BackOff backOff = backOffs.get(to);
-          if ((backOff == null || backOff.until() <= elapsed)
-              && !outcomes.containsKey(to)
-              && inFlight.add(to)) {
+        (to, message) ->
             attempts
                 .computeIfAbsent(
-                    to.channel() + message.getId(), key -> new Attempt(message, new ArrayList<>()))
+                    List.of(to.channel(), message), key -> new Attempt(message, new ArrayList<>()))
                 .destinations()
-                .add(to);
-          }
-        });
+                .add(to));
     return List.copyOf(attempts.values());
   }
 
-  /**
-   * Notes the end of an attempt.
-   *
-   * @param failure empty if the message was accepted
-   */
-  void finish(AlertMessage message, Destination to, String failure, long elapsed) {
+  private boolean isReady(Destination to, long elapsed) {
+    BackOff backOff = backOffs.get(to);
+    return (backOff == null || backOff.until() <= elapsed)
+        && !pauses.containsKey(to.server())
+        && !outcomes.containsKey(to)
+        && !inFlight.contains(to);
+  }
+
+  private @Nullable AlertMessage next(Rule rule, AlertLedger ledger, Destination to) {
+    var entries = lastEntries.computeIfAbsent(rule.name(), name -> new HashMap<>());
+    for (AlertMessage message : pending(ledger, to)) {
+      if (!pauses.containsKey(List.of(to, message.getId()))) {
+        AlertMessage current = current(message, to);
+        current.getStationsList().forEach(one -> entries.put(key(one), one));
+        return current;
+      }
+    }
+    entries.keySet().retainAll(ledger.firing().keySet());
+    String id = REPEAT + rule.name();
+    if (!to.expiresAlerts() || ledger.firing().isEmpty() || pauses.containsKey(List.of(to, id))) {
+      return null;
+    }
+    // Its time puts a repeat behind all messages.
+    var repeat = RuleMachine.message(rule, RuleMachine.FIRING, Long.MAX_VALUE).setId(id);
+    for (StationKey key : ledger.firing().keySet()) {
+      var bare = AlertLedger.entry(key, 0).setCluster(PeerOutages.isPeer(key) ? key.station() : "");
+      repeat.addStations(entries.getOrDefault(key, bare.setDetail("still firing").build()));
+    }
+    return repeat.build();
+  }
+
+  /** A message without the entries that are superseded at a destination. */
+  private static AlertMessage current(AlertMessage message, Destination to) {
+    var left = new ArrayList<>(message.getStationsList());
+    left.removeIf(one -> one.getSupersededList().contains(to.key()));
+    int count = left.isEmpty() ? 0 : message.getCount() - message.getStationsCount() + left.size();
+    return message.toBuilder().clearStations().addAllStations(left).setCount(count).build();
+  }
+
+  private static StationKey key(AlertStation one) {
+    return one.getNetwork().isEmpty()
+        ? PeerOutages.key(one.getCluster())
+        : new StationKey(one.getNetwork(), one.getStation());
+  }
+
+  /** Notes the end of an attempt. */
+  void finish(AlertMessage message, Destination to, Result result, long elapsed) {
+    String failure = result.failure();
+    boolean repeat = message.getId().startsWith(REPEAT);
     inFlight.remove(to);
     outcomes.put(to, new Outcome(message, failure));
-    BackOff before = backOffs.remove(to);
-    if (!failure.isEmpty()) {
-      long length = before == null ? BACK_OFF_MIN : Math.min(BACK_OFF_MAX, 2 * before.length());
-      backOffs.put(to, new BackOff(length, elapsed + length));
+    pauses.merge(to.server(), elapsed + SECONDS.toMicros(result.pauseS()), Math::max);
+    if (repeat || result.refused()) {
+      pauses.put(List.of(to, message.getId()), elapsed + (repeat ? REPEAT_PAUSE : REFUSED_PAUSE));
     }
+    BackOff before = backOffs.remove(to);
+    if (!failure.isEmpty() && (repeat || !result.refused())) {
+      long length = before == null ? BACK_OFF_MIN : Math.min(BACK_OFF_MAX, 2 * before.length());
+      backOffs.put(to, new BackOff(length, elapsed + length, failure));
+    }
+  }
+
+  /**
+   * Why a rule's messages wait, even if the attempt was another rule's; empty if nothing failed.
+   */
+  String failure(AlertLedger ledger, Destination to) {
+    List<AlertMessage> pending = pending(ledger, to);
+    BackOff backOff = backOffs.get(to);
+    if (backOff != null
+        && (!pending.isEmpty() || (to.expiresAlerts() && !ledger.firing().isEmpty()))) {
+      return backOff.failure();
+    }
+    return pending.isEmpty() ? "" : pending.get(0).getFailuresOrDefault(to.key(), "");
   }
 
   /** A ledger with the outcomes, and without the messages that every destination has accepted. */
   AlertLedger apply(Rule rule, AlertLedger ledger) {
-    List<Destination> destinations = Destination.of(rule);
-    var left = new ArrayList<AlertMessage>();
-    for (AlertMessage message : ledger.outbox()) {
-      AlertMessage next = message;
-      for (Destination to : destinations) {
-        Outcome outcome = outcomes.get(to);
-        if (outcome != null && outcome.message().getId().equals(message.getId())) {
-          next =
-              outcome.failure().isEmpty()
-                  ? next.toBuilder().addAccepted(to.key()).removeFailures(to.key()).build()
-                  : next.toBuilder().putFailures(to.key(), outcome.failure()).build();
-        }
+    var left = new ArrayList<>(ledger.outbox());
+    List<String> ids = left.stream().map(AlertMessage::getId).toList();
+    for (Destination to : Destination.of(rule)) {
+      Outcome outcome = outcomes.get(to);
+      if (outcome == null || !ids.contains(outcome.message().getId())) {
+        continue;
       }
-      if (!next.getAcceptedList()
-          .containsAll(destinations.stream().map(Destination::key).toList())) {
-        left.add(next);
+      int at = ids.indexOf(outcome.message().getId());
+      AlertMessage.Builder sent = left.get(at).toBuilder();
+      if (outcome.failure().isEmpty()) {
+        left.set(at, sent.addAccepted(to.key()).removeFailures(to.key()).build());
+        left.subList(0, at).replaceAll(earlier -> superseded(earlier, outcome.message(), to));
+      } else {
+        left.set(at, sent.putFailures(to.key(), outcome.failure()).build());
       }
     }
+    List<String> keys = Destination.of(rule).stream().map(Destination::key).toList();
+    left.removeIf(message -> message.getAcceptedList().containsAll(keys));
     return ledger.withOutbox(left);
+  }
+
+  /** Marks the entries that a later message has outdated. With none left, a message is done. */
+  private static AlertMessage superseded(AlertMessage earlier, AlertMessage later, Destination to) {
+    if (earlier.getAcceptedList().contains(to.key())) {
+      return earlier;
+    }
+    var stations = new HashSet<>(later.getStationsList().stream().map(Outbox::key).toList());
+    boolean unlisted = later.getCount() > later.getStationsCount();
+    AlertMessage.Builder next = earlier.toBuilder();
+    for (AlertStation.Builder one : next.getStationsBuilderList()) {
+      if ((unlisted || stations.contains(key(one.build())))
+          && !one.getSupersededList().contains(to.key())) {
+        one.addSuperseded(to.key());
+      }
+    }
+    return (current(next.build(), to).getCount() == 0 ? next.addAccepted(to.key()) : next).build();
   }
 
   /** Notes that the result of {@link #apply} was stored for all but some rules. */
@@ -118,6 +215,7 @@ final class Outbox {
   /** Ends all back-offs, as the settings of a destination may have been corrected. */
   void retryNow() {
     backOffs.clear();
+    pauses.clear();
   }
 
   /** A ledger without the oldest messages that exceed a limit. */

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.proto.v1.AlertDefinition;
 
 /** The alerts of a node, for all networks. Callable from any thread. */
 @Internal(shared = true)
@@ -27,11 +29,32 @@ public interface Alerts {
         }
       };
 
-  /** This node's rules in the order of its configuration, a few seconds old at most. */
+  /**
+   * This node's rules in the order of its configuration, then the stored ones; a few seconds old at
+   * most.
+   */
   List<RuleState> rules();
 
   /** Sends a test message to each destination of some rules. */
   Future<List<TestResult>> test(Set<String> names);
+
+  /** Stores a rule, or removes it if the definition is null, and describes the change. */
+  default Future<String> change(Editor editor, String name, @Nullable AlertDefinition definition) {
+    return Future.failedFuture(ApiException.unavailable("this node stores no alert rules"));
+  }
+
+  /** A caller who changes stored rules. */
+  @Internal(shared = true)
+  record Editor(String name, boolean admin, NetworkScope scope) {
+    public boolean mayChange(RuleState rule) {
+      boolean within =
+          rule.networks() == null
+              ? scope.isAll()
+              : !scope.publicOnly() && rule.networks().stream().allMatch(scope::permits);
+      return rule.definition() != null
+          && (admin || (within && rule.definition().getAuthor().equals(name)));
+    }
+  }
 
   /**
    * A rule and its state.
@@ -40,6 +63,7 @@ public interface Alerts {
    * @param firing the start of each station's alert, in microseconds. A key without a network names
    *     a peer that does not respond
    * @param problems other than failed deliveries; known only to the leader
+   * @param definition null for a rule of the configuration
    */
   @Internal(shared = true)
   record RuleState(
@@ -50,7 +74,12 @@ public interface Alerts {
       SortedMap<StationKey, Long> firing,
       List<DestinationState> destinations,
       List<String> problems,
-      Evaluation evaluation) {}
+      Evaluation evaluation,
+      @Nullable AlertDefinition definition) {
+    public boolean concerns(Predicate<String> network) {
+      return networks == null || networks.stream().anyMatch(network);
+    }
+  }
 
   /**
    * What the last evaluation of a rule could observe.

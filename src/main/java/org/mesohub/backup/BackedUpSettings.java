@@ -20,7 +20,8 @@ import org.mesohub.settings.StoredAccess;
 
 /**
  * The fate of each kind of setting in a backup. A kind that is not listed here is left out: tokens,
- * the cluster's key and its name. In a restore, the target's own value of a setting prevails.
+ * alert rules (which hold secrets), the cluster's key and its name. In a restore, the target's own
+ * value of a setting prevails.
  */
 final class BackedUpSettings {
   /** By prefix of the registers: what a backup holds of a value; empty for nothing. */

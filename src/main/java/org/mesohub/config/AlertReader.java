@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.config.AlertSettings.Body;
 import org.mesohub.config.AlertSettings.MailServer;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.config.AlertSettings.Webhook;
@@ -36,8 +40,14 @@ final class AlertReader {
       matching(
           "a host name or IP address, without a port",
           "[A-Za-z0-9_.-]{1,253}|[0-9A-Fa-f]*(:[0-9A-Fa-f]*){2,7}");
-  private static final ValueSyntax<Webhook> WEBHOOK =
-      new ValueSyntax<>("a URL that starts with https:// or http://", AlertReader::webhook, true);
+  private static final ValueSyntax<URI> URL =
+      new ValueSyntax<>("a URL that starts with https:// or http://", AlertReader::url, true);
+  private static final ValueSyntax<String> PUBLIC_URL =
+      matching(
+          "a URL such as https://wx.example.org",
+          "https?://[\\w.:\\[\\]-]{1,260}(/[\\w.~/-]{0,200})?");
+  private static final ValueSyntax<String> BODY =
+      ValueSyntax.oneOf(Stream.of(Body.values()).map(Body::name).toArray(String[]::new));
   private static final ValueSyntax<String> PASSWORD =
       new ValueSyntax<>("1 to 1024 characters", ValueSyntax.text(1_024).parse(), true);
   private static final ValueSyntax<String> NUMBER =
@@ -65,7 +75,19 @@ final class AlertReader {
       rules.add(rule);
     }
     return new AlertSettings(
-        List.copyOf(rules), root.has("mail") ? server(root.section("mail"), folder) : null);
+        List.copyOf(rules),
+        root.has("mail") ? server(root.section("mail"), folder) : null,
+        root.optional("publicUrl", PUBLIC_URL));
+  }
+
+  static Rule rule(Map<String, Object> keys) {
+    var problems = new ArrayList<ConfigProblem>();
+    Rule rule = rule(new Section("", YamlTrees.of(keys), problems));
+    if (!problems.isEmpty()) {
+      throw ApiException.invalid(
+          String.join("; ", problems.stream().map(String::valueOf).toList()));
+    }
+    return rule;
   }
 
   private static Rule rule(Section item) {
@@ -103,7 +125,7 @@ final class AlertReader {
             names(item, "networks"),
             names(item, "stations"),
             item.value("scope", "auto", ValueSyntax.oneOf("auto", "local", "all")),
-            item.optional("webhook", WEBHOOK),
+            webhook(item),
             item.values("mail", ADDRESS).stream().distinct().toList());
     if (!item.has("webhook") && rule.mail().isEmpty()) {
       item.problem(
@@ -204,11 +226,19 @@ final class AlertReader {
     return section.value(key, "", syntax);
   }
 
-  private static Optional<Webhook> webhook(String text) {
+  private static @Nullable Webhook webhook(Section item) {
+    URI url = item.optional("webhook", URL);
+    if (item.has("body") && !item.has("webhook")) {
+      item.problem("body", "applies only to a webhook; remove it");
+    }
+    return url == null ? null : new Webhook(url, Body.valueOf(item.value("body", "json", BODY)));
+  }
+
+  private static Optional<URI> url(String text) {
     try {
       var url = new URI(text);
       return text.matches("https?://.*") && url.getHost() != null && url.getPort() <= 65_535
-          ? Optional.of(new Webhook(url))
+          ? Optional.of(url)
           : Optional.empty();
     } catch (URISyntaxException e) {
       return Optional.empty();
@@ -219,6 +249,9 @@ final class AlertReader {
     if (!settings.rules().isEmpty()) {
       out.append("alerts:\n");
       settings.rules().forEach(rule -> render(out, rule));
+    }
+    if (settings.publicUrl() != null) {
+      line(out, 0, "publicUrl", quoted(settings.publicUrl()));
     }
     MailServer mail = settings.mail();
     if (mail != null) {
@@ -258,6 +291,9 @@ final class AlertReader {
     }
     if (rule.webhook() != null) {
       line(out, 2, "webhook", "# at " + rule.webhook() + "; not shown");
+      if (rule.webhook().body() != Body.json) {
+        line(out, 2, "body", rule.webhook().body());
+      }
     }
     if (!rule.mail().isEmpty()) {
       line(out, 2, "mail", list(rule.mail()));

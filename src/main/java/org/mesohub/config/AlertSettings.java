@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -14,10 +15,12 @@ import org.mesohub.query.Condition;
  * The alert rules, and the server for their mail.
  *
  * @param mail null if there is none, so that mail stays undelivered
+ * @param publicUrl the start of links in messages; null for the node's own address
  */
 @Internal(shared = true)
-public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
-  public static final AlertSettings NONE = new AlertSettings(List.of(), null);
+public record AlertSettings(
+    List<Rule> rules, @Nullable MailServer mail, @Nullable String publicUrl) {
+  public static final AlertSettings NONE = new AlertSettings(List.of(), null, null);
 
   public static final String SILENT = "silent";
   public static final String SUSPECT = "suspect";
@@ -28,6 +31,11 @@ public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
   public static final String NO_MAIL_SERVER =
       "there is no mail server; add one at the top level of the configuration, such as mail: {host:"
           + " smtp.example.org, from: mesohub@example.org}";
+
+  /** Reads a rule from the keys that it has in a configuration; fails as INVALID. */
+  public static Rule parse(Map<String, Object> keys) {
+    return AlertReader.rule(keys);
+  }
 
   public boolean lacksServer(Rule rule) {
     return mail == null && !rule.mail().isEmpty();
@@ -70,9 +78,21 @@ public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
       @Nullable Webhook webhook,
       List<String> mail) {}
 
+  /** The service whose form a webhook's requests have. */
+  @Internal(shared = true)
+  public enum Body {
+    json,
+    slack,
+    discord,
+    teams,
+    googlechat,
+    ntfy,
+    alertmanager
+  }
+
   /** A URL that may hold a secret, so its text is only its host. */
   @Internal(shared = true)
-  public record Webhook(URI url) {
+  public record Webhook(URI url, Body body) {
     @Override
     public String toString() {
       return url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());

@@ -40,6 +40,7 @@ final class SharedKeys {
           "federation",
           "alerts",
           "mail",
+          "publicUrl",
           "mqtt",
           "senders",
           "metrics",

@@ -6,10 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.alerts.Outbox.Attempt;
+import org.mesohub.alerts.Outbox.Result;
 import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.AlertMessage;
 
 class OutboxTest {
@@ -34,7 +39,8 @@ class OutboxTest {
       for (Attempt attempt : outbox.start(Map.of(rule, ledger), second * SECOND)) {
         log.add(second + " " + attempt.message().getState() + " " + attempt.destinations());
         for (Destination one : attempt.destinations()) {
-          outbox.finish(attempt.message(), one, dead.test(one) ? "down" : "", second * SECOND);
+          outbox.finish(
+              attempt.message(), one, Result.of(dead.test(one) ? "down" : ""), second * SECOND);
         }
       }
       ledger = outbox.apply(rule, ledger);
@@ -67,7 +73,7 @@ class OutboxTest {
     Attempt first = outbox.start(Map.of(rule, ledger), 0).get(0);
     assertThat(outbox.start(Map.of(rule, ledger), SECOND)).isEmpty();
 
-    outbox.finish(first.message(), first.destinations().get(0), "", SECOND);
+    outbox.finish(first.message(), first.destinations().get(0), Result.of(""), SECOND);
     outbox.stored(Set.of("r"));
     assertThat(run(2, 4, to -> false)).containsExactly("3 m1 [webhook 127.0.0.1]");
   }
@@ -82,5 +88,77 @@ class OutboxTest {
     assertThat(Outbox.bounded(ledger, Outbox.AGE_MAX + 1).outbox())
         .extracting(AlertMessage::getState)
         .containsExactly("m1");
+  }
+
+  private void add(String state, String... stations) {
+    ledger =
+        ledger.adding(
+            "c",
+            RuleMachine.message(rule, state, ledger.sequence()),
+            Stream.of(stations)
+                .map(id -> AlertLedger.entry(new StationKey("n", id), 0).setDetail("cold").build())
+                .toList());
+  }
+
+  /** What one round sends, if every attempt has this result. */
+  private String round(Outbox box, long at, Result result) {
+    var sent = new StringJoiner(" ");
+    for (Attempt attempt : box.start(Map.of(rule, ledger), at)) {
+      sent.add(attempt.message().getState());
+      attempt
+          .message()
+          .getStationsList()
+          .forEach(one -> sent.add(one.getStation() + ":" + one.getDetail()));
+      attempt.destinations().forEach(to -> box.finish(attempt.message(), to, result, at));
+    }
+    ledger = AlertLedger.of(box.apply(rule, ledger).toProto());
+    box.stored(Set.of());
+    return sent.toString();
+  }
+
+  @Test
+  void later_messages_pass_a_refused_one_which_then_omits_their_stations() {
+    var refused = new Result("400", true, 0);
+    rule = Rules.of("when: silent");
+    ledger = AlertLedger.EMPTY;
+    add("firing", "A", "B");
+    add("resolved", "A");
+    assertThat(round(outbox, 0, refused)).isEqualTo("firing A:cold B:cold");
+    assertThat(round(outbox, 1, Result.of(""))).isEqualTo("resolved A:cold");
+    assertThat(round(outbox, Outbox.REFUSED_PAUSE - 1, refused)).isEmpty();
+    assertThat(round(outbox, Outbox.REFUSED_PAUSE, refused)).isEqualTo("firing B:cold");
+    assertThat(outbox.failure(ledger, Destination.of(rule).get(0))).isEqualTo("400");
+
+    var ofNextLeader = new Outbox();
+    add("resolved", "B");
+    assertThat(round(ofNextLeader, 0, refused)).isEqualTo("firing B:cold");
+    assertThat(round(ofNextLeader, 1, Result.of(""))).isEqualTo("resolved B:cold");
+    assertThat(ledger.outbox()).isEmpty();
+  }
+
+  @Test
+  void a_pause_applies_to_all_recipients_of_the_mail_server_and_to_no_webhook() {
+    rule = Rules.exactly("name: r, when: silent, mail: [a@x]");
+    ledger = messages(1);
+    round(outbox, 0, new Result("535", false, 120));
+    rule = Rules.of("when: silent, mail: [b@x]");
+    assertThat(run(1, 200, to -> false))
+        .containsExactly("1 m0 [webhook 127.0.0.1]", "120 m0 [mail b@x]");
+  }
+
+  @Test
+  void only_alertmanager_gets_the_firing_stations_again() {
+    var ok = Result.of("");
+    rule = Rules.of("when: silent, body: alertmanager");
+    ledger = AlertLedger.EMPTY.withFiring(new TreeMap<>(Map.of(new StationKey("n", "A"), 0L)));
+    add("firing", "A");
+    round(outbox, 0, ok);
+    assertThat(round(outbox, 0, ok)).isEqualTo("firing A:cold");
+    assertThat(round(outbox, Outbox.REPEAT_PAUSE - 1, ok)).isEmpty();
+    assertThat(round(outbox, Outbox.REPEAT_PAUSE, Result.of("down"))).isEqualTo("firing A:cold");
+    assertThat(outbox.failure(ledger, Destination.of(rule).get(0))).isEqualTo("down");
+    assertThat(round(new Outbox(), 0, ok)).isEqualTo("firing A:still firing");
+    rule = Rules.of("when: silent");
+    assertThat(round(new Outbox(), 0, ok)).isEmpty();
   }
 }

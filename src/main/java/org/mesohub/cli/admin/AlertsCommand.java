@@ -1,8 +1,11 @@
 package org.mesohub.cli.admin;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ClientCommand;
@@ -11,8 +14,10 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.config.Units;
+import org.mesohub.config.UsageException;
 import org.mesohub.grpc.MessageJson;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.proto.v1.AlertDestination;
 import org.mesohub.proto.v1.AlertRule;
 import org.mesohub.proto.v1.AlertServiceGrpcClient;
@@ -20,9 +25,11 @@ import org.mesohub.proto.v1.AlertTestResult;
 import org.mesohub.proto.v1.FiringStation;
 import org.mesohub.proto.v1.ListAlertsRequest;
 import org.mesohub.proto.v1.ListAlertsResponse;
+import org.mesohub.proto.v1.RemoveAlertRequest;
 import org.mesohub.proto.v1.TestAlertsRequest;
 import org.mesohub.proto.v1.TestAlertsResponse;
 import org.mesohub.web.table.OutputFormat;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,8 +39,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "alerts",
     description =
-        "List the alert rules with their firing stations and undelivered messages, or send a test"
-            + " message. The rules are under alerts in the configuration.")
+        "List the alert rules with their firing stations and undelivered messages, set or remove a rule, or send a test message.")
 public final class AlertsCommand extends ClientCommand {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
   @Mixin ListFormat format = new ListFormat();
@@ -49,17 +55,95 @@ public final class AlertsCommand extends ClientCommand {
   @Option(names = "--json", description = "The same as --format json.")
   boolean json;
 
+  @Option(names = "--remove", description = "Remove the rule NAME, which --set has stored.")
+  boolean remove;
+
+  @ArgGroup(exclusive = false)
+  @Nullable Definition definition;
+
+  /** The keys of a rule. */
+  static final class Definition {
+    @Option(
+        names = "--set",
+        required = true,
+        paramLabel = "WHEN",
+        description = "Store or replace the rule NAME: a condition, silent or suspect.")
+    String when = "";
+
+    @Option(names = "--for", paramLabel = "DURATION", description = "How long it must hold.")
+    String lasting = "";
+
+    @Option(names = "--margin", paramLabel = "NUMBER", description = "Distance that resolves it.")
+    String margin = "";
+
+    @Option(names = "--resolve-after", paramLabel = "DURATION", description = "Within the margin.")
+    String resolveAfter = "";
+
+    @Option(names = "--network", split = ",", paramLabel = "ID", description = "Its networks.")
+    List<String> networks = new ArrayList<>();
+
+    @Option(names = "--station", split = ",", paramLabel = "ID", description = "Its stations.")
+    List<String> stations = new ArrayList<>();
+
+    @Option(names = "--scope", paramLabel = "SCOPE", description = "local, or all with peers.")
+    String scope = "";
+
+    @Option(names = "--webhook", paramLabel = "URL", description = "Post its messages there.")
+    String webhook = "";
+
+    @Option(names = "--body", paramLabel = "SERVICE", description = "slack, teams, ntfy and so on.")
+    String body = "";
+
+    @Option(names = "--mail", split = ",", paramLabel = "ADDRESS", description = "Mail them there.")
+    List<String> mail = new ArrayList<>();
+
+    @Option(names = "--notify", paramLabel = "RULE", description = "Use that rule's destinations.")
+    String notify = "";
+
+    AlertDefinition named(String name) {
+      return AlertDefinition.newBuilder()
+          .setName(name)
+          .setWhen(when)
+          .setFor(lasting)
+          .setMargin(margin)
+          .setResolveAfter(resolveAfter)
+          .addAllNetworks(networks)
+          .addAllStations(stations)
+          .setScope(scope)
+          .setWebhook(webhook)
+          .setBody(body)
+          .addAllMail(mail)
+          .setNotify(notify)
+          .build();
+    }
+  }
+
   public AlertsCommand(Console console) {
     super(console);
   }
 
   @Override
   public Integer call() {
+    if (remove || definition != null) {
+      return change();
+    }
     format.applyJson(json);
     json = format.value(console) == OutputFormat.json;
     try (NodeClient client = connection.connect(console)) {
       return test ? test(client) : list(client);
     }
+  }
+
+  private int change() {
+    if (name.isEmpty() || test || (remove && definition != null)) {
+      throw new UsageException("give the rule's NAME and only one of --set, --remove and --test");
+    }
+    if (definition != null) {
+      return SettingChanges.run(
+          console, connection, AlertServiceGrpcClient.Set, definition.named(name));
+    }
+    var request = RemoveAlertRequest.newBuilder().setName(name).build();
+    return SettingChanges.run(console, connection, AlertServiceGrpcClient.Remove, request);
   }
 
   private int list(NodeClient client) {
@@ -82,7 +166,7 @@ public final class AlertsCommand extends ClientCommand {
       list.print(console, guard.value());
     }
     if (response.getRulesCount() == 0) {
-      console.message("there are no alert rules; add some under alerts in the configuration");
+      console.message("there are no alert rules; add one with --set, or in the configuration");
     }
     for (AlertRule rule : response.getRulesList()) {
       if (!rule.getNote().isEmpty()) {

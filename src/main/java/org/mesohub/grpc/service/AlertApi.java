@@ -21,18 +21,23 @@ import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
+import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.proto.v1.AlertDestination;
 import org.mesohub.proto.v1.AlertRule;
 import org.mesohub.proto.v1.AlertServiceGrpcService;
 import org.mesohub.proto.v1.AlertSummary;
 import org.mesohub.proto.v1.ListAlertsRequest;
 import org.mesohub.proto.v1.ListAlertsResponse;
+import org.mesohub.proto.v1.RemoveAlertRequest;
+import org.mesohub.proto.v1.SettingChange;
 import org.mesohub.proto.v1.TestAlertsRequest;
 import org.mesohub.proto.v1.TestAlertsResponse;
+import org.mesohub.retrieval.ApiErrors;
 
 /**
  * Serves {@code mesohub.v1.AlertService}. A caller who is limited to some networks sees the rules
- * and stations of those networks, and neither addresses nor the causes of failures.
+ * and stations of those networks, and neither addresses nor the causes of failures. Only an
+ * administrator sees a webhook's response.
  *
  * @param federation the source of sharing policies
  */
@@ -54,7 +59,26 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
             (principal, request) ->
                 Future.succeededFuture(list(principal, request.getName(), STATIONS_MAX)))
         .unary("Test", Right.ADMIN, TestAlertsRequest.parser(), this::test)
+        .unary(
+            "Set",
+            Right.CURATE,
+            AlertDefinition.parser(),
+            (principal, rule) -> change(principal, rule.getName(), rule))
+        .unary(
+            "Remove",
+            Right.CURATE,
+            RemoveAlertRequest.parser(),
+            (principal, request) -> change(principal, request.getName(), null))
         .build();
+  }
+
+  private Future<SettingChange> change(Principal by, String name, @Nullable AlertDefinition rule) {
+    return ApiErrors.translated(alerts.change(editor(by), name, rule))
+        .map(text -> SettingChange.newBuilder().setText(text).build());
+  }
+
+  private static Alerts.Editor editor(Principal by) {
+    return new Alerts.Editor(by.name(), by.rights().contains(Right.ADMIN), by.scope());
   }
 
   AlertSummary summary(Principal principal) {
@@ -85,6 +109,10 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
               .setNote(unlimited ? state.evaluation().note() : "")
               .setForS(state.lasting().toSeconds());
       Predicate<StationKey> shown = shown(view, state);
+      if (state.definition() != null && editor(principal).mayChange(state)) {
+        var definition = state.definition().toBuilder().clearWebhook();
+        rule.setDefinition(unlimited ? definition : definition.clearMail());
+      }
       for (Map.Entry<StationKey, Long> firing : state.firing().entrySet()) {
         StationKey key = firing.getKey();
         if (shown.test(key)) {
@@ -106,6 +134,9 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
       for (DestinationState to : state.destinations()) {
         String destination = to.channel() + (unlimited ? " " + to.address() : "");
         String failure = unlimited || to.failure().isEmpty() ? to.failure() : WITHHELD;
+        if (!editor(principal).admin()) {
+          failure = failure.replaceFirst("^(HTTP status \\d+):.*", "$1");
+        }
         rule.addDestinationsBuilder()
             .setName(destination)
             .setPending(to.pending())
@@ -121,7 +152,7 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
             state.name() + ": " + (unlimited ? problem : "the rule has a problem; " + WITHHELD));
       }
       addFailures(state, view, response);
-      if (unlimited) {
+      if (unlimited || rule.getDefinition().getScope().equals("local")) {
         state
             .evaluation()
             .warnings()
@@ -182,7 +213,7 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
     if (rules.isEmpty()) {
       throw new ApiException(
           ApiException.Reason.NOT_FOUND,
-          "the leader has no alert rules; add some under alerts in its configuration");
+          "the leader has no alert rules; add one with 'mesohub alerts NAME --set'");
     }
     return alerts
         .test(rules.stream().map(RuleState::name).collect(Collectors.toSet()))
@@ -204,11 +235,7 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
   private List<RuleState> visible(NetworkView view, String name) {
     List<RuleState> all =
         alerts.rules().stream()
-            .filter(
-                rule ->
-                    view.scope().isAll()
-                        || rule.networks() == null
-                        || rule.networks().stream().anyMatch(view::shows))
+            .filter(rule -> view.scope().isAll() || rule.concerns(view::shows))
             .toList();
     List<RuleState> named = all.stream().filter(rule -> rule.name().equals(name)).toList();
     if (!name.isEmpty() && named.isEmpty()) {

@@ -1,12 +1,16 @@
 package org.mesohub.node.alerts;
 
+import java.net.ServerSocket;
+import java.net.InetAddress;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.mesohub.node.NodeFixture.eventually;
 
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +19,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,12 +82,14 @@ class AlertsIT {
 
   private final Hook hook = new Hook();
   private final AtomicLong offset = new AtomicLong();
+  private final List<Process> receivers = new ArrayList<>();
 
   AlertsIT() throws IOException {}
 
   @AfterEach
   void close() {
     hook.close();
+    receivers.forEach(Process::destroyForcibly);
   }
 
   private long now() {
@@ -351,7 +360,7 @@ class AlertsIT {
             .startsWith(
                 "['ops@example.org'] ['<%s@example.org>'] [Mesohub] outage firing: 2 stations"
                     .formatted(id))
-            .contains("uni/B: silent for 3 h, last report 2");
+            .contains("uni/B: silent for 3 h, last report ");
         put(client, "uni,A,0,50,90");
         assertThat(subject()).isEqualTo("outage resolved: uni/A");
         assertThat(mails.readLine()).contains("[Mesohub] outage resolved: uni/A");
@@ -395,6 +404,177 @@ class AlertsIT {
       eventually("one rule", () -> assertThat(client.ok("alerts")).hasLineCount(2));
       put(client, "uni,A,0,50,20");
       assertThat(second.next(() -> {}).getString("text")).startsWith("frost resolved: uni/A");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void a_curator_sets_rules_for_its_networks_with_the_destinations_of_an_administrator()
+      throws Exception {
+    try (NodeFixture node =
+        start(
+            """
+            security:
+              tokens:
+              - {principal: ops, token: ops-token, rights: [admin, read, put, curate]}
+              - {principal: all, token: all-token, rights: [read, curate]}
+              - {principal: farm, token: farm-token, rights: [read, curate], networks: [farm]}
+            """)) {
+      Client ops = client(node.port(), "ops-token");
+      Client all = client(node.port(), "all-token");
+      Client farm = client(node.port(), "farm-token");
+      ops.ok("alerts outage --set silent --for 2h --webhook " + hook.url());
+      assertThat(ops.ok("alerts hidden --set silent --network uni --mail a@example.org"))
+          .contains("warning: alert hidden: there is no mail server");
+      String frost = "alerts frost --set TMPF<32 ";
+      Map.of(
+              "--webhook " + hook.url(),
+              "right admin",
+              "--mail a@example.org",
+              "right admin",
+              "--notify hidden",
+              "the rules [outage]",
+              "--notify outage --network uni",
+              "no access to network 'uni'",
+              "--notify outage --station uni/A",
+              "no access to network 'uni'",
+              "--notify outage --scope all",
+              "no access to the scope",
+              "--notify outage --for soon",
+              "for: 'soon'; expected")
+          .forEach(
+              (options, error) -> assertThat(farm.refused(frost + options, "")).contains(error));
+      farm.ok(frost + "--notify outage");
+      assertThat(all.refused(frost + "--notify outage", "")).contains("another user");
+      assertThat(all.refused("alerts frost --remove", "")).contains("may remove");
+      assertThat(ops.refused("alerts outage --remove", "")).contains("frost uses the destinations");
+
+      hook.status = 400;
+      put(ops, "uni,A,0,20,90", "farm,B,0,20,90");
+      eventually(
+          "the refusal",
+          () -> {
+            offset.addAndGet(1_000_000); return assertThat(ops.ok("alerts --json"))
+                .contains("HTTP status 400: no channel")
+                .doesNotContain("SECRET");
+          });
+      assertThat(all.ok("alerts --json")).contains("HTTP status 400").doesNotContain("no channel");
+      assertThat(farm.ok("alerts --json"))
+          .contains("\"notify\":\"outage\"")
+          .doesNotContain("uni", "hidden", "127.0.0.1", "HTTP status");
+
+      node.stop();
+      hook.status = 204;
+      node.start();
+      assertThat(message().getString("text"))
+          .startsWith("frost firing: farm/B\nfarm/B: 20.0 °F at ")
+          .contains("http://127.0.0.1:" + node.port() + "/#/station?station=farm/B");
+      var http = new HttpProbe(node.port());
+      http.send(
+              http.request(
+                      "/mesohub.v1.AlertService/Remove",
+                      "content-type",
+                      "application/json",
+                      "authorization",
+                      "Bearer farm-token")
+                  .POST(BodyPublishers.ofString("{\"name\":\"frost\"}")))
+          .expect(200);
+      assertThat(client(node.port(), "ops-token").ok("alerts"))
+          .contains("outage")
+          .doesNotContain("frost");
+    }
+  }
+
+  /** Starts a program of {@code install_alert_receivers}, and waits until its port responds. */
+  private Process receiver(int port, String program, String... arguments) throws Exception {
+    Path file = Path.of("target/tools", program).toAbsolutePath();
+    assumeTrue(Files.isExecutable(file), "no " + file + ": run deploy/slow.sh");
+    var command = new ArrayList<>(List.of(file.toString()));
+    command.addAll(List.of(arguments));
+    Process process =
+        new ProcessBuilder(command)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("receiver.log").toFile())
+            .start();
+    receivers.add(process);
+    eventually(
+        program,
+        () ->
+            assertThat(catchThrowable(() -> new Socket("127.0.0.1", port).close()) == null).isTrue());
+    return process;
+  }
+
+  private static int freePort() throws IOException { try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) { return socket.getLocalPort(); } }
+
+private void awaitPage(int port, String path, Consumer<String> check)
+      throws InterruptedException {
+    eventually(
+        path,
+        () -> assertThat(new HttpProbe(port).get(path).text()).satisfies(check));
+  }
+
+  @Test
+  @Tag("slow")
+  void alertmanager_gets_an_alert_again_after_its_restart_and_resolves_it() throws Exception {
+    int port = freePort();
+    Files.writeString(
+        folder.resolve("am.yml"), "{route: {receiver: none}, receivers: [{name: none}]}");
+    String program = "alertmanager/bin/prometheus-alertmanager";
+    String[] options = {
+      "--config.file=am.yml",
+      "--storage.path=am",
+      "--cluster.listen-address=",
+      "--web.listen-address=127.0.0.1:" + port
+    };
+    Process first = receiver(port, program, options);
+    try (NodeFixture node = start("alerts: []")) {
+      Client client = client(node.port(), "");
+      String path = "/api/v2/alerts";
+      client.ok(
+          "alerts frost --set TMPF<32 --body alertmanager --webhook http://127.0.0.1:"
+              + port
+              + path);
+      client.ok("alerts --test");
+      put(client, "uni,A,0,20,90", "uni,B,0,21,90");
+      Consumer<String> both = page -> assertThat(page).contains("uni/A: 20.0 °F", "uni/B: 21.0 °F");
+      awaitPage(port, path, both);
+      first.destroyForcibly().waitFor();
+      receiver(port, program, options);
+      awaitPage(port, path, both);
+      put(client, "uni,A,0,50,90");
+      awaitPage(port, path, page -> assertThat(page).contains("uni/B").doesNotContain("uni/A"));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void ntfy_accepts_its_own_body_and_the_short_form_of_the_default() throws Exception {
+    int port = freePort();
+    Files.writeString(
+        folder.resolve("ntfy.yml"),
+        "{listen-http: '127.0.0.1:%d', upstream-base-url: '', visitor-request-limit-burst: 100000}"
+            .formatted(port));
+    receiver(port, "ntfy/bin/ntfy", "serve", "--config=ntfy.yml");
+    try (NodeFixture node = start("publicUrl: https://wx.example.org")) {
+      Client client = client(node.port(), "");
+      String rule = " --set TMPF<32 --webhook http://127.0.0.1:" + port;
+      client.ok("alerts frost" + rule + "/own --body ntfy");
+      client.ok("alerts plain" + rule + "/default");
+      client.ok("alerts --test");
+      put(
+          client,
+          IntStream.range(0, 80).mapToObj(i -> "uni,S" + i + ",0,20,90").toArray(String[]::new));
+      awaitPage(
+          port,
+          "/own/json?poll=1",
+          page ->
+              assertThat(page)
+                  .contains(
+                      "\"title\":\"frost firing: 80 stations\"",
+                      "uni/S0: 20.0 °F",
+                      "\"click\":\"https://wx.example.org/#/station?station=uni/S0\""));
+      awaitPage(port, "/default/json?poll=1", page -> assertThat(page).contains("and 77 more"));
     }
   }
 

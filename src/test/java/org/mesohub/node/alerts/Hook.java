@@ -35,7 +35,10 @@ public final class Hook implements AutoCloseable {
             refusedKey = exchange.getRequestHeaders().getFirst("Idempotency-Key");
             exchange.getResponseHeaders().add("Location", url());
           }
-          exchange.sendResponseHeaders(reply, -1);
+          exchange.sendResponseHeaders(reply, reply == 400 ? 0 : -1);
+          if (reply == 400) {
+            exchange.getResponseBody().write("no channel at /SECRET".getBytes(UTF_8));
+          }
           exchange.close();
         });
     server.start();

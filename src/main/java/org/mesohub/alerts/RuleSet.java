@@ -1,0 +1,183 @@
+package org.mesohub.alerts;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Alerts.Editor;
+import org.mesohub.api.Alerts.Evaluation;
+import org.mesohub.api.Alerts.RuleState;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.config.AlertSettings;
+import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.proto.v1.AlertDefinition;
+import org.mesohub.settings.Settings;
+
+/** The configured and the stored rules together, and who may change them. Immutable and pure. */
+final class RuleSet {
+  static final Settings.Kind<AlertDefinition> KIND =
+      new Settings.Kind<>("alert", AlertDefinition.parser());
+
+  static final int STORED_MAX = 100;
+  static final int PER_CURATOR_MAX = 20;
+  private static final int RULE_BYTES_MAX = 4_096;
+
+  final AlertSettings configured;
+  final Map<String, AlertDefinition> stored;
+
+  /** The rules in force, by name. */
+  final Map<String, Rule> active = new LinkedHashMap<>();
+
+  /** The stored rules that cannot be used, with the causes. */
+  final List<RuleState> inactive = new ArrayList<>();
+
+  RuleSet(AlertSettings configured, Map<String, AlertDefinition> stored) {
+    this.configured = configured;
+    this.stored = stored;
+    configured.rules().forEach(rule -> active.put(rule.name(), rule));
+    stored.values().stream()
+        .filter(one -> !isConfigured(one.getName()))
+        .sorted(Comparator.comparing(AlertDefinition::getNotify)) // destinations before their users
+        .forEach(this::add);
+  }
+
+  private void add(AlertDefinition one) {
+    try {
+      active.put(one.getName(), parse(one));
+    } catch (ApiException e) {
+      inactive.add(
+          new RuleState(
+              one.getName(),
+              one.getWhen(),
+              Duration.ZERO,
+              Set.copyOf(one.getNetworksList()),
+              Collections.emptySortedMap(),
+              List.of(),
+              List.of("not evaluated until it is set again: " + e.getMessage()),
+              Evaluation.UNKNOWN,
+              one));
+    }
+  }
+
+  boolean isConfigured(String name) {
+    return configured.rules().stream().anyMatch(rule -> rule.name().equals(name));
+  }
+
+  /** Null for a rule of the configuration, which takes precedence. */
+  @Nullable AlertDefinition definition(String name) {
+    return isConfigured(name) ? null : stored.get(name);
+  }
+
+  private boolean hasOwnDestinations(String name) {
+    AlertDefinition one = definition(name);
+    return active.containsKey(name) && (one == null || one.getNotify().isEmpty());
+  }
+
+  Rule parse(AlertDefinition one) {
+    var keys = new HashMap<String, Object>();
+    one.getAllFields().forEach((field, value) -> keys.put(field.getJsonName(), value));
+    if (!one.getNotify().isEmpty()) {
+      Rule source = active.get(one.getNotify());
+      if (source == null || !hasOwnDestinations(source.name())) {
+        throw ApiException.invalid("notify: no rule '" + one.getNotify() + "' has a destination");
+      }
+      keys.put("mail", source.mail());
+      if (source.webhook() != null) {
+        keys.put("webhook", source.webhook().url().toString());
+        keys.put("body", source.webhook().body().name());
+      }
+    }
+    return AlertSettings.parse(keys);
+  }
+
+  /** Checks that an editor may set a rule, and returns what to store. */
+  AlertDefinition admit(Editor editor, AlertDefinition asked, List<RuleState> states) {
+    String name = asked.getName();
+    if (states.stream().anyMatch(rule -> rule.name().equals(name) && !editor.mayChange(rule))) {
+      throw forbidden(
+          "the name '"
+              + name
+              + "' belongs to the configuration or to another user; choose another");
+    }
+    boolean direct = !(asked.getWebhook() + asked.getBody()).isEmpty() || asked.getMailCount() > 0;
+    List<String> sources =
+        states.stream()
+            .filter(rule -> editor.scope().isAll() || rule.concerns(editor.scope()::permits))
+            .map(RuleState::name)
+            .filter(other -> !other.equals(name) && hasOwnDestinations(other))
+            .toList();
+    String advice = "notify with one of the rules " + sources;
+    if (direct && !editor.admin()) {
+      throw forbidden("only a token with the right admin may name a destination; use " + advice);
+    }
+    if (direct ? !asked.getNotify().isEmpty() : !sources.contains(asked.getNotify())) {
+      throw ApiException.invalid("the rule needs either webhook or mail, or " + advice);
+    }
+    if (!direct) {
+      requireUnused(name);
+    }
+    AlertDefinition next = within(editor.scope(), asked).setAuthor(editor.name()).build();
+    long own =
+        stored.values().stream().filter(one -> one.getAuthor().equals(editor.name())).count();
+    boolean full = stored.size() >= STORED_MAX || (!editor.admin() && own >= PER_CURATOR_MAX);
+    if ((full && !stored.containsKey(name)) || next.getSerializedSize() > RULE_BYTES_MAX) {
+      throw ApiException.invalid(
+          "a cluster stores %d rules of up to %d bytes, and %d for a curator; remove one, or shorten this"
+              .formatted(STORED_MAX, RULE_BYTES_MAX, PER_CURATOR_MAX));
+    }
+    return next;
+  }
+
+  /** Rules read with the rights of the cluster, so a limited token's rule must state its limits. */
+  private static AlertDefinition.Builder within(NetworkScope scope, AlertDefinition asked) {
+    AlertDefinition.Builder next = asked.toBuilder();
+    if (scope.isAll()) {
+      return next;
+    }
+    if (!asked.getScope().matches("|auto|local")) {
+      throw scope.forbidden("the scope '" + asked.getScope() + "'");
+    }
+    asked.getNetworksList().forEach(scope::require);
+    asked.getStationsList().stream()
+        .map(station -> StationSelector.parse(station).network())
+        .filter(network -> !network.isEmpty())
+        .forEach(scope::require);
+    next.setScope("local");
+    return asked.getNetworksCount() == 0 ? next.addAllNetworks(scope.networks()) : next;
+  }
+
+  void admitRemoval(Editor editor, String name, List<RuleState> states) {
+    boolean own =
+        states.stream().anyMatch(rule -> rule.name().equals(name) && editor.mayChange(rule));
+    if (!stored.containsKey(name) || !(own || editor.admin())) {
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          "no rule '"
+              + name
+              + "' that this token may remove; a configured rule is removed from its file");
+    }
+    requireUnused(name);
+  }
+
+  private void requireUnused(String name) {
+    for (AlertDefinition one : stored.values()) {
+      if (one.getNotify().equals(name) && hasOwnDestinations(name) && !isConfigured(name)) {
+        throw ApiException.invalid(
+            "the rule %s uses the destinations of %s; change or remove it first"
+                .formatted(one.getName(), name));
+      }
+    }
+  }
+
+  private static ApiException forbidden(String message) {
+    return new ApiException(ApiException.Reason.FORBIDDEN, message);
+  }
+}

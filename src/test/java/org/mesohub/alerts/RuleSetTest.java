@@ -1,0 +1,75 @@
+package org.mesohub.alerts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.api.Alerts;
+import org.mesohub.api.Alerts.Editor;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.config.AlertSettings;
+import org.mesohub.proto.v1.AlertDefinition;
+
+class RuleSetTest {
+  private static final AlertSettings CONFIGURED =
+      new AlertSettings(List.of(Rules.of("when: silent, body: ntfy")), null, null);
+
+  private static AlertDefinition rule(String name) {
+    return AlertDefinition.newBuilder()
+        .setName(name)
+        .setWhen("suspect")
+        .setNotify("r")
+        .setAuthor("ann")
+        .build();
+  }
+
+  @Test
+  void a_rule_follows_the_destinations_of_another_and_is_reported_without_them() {
+    var stored = Map.of("a", rule("a"));
+    assertThat(new RuleSet(CONFIGURED, stored).active.get("a").webhook())
+        .isEqualTo(CONFIGURED.rules().get(0).webhook());
+    assertThat(new RuleSet(AlertSettings.NONE, stored).inactive.get(0).problems())
+        .singleElement()
+        .asString()
+        .contains("no rule 'r' has a destination");
+  }
+
+  @Test
+  void the_configuration_takes_precedence() {
+    assertThat(new RuleSet(CONFIGURED, Map.of("r", rule("r"))).active.get("r").when())
+        .isEqualTo("silent");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void the_number_of_rules_is_bounded(boolean admin) {
+    var editor = new Editor("ann", admin, NetworkScope.ALL);
+    var states =
+        List.of(
+            new Alerts.RuleState(
+                "r",
+                "silent",
+                Duration.ZERO,
+                null,
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                Alerts.Evaluation.UNKNOWN,
+                null));
+    var stored = new HashMap<String, AlertDefinition>();
+    for (int i = 0; i < (admin ? RuleSet.STORED_MAX : RuleSet.PER_CURATOR_MAX); i++) {
+      stored.put("a" + i, rule("a" + i));
+    }
+    var full = new RuleSet(CONFIGURED, stored);
+    assertThat(full.admit(editor, rule("a0"), states)).isEqualTo(rule("a0"));
+    assertThatThrownBy(() -> full.admit(editor, rule("b"), states))
+        .hasMessageContaining("remove one");
+  }
+}
