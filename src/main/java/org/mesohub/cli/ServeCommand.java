@@ -120,7 +120,7 @@ final class ServeCommand implements Callable<Integer> {
     certificateProblem(settings).ifPresent(text -> console.message("warning: " + text));
     Node.startupProblem(settings)
         .ifPresent(why -> console.message("warning: the node will not start: " + why));
-    settings.alerts().warning().ifPresent(text -> console.message("warning: " + text));
+    settings.alerts().warnings().forEach(text -> console.message("warning: " + text));
     return ExitCode.OK;
   }
 

@@ -98,9 +98,9 @@ class AlertReaderTest {
   void recipients_without_a_mail_server_are_a_warning() throws Exception {
     String rule = "alerts: [{name: outage, when: silent, mail: [ops@example.org]}]\n";
 
-    assertThat(parse(rule).alerts().warning().orElseThrow())
+    assertThat(parse(rule).alerts().warnings().get(0))
         .startsWith("alert outage: there is no mail server");
-    assertThat(parse(rule + "mail: {host: h, from: a@b}").alerts().warning()).isEmpty();
+    assertThat(parse(rule + "mail: {host: h, from: a@b}").alerts().warnings()).isEmpty();
   }
 
   @Test
