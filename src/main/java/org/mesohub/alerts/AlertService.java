@@ -141,7 +141,7 @@ public final class AlertService implements Alerts {
   }
 
   public void start() {
-    ruleSet.configured.warning().ifPresent(LOG::warn);
+    ruleSet.configured.warnings().forEach(LOG::warn);
     thread.execute(this::tick);
   }
 
@@ -151,7 +151,7 @@ public final class AlertService implements Alerts {
         () -> {
           ruleSet.configured.rules().forEach(rule -> removed.add(rule.name()));
           ruleSet = new RuleSet(next, ruleSet.stored);
-          next.warning().ifPresent(LOG::warn);
+          next.warnings().forEach(LOG::warn);
           removed.removeIf(ruleSet::isConfigured);
           dropped.clear();
           outbox.retryNow();
@@ -177,8 +177,8 @@ public final class AlertService implements Alerts {
       Rule rule = ruleSet.parse(next);
       text.add("set the rule " + name + ": " + MessageText.when(rule));
       new AlertSettings(List.of(rule), ruleSet.configured.mail(), null)
-          .warning()
-          .ifPresent(text::add);
+          .warnings()
+          .forEach(text::add);
       if (!ruleSet.stored.containsKey(name)) {
         forget(name); // a former rule of this name may have covered other networks
       }

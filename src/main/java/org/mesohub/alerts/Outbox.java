@@ -120,7 +120,7 @@ final class Outbox {
       var bare = AlertLedger.entry(key, 0).setCluster(PeerOutages.isPeer(key) ? key.station() : "");
       repeat.addStations(entries.getOrDefault(key, bare.setDetail("still firing").build()));
     }
-    return repeat.build();
+    return repeat.putFailures(to.key(), failure(ledger, to)).build();
   }
 
   /** A message without the entries that are superseded at a destination. */

@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.query.Condition;
@@ -41,12 +41,16 @@ public record AlertSettings(
     return mail == null && !rule.mail().isEmpty();
   }
 
-  /** Names the rules whose mail cannot be sent. */
-  public Optional<String> warning() {
-    List<String> names = rules.stream().filter(this::lacksServer).map(Rule::name).toList();
-    return names.isEmpty()
-        ? Optional.empty()
-        : Optional.of("alert " + String.join(", ", names) + ": " + NO_MAIL_SERVER);
+  /** What is doubtful in the rules, and which of them cannot send their mail. */
+  public List<String> warnings() {
+    var all = new ArrayList<String>();
+    for (Rule rule : rules) {
+      rule.warnings().forEach(text -> all.add("alert " + rule.name() + ": " + text));
+      if (lacksServer(rule)) {
+        all.add("alert " + rule.name() + ": " + NO_MAIL_SERVER);
+      }
+    }
+    return all;
   }
 
   /**

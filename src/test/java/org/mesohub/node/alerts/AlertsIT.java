@@ -1,7 +1,5 @@
 package org.mesohub.node.alerts;
 
-import java.net.ServerSocket;
-import java.net.InetAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -28,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.FreePorts;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.config.NodeConfig;
@@ -454,7 +453,8 @@ class AlertsIT {
       eventually(
           "the refusal",
           () -> {
-            offset.addAndGet(1_000_000); return assertThat(ops.ok("alerts --json"))
+            offset.addAndGet(1_000_000);
+            return assertThat(ops.ok("alerts --json"))
                 .contains("HTTP status 400: no channel")
                 .doesNotContain("SECRET");
           });
@@ -501,23 +501,20 @@ class AlertsIT {
     eventually(
         program,
         () ->
-            assertThat(catchThrowable(() -> new Socket("127.0.0.1", port).close()) == null).isTrue());
+            assertThat(catchThrowable(() -> new Socket("127.0.0.1", port).close()) == null)
+                .isTrue());
     return process;
   }
 
-  private static int freePort() throws IOException { try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) { return socket.getLocalPort(); } }
-
-private void awaitPage(int port, String path, Consumer<String> check)
+  private void awaitPage(int port, String path, Consumer<String> check)
       throws InterruptedException {
-    eventually(
-        path,
-        () -> assertThat(new HttpProbe(port).get(path).text()).satisfies(check));
+    eventually(path, () -> assertThat(new HttpProbe(port).get(path).text()).satisfies(check));
   }
 
   @Test
   @Tag("slow")
   void alertmanager_gets_an_alert_again_after_its_restart_and_resolves_it() throws Exception {
-    int port = freePort();
+    int port = FreePorts.one();
     Files.writeString(
         folder.resolve("am.yml"), "{route: {receiver: none}, receivers: [{name: none}]}");
     String program = "alertmanager/bin/prometheus-alertmanager";
@@ -550,7 +547,7 @@ private void awaitPage(int port, String path, Consumer<String> check)
   @Test
   @Tag("slow")
   void ntfy_accepts_its_own_body_and_the_short_form_of_the_default() throws Exception {
-    int port = freePort();
+    int port = FreePorts.one();
     Files.writeString(
         folder.resolve("ntfy.yml"),
         "{listen-http: '127.0.0.1:%d', upstream-base-url: '', visitor-request-limit-burst: 100000}"
