@@ -99,4 +99,11 @@ class WebhookRequestTest {
         .containsExactly(
             "id", "text", "cluster", "alert", "when", "state", "time", "count", "stations");
   }
+
+  @Test
+  void the_text_of_the_default_body_lists_fifty_stations() {
+    JsonObject json = TEXT.json(message("<!channel>", 80));
+    assertThat(json.getJsonArray("stations")).hasSize(80);
+    assertThat(json.getString("text")).contains("and 30 more").doesNotContain("<!");
+  }
 }
