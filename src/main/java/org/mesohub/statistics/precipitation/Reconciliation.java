@@ -159,7 +159,11 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
       return List.of(whole(over, start, end));
     }
     int order = inside.stream().mapToInt(one -> compare(over, one)).max().orElse(1);
-    boolean corrects = whole && over.length() <= periods.usualMicros() * 3 / 2 && order <= 0;
+    // A rolling total that was cut to follow the one before may repeat part of that.
+    long stated = kinds.get(over.kind()).intervalSeconds() * Micros.SECOND;
+    boolean cut = longer.rolling && over.length() < stated - stated / 24;
+    boolean corrects =
+        whole && !cut && over.length() <= periods.usualMicros() * 3 / 2 && order <= 0;
     if (corrects && summary && fitsDay(over)) {
       return List.of(whole(over, start, end));
     }
