@@ -138,7 +138,9 @@ public final class WhereParser {
    */
   private static String unit(String text, String rest, @Nullable Named named) {
     String unit = rest.strip();
-    if (unit.isEmpty() || Units.code(unit).isPresent()) {
+    if (unit.isEmpty()
+        || Units.code(unit).isPresent()
+        || (named != null && unit.equals(named.column().unit()))) {
       return unit;
     }
     if (unit.startsWith("[") && unit.endsWith("]")) {
