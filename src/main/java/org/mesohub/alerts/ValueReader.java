@@ -330,7 +330,6 @@ final class ValueReader {
               read -> {
                 if (rows.peers().stream()
                     .anyMatch(peer -> peer.isIncomplete() && !down.contains(peer.cluster()))) {
-
                   stations.keySet().forEach(key -> failures.put(key, INCOMPLETE));
                 }
               })

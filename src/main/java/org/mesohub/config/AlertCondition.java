@@ -73,6 +73,8 @@ record AlertCondition(
     }
     if (column != null) {
       doubt(condition, column, window).ifPresent(warnings::add);
+    } else if (!quoted && condition.unit().isEmpty()) {
+      warnings.add("without a unit it tests voltages, levels and warning bits alike; add V or %");
     }
     return new AlertCondition(windowed ? text + suffix.group() : text, condition, window, warnings);
   }

@@ -33,7 +33,8 @@ class AlertConditionTest {
     rain > 30 in in 1h             |                                | 60   | never fire
     P24I > 1 in in 1h              |                                | 60   | longer window
     battery < 11.5 V               |                                | 0    |
-    'door' = opens in 1h           |                                | 0    |
+    battery < 11.5                 |                                | 0    | add V
+          'door' = opens in 1h           |                                | 0    |
     """)
   void reads_the_unit_and_the_window_and_warns_of_mistakes(
       String when, String shown, int minutes, String warning) {
