@@ -67,7 +67,7 @@ class ArchitectureTest {
       settings: concurrent proto observation catalog routing tls cluster api;
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
-      analysis: hash observation station quality format query statistics api report access;
+      analysis: heap concurrent admission overview hash observation station quality format query statistics api report access;
       monitor: heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
       config: proto hash disk catalog cluster observation station format query statistics placement tls api;
       retrieval: concurrent heap observation station quality segment catalog query store cluster api admission;

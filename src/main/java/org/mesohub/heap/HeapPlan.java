@@ -26,7 +26,7 @@ public enum HeapPlan {
   UPLOADS(Kind.POOLED, 1, 8, "uploads of objects"),
   COMPACTION(Kind.POOLED, 1, 4, "compaction"),
   TILE_BUILD(Kind.POOLED, 1, 8, "building tiles"),
-  CHECKS(Kind.POOLED, 1, 10, "the checks of the overview"),
+  CHECKS(Kind.POOLED, 1, 10, "a group of stations that is being checked"),
 
   CHUNK_CACHE(Kind.CACHE, 1, 4, "the chunk cache"),
   INDEX_CACHE(Kind.CACHE, 3, 32, "cached manifests and pages"),

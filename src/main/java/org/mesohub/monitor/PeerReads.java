@@ -192,7 +192,7 @@ final class PeerReads {
     if (!held.networks().isEmpty()) {
       var listed = await(known, node -> node.skippingDamage().listStations(held));
       require(known, listed.peers());
-      listed.items().forEach(one -> listings.add(PinnedReads.listing(one)));
+      listed.items().forEach(one -> listings.add(one.listing()));
       rules = rules(known, held, own, nowMicros);
     }
     Map<StationKey, Entry> stations = remembered(known);

@@ -136,19 +136,7 @@ public record PinnedReads(
           .networks()
           .forEach(network -> lostUntil.merge(network, day.endMicros(), Math::max));
     }
-    return listed.stations().stream().map(PinnedReads::listing).toList();
-  }
-
-  static Listing listing(NodeApi.StationInfo one) {
-    return new Listing(
-        one.key(),
-        one.description(),
-        one.firstMicros(),
-        one.lastMicros(),
-        one.rows(),
-        one.variables(),
-        one.places(),
-        one.history());
+    return listed.stations().stream().map(NodeApi.StationInfo::listing).toList();
   }
 
   /** Whether at most so many stations have rows in a range. */

@@ -2,6 +2,7 @@ package org.mesohub.statistics;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -198,11 +199,14 @@ public final class Aggregation {
     removed = partitions().stream().mapToLong(Partition::removedValues).sum();
     var unadjustable = new Unadjustable();
     partitions().forEach(one -> unadjustable.addAll(one.unadjustable));
-    notices = Stream.concat(unadjustable.notices().stream(), skippedAmounts().stream()).toList();
+    var skipped = partitions().stream().flatMap(one -> one.skipped.stream()).toList();
+    notices =
+        Stream.concat(unadjustable.notices().stream(), skippedAmounts(skipped).stream()).toList();
   }
 
-  private Optional<String> skippedAmounts() {
-    List<StationKey> all = partitions().stream().flatMap(one -> one.skipped.stream()).toList();
+  /** The notice for the stations whose amounts have an unknown period; empty for none. */
+  @Internal(shared = true)
+  public static Optional<String> skippedAmounts(Collection<StationKey> all) {
     String others = all.size() > 1 ? " and " + (all.size() - 1) + " more" : "";
     return all.stream()
         .min(Comparator.naturalOrder())

@@ -196,7 +196,7 @@ public final class Reports {
   /**
    * Whether the rows {@code from} to {@code to - 1} have an amount of unknown period in a range.
    */
-  @Internal
+  @Internal(shared = true)
   public boolean skips(int from, int to, Supplier<TimeRange> range) {
     for (Stored column : stored) {
       for (int row = from; column.flags >= 0 && row < to; row++) {
