@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +109,12 @@ public final class ScopedNode implements NodeApi {
   @Override
   public NodeApi allowing(Duration staleness) {
     return over(node.allowing(staleness));
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Future<NodeApi> snapshot(CompletionStage<?> done) {
+    return node.snapshot(done).map(this::over);
   }
 
   @Override

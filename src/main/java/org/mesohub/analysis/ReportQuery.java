@@ -2,6 +2,7 @@ package org.mesohub.analysis;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,19 +15,24 @@ import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.StationEdits;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Selection;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.report.Report;
 import org.mesohub.report.ReportRequest;
 import org.mesohub.report.ReportStation;
 import org.mesohub.station.Edit;
 import org.mesohub.station.NetworkDescription;
+import org.mesohub.statistics.StationZones;
+import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
 
@@ -44,7 +50,11 @@ public final class ReportQuery {
 
   /** Everything besides rows and rules that a report depends on; part of its cache key. */
   private record Subject(
-      ReportRequest request, ReportStation site, NetworkDescription network, boolean listsRules) {}
+      ReportRequest request,
+      ReportStation site,
+      NetworkDescription network,
+      boolean listsRules,
+      ReportFindings findings) {}
 
   private ReportQuery(
       NodeApi node, Subject subject, StatisticsQuery daily, List<PeerOutcome> listPeers) {
@@ -65,12 +75,24 @@ public final class ReportQuery {
       ReportRequest request,
       Listed<StationInfo> listed,
       NetworkDescriptions networks,
-      NetworkView view) {
+      NetworkView view,
+      Caller caller,
+      Supplier<Workspace> workspaces) {
     ReportStation site = found(() -> station(request, listed.items()));
     NetworkDescription network = networks.of(site.key().network(), view);
-    var subject = new Subject(request, site, network, !view.scope().publicOnly());
-    return StatisticsQuery.of(node, request.statistics(site), request.nowMicros())
-        .map(daily -> new ReportQuery(node, subject, daily, listed.peers()));
+    StatisticsOptions options = request.statistics(site);
+    ZoneId zone =
+        StationZones.of(options.zone, site.key(), site.timeline().at(site.rows().toMicros() - 1));
+    Selection checked = site.selection().withRange(request.range(zone));
+    boolean listsRules = !view.scope().publicOnly();
+    // Only the end of a record within reach of the period decides whether an event is ongoing.
+    long end = Math.min(site.rows().toMicros(), checked.range().toMicros() + 3 * Day.MICROS);
+    return ReportFindings.of(node, checked, view.key() + listsRules + end, caller, workspaces)
+        .map(findings -> new Subject(request, site, network, listsRules, findings))
+        .compose(
+            subject ->
+                StatisticsQuery.of(node, options, request.nowMicros())
+                    .map(daily -> new ReportQuery(node, subject, daily, listed.peers())));
   }
 
   /** The one listed station that has rows; throws as {@link ReportRequest#only} does. */
@@ -171,8 +193,9 @@ public final class ReportQuery {
               statistics.sources().list(),
               statistics.removedValues(),
               peers().stream().filter(PeerOutcome::isIncomplete).map(PeerOutcome::cluster).toList(),
-              statistics.notices(),
-              List.of());
+              Stream.concat(statistics.notices().stream(), subject.findings.notices().stream())
+                  .toList(),
+              subject.findings.events());
       try {
         return found(() -> Report.of(subject.request, rows, provenance));
       } finally {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -15,6 +16,7 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.overview.Listing;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -464,6 +466,12 @@ public interface NodeApi {
     public String elevationMetres() {
       return elevation();
     }
+
+    @Internal(shared = true)
+    public Listing listing() {
+      return new Listing(
+          key, description, firstMicros, lastMicros, rows, variables, places, history);
+    }
   }
 
   /**
@@ -560,5 +568,11 @@ public interface NodeApi {
   @Internal(shared = true)
   default Future<Set<String>> unaffectedPeers(Selection selection) {
     return Future.succeededFuture(Set.of());
+  }
+
+  /** A view whose reads of this cluster all see its present state. Valid until {@code done}. */
+  @Internal(shared = true)
+  default Future<NodeApi> snapshot(CompletionStage<?> done) {
+    return Future.succeededFuture(this);
   }
 }

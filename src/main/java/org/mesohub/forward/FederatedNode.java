@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -88,6 +89,13 @@ record FederatedNode(
   public NodeApi allowing(Duration staleness) {
     return new FederatedNode(
         local.allowing(staleness), federation, reach, redirects, reader, observer);
+  }
+
+  @Override
+  public Future<NodeApi> snapshot(CompletionStage<?> done) {
+    return local
+        .snapshot(done)
+        .map(fixed -> new FederatedNode(fixed, federation, reach, redirects, reader, observer));
   }
 
   @Override

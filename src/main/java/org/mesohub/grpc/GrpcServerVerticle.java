@@ -91,6 +91,7 @@ public final class GrpcServerVerticle extends VerticleBase {
           "/mesohub.v1.ObservationService/Latest",
           "/mesohub.v1.ObservationService/Stats",
           "/mesohub.v1.ReportService/Report",
+          "/mesohub.v1.CheckService/Check",
           "/grpcComm.CommunicationService/getHandler");
 
   private static final String SHED_MESSAGE =

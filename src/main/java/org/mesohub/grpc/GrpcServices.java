@@ -27,6 +27,7 @@ import org.mesohub.grpc.legacy.LegacyService;
 import org.mesohub.grpc.peer.FederationService;
 import org.mesohub.grpc.service.AlertApi;
 import org.mesohub.grpc.service.BackupApi;
+import org.mesohub.grpc.service.CheckApi;
 import org.mesohub.grpc.service.ClusterService;
 import org.mesohub.grpc.service.HealthService;
 import org.mesohub.grpc.service.ObjectCalls;
@@ -158,6 +159,7 @@ public record GrpcServices(
     services.add(ObservationApi.of(context, node, results, guard, alertApi, mqtt, problems));
     services.add(StationApi.of(context, node, networks, policies));
     services.add(OverviewApi.of(context, node));
+    services.add(new CheckApi(node, guard).service(context));
     services.add(new ReportApi(results, guard, networks, policies).service(context, node));
     services.add(alertApi.service(context));
     services.add(ObjectCalls.of(context, node, limiter));

@@ -28,6 +28,7 @@ import org.mesohub.http.overview.OverviewRoutes;
 import org.mesohub.http.pages.PageRoutes;
 import org.mesohub.http.pages.PlotRoute;
 import org.mesohub.http.pages.StaticAssets;
+import org.mesohub.http.statistics.CheckRoutes;
 import org.mesohub.http.statistics.ReportRoutes;
 import org.mesohub.http.statistics.StatisticsRoutes;
 
@@ -42,6 +43,7 @@ public final class HttpRoutes {
           EdrRoutes.INTERFACE,
           StatisticsRoutes.INTERFACE,
           ReportRoutes.INTERFACE,
+          CheckRoutes.INTERFACE,
           OverviewRoutes.INTERFACE,
           PlotRoute.INTERFACE,
           EventRoutes.INTERFACE);

@@ -9,35 +9,33 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.mesohub.analysis.CheckReads;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Units;
 import org.mesohub.overview.Checked;
 import org.mesohub.overview.Listing;
 import org.mesohub.overview.Status;
 import org.mesohub.quality.check.CheckSuite;
 import org.mesohub.quality.check.CheckedSite;
 import org.mesohub.quality.check.Finding;
-import org.mesohub.quality.check.Observations;
 import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
-import org.mesohub.statistics.Subject;
+import org.mesohub.statistics.StatisticsRow;
 
 /** Runs the checks of {@code mesohub check} on the recent rows of a snapshot. */
-record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) implements Observations {
+record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros)
+    implements CheckReads.Source {
   /** The rows of history that a check of all stations reads, unless that is less than 4 days. */
   private static final double HISTORY_ROWS = 4e6;
-
-  /** The heap per hourly value of a variable, in a check of all variables. */
-  private static final long HEAP_BYTES_PER_HOUR = 40;
 
   /**
    * @param all the possible neighbours; those of clusters that are down must not be among them
@@ -45,7 +43,7 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) implem
   Map<StationKey, Checked> run(List<Status> checked, Collection<Listing> all) {
     long rows = all.stream().mapToLong(Listing::rows).sum();
     return HeapPool.PROCESS.run(
-        HeapPlan.CHECKS, HEAP_BYTES_PER_HOUR * rows, () -> check(checked, all));
+        HeapPlan.CHECKS, CheckReads.HEAP_BYTES_PER_HOUR * rows, () -> check(checked, all));
   }
 
   private Map<StationKey, Checked> check(List<Status> checked, Collection<Listing> all) {
@@ -63,10 +61,11 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) implem
     long days = (long) (HISTORY_ROWS / rowsPerDay);
     TimeRange range = Checked.range(days, nowMicros);
     long earlierDays = days - (nowMicros - range.fromMicros()) / Day.MICROS;
-    var budget = new CheckSuite.Budget(HeapPlan.CHECKS.bytes() / HEAP_BYTES_PER_HOUR, earlierDays);
+    var budget = new CheckSuite.Budget(HeapPlan.CHECKS.bytes() / CheckReads.HEAP_BYTES_PER_HOUR, earlierDays);
     Set<StationKey> keys = checked.stream().map(Status::key).collect(Collectors.toSet());
     var found = new HashMap<StationKey, List<Finding>>();
-    new CheckSuite(this, sites, flags, budget)
+    Query options = Query.builder(Selection.ALL).units("dictionary").build();
+    new CheckSuite(new CheckReads(this, options), sites, flags, budget)
         .run(
             keys::contains,
             Set.copyOf(CheckSuite.variables()),
@@ -81,39 +80,16 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) implem
   }
 
   @Override
-  public void read(
-      Set<StationKey> stations,
-      Set<String> variables,
-      TimeRange range,
-      Consumer<ObservationBatch> rows) {
-    snapshot.read(
-        Query.builder(PinnedReads.selection(stations, range))
-            .variables(List.copyOf(variables))
-            .units("dictionary")
-            .build(),
-        batch -> rows.accept(batch.rows()));
+  public void read(Query query, boolean selected, Consumer<ObservationBatch> rows) {
+    snapshot.read(query, batch -> rows.accept(batch.rows()));
   }
 
   @Override
-  public void readTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals) {
-    var options = new StatisticsOptions();
-    options.selection = PinnedReads.selection(stations, TimeRange.ALL);
-    options.from = range.firstDay().toString();
-    options.to = Day.of(range.toMicros()).toString();
-    options.variables = List.of(Subject.PRECIPITATION);
-    options.statistics = List.of("sum");
-    options.units = "metric";
+  public void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows) {
     snapshot.aggregate(
         new StatisticsRequest(options, nowMicros),
         List.of(),
         batch -> {},
-        (row, columns) -> {
-          if (!Double.isNaN(row.values()[0]) && Units.convertible(row.unit(), "mm")) {
-            double sum = Units.convert(row.values()[0], row.unit(), "mm");
-            totals.accept(
-                new DailyTotal(
-                    row.station(), Day.of(row.range().fromMicros()), sum, row.coverage()));
-          }
-        });
+        (row, columns) -> rows.accept(row));
   }
 }

@@ -5,6 +5,7 @@ import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -33,7 +34,7 @@ import org.mesohub.query.Selection;
  * query engine on workers.
  */
 public final class Retrieval {
-  private final CatalogueLog catalogue;
+  private final Supplier<CatalogueState> states;
   private final QueryEngine engine;
   private final Pins pins;
   private final WorkerExecutor workers;
@@ -53,7 +54,7 @@ public final class Retrieval {
       Pins pins,
       WorkerExecutor workers,
       int queriesMax) {
-    this.catalogue = catalogue;
+    this.states = catalogue::state;
     this.engine = engine;
     this.pins = pins;
     this.workers = workers;
@@ -66,7 +67,16 @@ public final class Retrieval {
   }
 
   private Retrieval(Retrieval shared, Turns turns, Supplier<Future<?>> freshness, Caller caller) {
-    this.catalogue = shared.catalogue;
+    this(shared, turns, freshness, caller, shared.states);
+  }
+
+  private Retrieval(
+      Retrieval shared,
+      Turns turns,
+      Supplier<Future<?>> freshness,
+      Caller caller,
+      Supplier<CatalogueState> states) {
+    this.states = states;
     this.engine = shared.engine;
     this.pins = shared.pins;
     this.workers = shared.workers;
@@ -93,6 +103,23 @@ public final class Retrieval {
   /** The same for queries that came through so many other clusters, which have their own turns. */
   public Retrieval relayed(int through) {
     return new Retrieval(this, all.of(through), freshness, caller);
+  }
+
+  /** A view whose reads all see the present state, which stays pinned until {@code done}. */
+  @Internal(shared = true)
+  public Future<Retrieval> snapshot(CompletionStage<?> done) {
+    return freshness
+        .get()
+        .map(
+            ignored -> {
+              Pins.Pinned held = pins.pin(this::rows);
+              done.whenComplete((value, failure) -> held.close());
+              return new Retrieval(this, turns, Future::succeededFuture, caller, held::state);
+            });
+  }
+
+  private CatalogueState rows() {
+    return states.get().withoutTokens();
   }
 
   /** Whether somebody waits for a place among the answers in progress. */
@@ -155,13 +182,13 @@ public final class Retrieval {
         .get()
         .compose(
             ignored -> {
-              var newest = pins.pin(catalogue::rows);
+              var newest = pins.pin(this::rows);
               if (newest.handTo(held -> engine.isQuicklyNamed(held.state(), query))) {
                 return Future.succeededFuture(named(newest, query, latest));
               }
               newest.close();
               return workers.executeBlocking(
-                  () -> named(pins.pin(catalogue::rows), query, latest), false);
+                  () -> named(pins.pin(this::rows), query, latest), false);
             });
   }
 
@@ -183,7 +210,7 @@ public final class Retrieval {
         () ->
             freshness
                 .get()
-                .compose(ignored -> start(() -> answer(pins.pin(catalogue::rows), query, latest))));
+                .compose(ignored -> start(() -> answer(pins.pin(this::rows), query, latest))));
   }
 
   /** An answer from a state that its reader holds pinned until this is done. */
@@ -278,7 +305,7 @@ public final class Retrieval {
 
   /** Tells something that a state has at hand, of which no chunk is read. */
   public <T> Future<T> glance(Function<CatalogueState, T> look) {
-    return freshness.get().map(ignored -> look.apply(catalogue.state()));
+    return freshness.get().map(ignored -> look.apply(states.get()));
   }
 
   /** Computes something from a pinned state on a worker. */
@@ -290,7 +317,7 @@ public final class Retrieval {
   public <T> Future<T> here(Function<CatalogueState, T> read) {
     return workers.executeBlocking(
         () -> {
-          try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
+          try (Pins.Pinned pinned = pins.pin(states)) {
             return read.apply(pinned.state());
           }
         },

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -460,6 +461,12 @@ public final class LocalNode implements NodeApi {
   @Override
   public NodeApi allowing(Duration staleness) {
     return parts.place.follows(staleness) ? with(parts.stale()) : this;
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Future<NodeApi> snapshot(CompletionStage<?> done) {
+    return translated(parts.retrieval.snapshot(done)).map(fixed -> with(parts.reading(fixed)));
   }
 
   @Override

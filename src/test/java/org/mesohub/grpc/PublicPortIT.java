@@ -196,6 +196,7 @@ class PublicPortIT {
                 "mesohub.v1.BackupService",
                 "mesohub.v1.StationService",
                 "mesohub.v1.OverviewService",
+                "mesohub.v1.CheckService",
                 "mesohub.v1.ReportService",
                 "mesohub.v1.AlertService",
                 "mesohub.v1.ObjectService",

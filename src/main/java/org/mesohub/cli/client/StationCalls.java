@@ -7,6 +7,9 @@ import java.util.stream.Collectors;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.grpc.AnnouncementCodec;
+import org.mesohub.proto.v1.CheckRequest;
+import org.mesohub.proto.v1.CheckResponse;
+import org.mesohub.proto.v1.CheckServiceGrpcClient;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.proto.v1.ListEditsRequest;
@@ -95,6 +98,18 @@ public final class StationCalls {
         .getNetworksList()
         .stream()
         .collect(Collectors.toMap(one -> one.getNetwork(), AnnouncementCodec::read));
+  }
+
+  /** All messages of a check, merged. */
+  public static CheckResponse check(NodeClient client, CheckRequest request) {
+    return supported(
+        client,
+        "checks for this client",
+        () -> {
+          var all = CheckResponse.newBuilder();
+          client.forEach(CheckServiceGrpcClient.Check, request, all::mergeFrom);
+          return all.build();
+        });
   }
 
   private static <T> T supported(NodeClient client, Supplier<T> call) {

@@ -2,32 +2,29 @@ package org.mesohub.cli.read;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.CheckQuery;
 import org.mesohub.cli.Console;
-import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.format.RowStyle;
-import org.mesohub.observation.StationKey;
-import org.mesohub.observation.TimeRange;
+import org.mesohub.grpc.CheckCodec;
+import org.mesohub.proto.v1.CheckRequest;
+import org.mesohub.proto.v1.CheckResponse;
 import org.mesohub.proto.v1.Quality;
+import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.proto.v1.Selection;
-import org.mesohub.proto.v1.StationInfo;
-import org.mesohub.quality.check.CheckSuite;
-import org.mesohub.quality.check.CheckedSite;
-import org.mesohub.quality.check.FailedRead;
-import org.mesohub.query.VariableNames;
+import org.mesohub.quality.check.Event;
+import org.mesohub.quality.check.Finding;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.station.Change.Grade;
-import org.mesohub.station.Edit;
+import org.mesohub.web.statistics.CheckTable;
 import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,6 +46,18 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
       names = "--unchecked",
       description = "List what could not be checked, and why, instead of the findings.")
   boolean unchecked;
+
+  enum RowKind {
+    event,
+    span
+  }
+
+  @Option(
+      names = "--by",
+      paramLabel = "ROW",
+      description =
+          "event: a row for each fault (the default of a table). span: a row for each variable and check (the default of other formats).")
+  @Nullable RowKind by;
 
   @Option(names = "--flag", description = "Store the findings as flags, which can be withdrawn.")
   boolean flag;
@@ -75,7 +84,7 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
 
   @Override
   public Integer call() {
-    Set<String> variables = variables();
+    requireChecks();
     Grade flagged = grade();
     QueryRequest query =
         read.query()
@@ -85,83 +94,68 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
     OutputOptions output = read.output;
     OutputFormat format = output.summaryFormat(console);
     RowStyle style = output.style(format, read.filter.keys.zone());
-    var contents = new ResultContents(query);
     try (NodeClient client = read.connect(console, query)) {
-      var node = new NodeObservations(client, query, contents);
-      CheckOutcomes outcomes = run(node, query, variables);
-      var spans = new SpanListing(format, style);
-      ListOutput listing =
+      CheckResponse result = StationCalls.check(client, request(query, style));
+      List<Event> events = result.getEventsList().stream().map(CheckCodec::read).toList();
+      CheckTable table =
           unchecked
-              ? spans.ofUnchecked(outcomes.unchecked())
-              : spans.ofFindings(outcomes.findings());
+              ? CheckTable.ofUnchecked(
+                  result.getUncheckedList().stream().map(CheckCodec::read).toList(), style)
+              : table(events, format, style);
+      var listing = new ListOutput(format, table.heading());
+      table.rows().forEach(listing::row);
       output.write(console, listing.renderLikeStatistics(style, output.guard()));
+      result.getWarningsList().forEach(console::message);
+      QueryEnd end = result.getEnd();
       if (!output.quiet) {
-        outcomes.summary(!unchecked).forEach(console::message);
+        summarize(end);
       }
-      if (flag && PeerOutcomeText.isIncomplete(node.end().getPeersList())) {
+      if (flag && PeerOutcomeText.isIncomplete(end.getPeersList())) {
         console.message("nothing flagged: a peer failed; try again, or add --scope local");
       } else if (flag) {
-        new FindingFlags(console, client, flagged, dryRun).store(outcomes.findings());
+        var findings = events.stream().flatMap(one -> one.findings().stream());
+        new FindingFlags(console, client, flagged, dryRun)
+            .store(findings.sorted(Finding.ORDER).toList());
       }
-      node.failures().forEach(console::message);
-      int code =
-          new ReadNotices(
-                  console, client, query, style.zone(), output.quiet || !node.failures().isEmpty())
-              .print(node.end(), contents, "");
-      return node.failures().isEmpty() ? code : ExitCode.PARTIAL;
+      result.getFailuresList().forEach(line -> console.message("INCOMPLETE: " + line));
+      int code = PeerOutcomeText.tell(console, end.getPeersList(), output.quiet);
+      return result.getFailuresCount() == 0 ? code : ExitCode.PARTIAL;
     }
   }
 
-  private CheckOutcomes run(NodeObservations node, QueryRequest query, Set<String> variables) {
-    if (!node.hasRows()) {
-      return new CheckOutcomes();
-    }
-    Selection selection = query.getSelection();
-    boolean isNamed = selection.getStationsCount() + selection.getNetworksCount() > 0;
-    Map<StationKey, StationInfo> all =
-        isNamed ? node.neighbours(console::message) : node.stations(Selection.getDefaultInstance());
-    Set<StationKey> selected = all.keySet();
-    if (selection.hasBbox() || query.getAsOfCommit() != 0) {
-      // A listing has only the current ids, positions and periods of record.
-      Map<StationKey, StationInfo> surveyed = node.stationsOfRows();
-      surveyed.forEach((key, station) -> all.merge(key, station, StationSites::widened));
-      selected = surveyed.keySet();
-    } else if (isNamed) {
-      selected = node.stations(selection).keySet();
-    }
-    List<CheckedSite> sites =
-        all.values().stream().flatMap(one -> StationSites.of(one).stream()).toList();
-    TimeRange range =
-        selection.getFromUs() == 0 && selection.getToUs() == 0
-            ? TimeRange.ALL
-            : new TimeRange(selection.getFromUs(), selection.getToUs());
-    List<Edit> flags = flags(node);
-    while (true) {
-      var outcomes = new CheckOutcomes();
-      List<CheckedSite> readable =
-          sites.stream().filter(site -> !node.hasFailed(site.station())).toList();
-      try {
-        new CheckSuite(node, readable, flags).run(selected::contains, variables, range, outcomes);
-        return outcomes;
-      } catch (FailedRead e) {
-        node.isolate(e);
-      }
-    }
+  private CheckRequest request(QueryRequest query, RowStyle style) {
+    return CheckRequest.newBuilder()
+        .setSelection(query.getSelection())
+        .addAllVariables(query.getVariablesList())
+        .setUnits(query.getUnits())
+        .setAsOfCommit(query.getAsOfCommit())
+        .setMaxStalenessMs(query.getMaxStalenessMs())
+        .setScope(query.getScope())
+        .setQuality(query.getQuality())
+        .setRaw(query.getRaw())
+        .setZone(style.zone().getId())
+        .setUnchecked(unchecked)
+        .build();
   }
 
-  private List<Edit> flags(NodeObservations node) {
-    try {
-      return node.flags();
-    } catch (CallException e) {
-      if (flag || !e.isCallerRefused()) {
-        throw e;
-      }
-      if (!read.output.quiet) {
-        console.message(
-            "flags are ignored, because listing them needs a token; --qc remove leaves out bad values");
-      }
-      return List.of();
+  private CheckTable table(List<Event> events, OutputFormat format, RowStyle style) {
+    if (format == OutputFormat.table && by != RowKind.span) {
+      var rows =
+          events.stream().map(one -> new String[] {one.cause().station().toString(), one.text()});
+      return new CheckTable("station,finding", rows.toList());
     }
+    return by == RowKind.event
+        ? CheckTable.ofEvents(events, style)
+        : CheckTable.ofSpans(events, style);
+  }
+
+  private void summarize(QueryEnd end) {
+    end.getNoticesList().forEach(console::message);
+    if (!unchecked
+        && end.getNoticesList().stream().anyMatch(line -> line.matches("not checked: \\w+,.*"))) {
+      console.message("--unchecked lists what was not checked");
+    }
+    LicenceNotes.lines(end).forEach(console::message);
   }
 
   private Grade grade() {
@@ -179,22 +173,11 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
     };
   }
 
-  /** The dictionary ids of {@code --var}; all that have checks without it. */
-  private Set<String> variables() {
-    List<String> checked = CheckSuite.variables();
-    var ids = new TreeSet<>(read.filter.variables.isEmpty() ? checked : List.of());
-    for (String name : read.filter.variables) {
-      String id = VariableNames.find(name).map(named -> named.variable().id()).orElse(name);
-      List<String> meant =
-          Stream.concat(Stream.of(id), VariableNames.common(name).stream())
-              .filter(checked::contains)
-              .toList();
-      if (meant.isEmpty()) {
-        throw CliException.usage(
-            "--var %s has no checks; use %s".formatted(name, String.join(", ", checked)));
-      }
-      ids.addAll(meant);
+  private void requireChecks() {
+    try {
+      CheckQuery.variables(read.filter.variables);
+    } catch (InvalidQueryException e) {
+      throw CliException.usage("--" + e.getMessage());
     }
-    return ids;
   }
 }

@@ -36,7 +36,8 @@ final class StationTimelines {
     Map<StationKey, RecordHistory> timelines = new HashMap<>();
     try (var pages = ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request)) {
       for (StationsResponse page = pages.next(); page != null; page = pages.next()) {
-        page.getStationsList().forEach(one -> timelines.put(StationSites.key(one), timeline(one)));
+        page.getStationsList()
+            .forEach(one -> timelines.put(ListCodec.station(one).key(), timeline(one)));
       }
     }
     return key -> timelines.getOrDefault(key, RecordHistory.NONE);

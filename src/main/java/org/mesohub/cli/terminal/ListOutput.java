@@ -3,26 +3,18 @@ package org.mesohub.cli.terminal;
 import com.google.gson.JsonObject;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.cli.Console;
-import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
-import org.mesohub.observation.ValueKind;
-import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.OutputFormat.Trait;
-import org.mesohub.web.table.Rows;
-import org.mesohub.web.table.TableColumn;
-import org.mesohub.web.table.TableWriter;
 import org.mesohub.web.table.TypedTable;
 
 /** Renders a list in any output format. JSON has an object for each row; an empty cell is null. */
@@ -35,6 +27,7 @@ public final class ListOutput {
   }
 
   private final OutputFormat format;
+  private final String heading;
   private final List<String> names = new ArrayList<>();
   private final List<Type> types = new ArrayList<>();
   private final List<String[]> rows = new ArrayList<>();
@@ -44,6 +37,7 @@ public final class ListOutput {
    */
   public ListOutput(OutputFormat format, String heading) {
     this.format = format;
+    this.heading = heading;
     for (String column : heading.split(",", -1)) {
       String[] parts = column.split(":", -1);
       names.add(parts[0]);
@@ -79,7 +73,7 @@ public final class ListOutput {
       case json, ndjson -> json(rows.stream().map(this::object)).getBytes(StandardCharsets.UTF_8);
       default ->
           write(
-              format.has(Trait.UNTYPED) ? Collections.nCopies(types.size(), Type.text) : types,
+              format.has(Trait.UNTYPED) ? String.join(",", names) : heading,
               RowStyle.DEFAULT,
               guard);
     };
@@ -87,7 +81,7 @@ public final class ListOutput {
 
   /** Renders with the layout that statistics have in this format, unless it is a table or CSV. */
   public byte[] renderLikeStatistics(RowStyle style, FormulaGuard guard) {
-    return isTable() || format == OutputFormat.csv ? render(guard) : write(types, style, guard);
+    return isTable() || format == OutputFormat.csv ? render(guard) : write(heading, style, guard);
   }
 
   /** Renders objects in place of the rows, if {@link #isJson}. */
@@ -123,45 +117,7 @@ public final class ListOutput {
     return object;
   }
 
-  private byte[] write(List<Type> written, RowStyle style, FormulaGuard guard) {
-    var table = new TypedTable(format, style);
-    var columns = new ArrayList<TableColumn>();
-    var cells = new ArrayList<Cells>();
-    for (int at = 0; at < names.size(); at++) {
-      Type type = written.get(at);
-      ValueKind kind = type == Type.number ? ValueKind.DECIMAL : ValueKind.TEXT;
-      columns.add(
-          type == Type.time
-              ? table.timeColumn(names.get(at))
-              : TypedTable.column(names.get(at), kind));
-      cells.add(cells(table, type, at));
-    }
-    TableWriter writer = format.writer(columns, guard);
-    var out = new ByteBuilder(1 << 12);
-    writer.head(out);
-    if (!isEmpty()) {
-      writer.rows(new Rows(rows.size(), cells), out);
-    }
-    writer.tail(out, Map.of());
-    return out.toBytes();
-  }
-
-  private Cells cells(TypedTable table, Type type, int at) {
-    List<String> texts = rows.stream().map(row -> row[at]).toList();
-    return switch (type) {
-      case text, bool -> TypedTable.texts(texts.size(), texts::get);
-      case time ->
-          table.times(texts.size(), texts.stream().mapToLong(ListOutput::micros).toArray());
-      case number ->
-          TypedTable.numbers(texts.size(), row -> texts.get(row).isEmpty() ? null : texts.get(row));
-    };
-  }
-
-  private static long micros(String time) {
-    if (time.isEmpty()) {
-      return Cells.Times.MISSING;
-    }
-    Instant instant = Instant.parse(time);
-    return instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000;
+  private byte[] write(String columns, RowStyle style, FormulaGuard guard) {
+    return new TypedTable(format, style).write(columns, rows, guard, Map.of()).toBytes();
   }
 }

@@ -5,6 +5,7 @@ import io.vertx.grpc.server.StatusException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Right;
+import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.GetObjectRequest;
 import org.mesohub.proto.v1.LatestRequest;
@@ -49,6 +50,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           read(V1 + "StationService/Show", Right.READ),
           read(V1 + "StationService/Networks", Right.READ),
           stale(V1 + "ReportService/Report", ReportRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          stale(V1 + "CheckService/Check", CheckRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           read(V1 + "OverviewService/List", Right.READ),
           read(V1 + "AlertService/List", Right.READ),
           read(V1 + "AlertService/Test", Right.ADMIN),

@@ -28,6 +28,7 @@ import org.mesohub.proto.v1.ReportResponse;
 import org.mesohub.proto.v1.ReportServiceGrpcService;
 import org.mesohub.report.Report;
 import org.mesohub.report.ReportRequest;
+import org.mesohub.statistics.Workspace;
 
 /** Serves {@code mesohub.v1.ReportService}. */
 public record ReportApi(
@@ -64,9 +65,11 @@ public record ReportApi(
     request.validate();
     NodeApi node = reads.reading(call, message.getMaxStalenessMs(), message.getScope());
     NetworkView view = NetworkView.of(call.caller().scope(), federation);
+    Supplier<Workspace> spaces = () -> guard.workspace(call.caller().name());
     Future<Listed<NodeApi.StationInfo>> listing = node.listStations(request.selection());
     listing
-        .compose(listed -> ReportQuery.of(node, request, listed, networks, view))
+        .compose(
+            listed -> ReportQuery.of(node, request, listed, networks, view, call.caller(), spaces))
         .onComplete(
             query -> write(call, query),
             e -> fail(call, listing.succeeded() ? listing.result().peers() : List.of(), e));

@@ -3,8 +3,10 @@ package org.mesohub.http.mesonet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -251,6 +253,10 @@ final class MesonetBody implements BodySource {
     notes.put("LICENCES", ResponseMetadata.licences(sources.licences()).encode());
     if (!peers.isEmpty()) {
       notes.put("CLUSTERS", ResponseMetadata.peers(List.copyOf(peers.values())).encode());
+    }
+    if (!json.notices().isEmpty()) {
+      notes.put("NOTICES", new JsonArray(json.notices()).encode());
+      ResponseMetadata.addNotices(json.notices(), trailers, new HashMap<>());
     }
     json.tail(text, notes);
     return encoder.finish(text);

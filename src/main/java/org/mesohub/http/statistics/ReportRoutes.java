@@ -5,8 +5,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.analysis.ReportQuery;
+import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
@@ -22,6 +24,7 @@ import org.mesohub.http.body.PreparedReads;
 import org.mesohub.report.Report;
 import org.mesohub.report.ReportJson;
 import org.mesohub.report.ReportRequest;
+import org.mesohub.statistics.Workspace;
 import org.mesohub.web.report.ReportHtml;
 import org.mesohub.web.report.ReportParams;
 import org.mesohub.web.report.ReportXlsx;
@@ -53,11 +56,16 @@ public record ReportRoutes(NetworkDescriptions networks) {
     ReportRequest request = ReportParams.request(exchange.params(), exchange.nowMicros());
     request.validate();
     exchange.local().checkAccess(request.selection());
+    Caller caller = exchange.caller();
+    Supplier<Workspace> spaces = () -> exchange.guard().workspace(caller.name());
     Function<NodeApi, Future<Content>> prepare =
         node ->
             exchange
                 .listStations(request.selection())
-                .compose(listed -> ReportQuery.of(node, request, listed, networks, exchange.view()))
+                .compose(
+                    listed ->
+                        ReportQuery.of(
+                            node, request, listed, networks, exchange.view(), caller, spaces))
                 .compose(query -> content(exchange, query, render));
     exchange.serve(mediaType, "", null, prepare);
   }

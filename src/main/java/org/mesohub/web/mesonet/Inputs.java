@@ -13,6 +13,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
@@ -200,6 +201,11 @@ final class Inputs {
       columns.set(first, read.columns().get(read.columns().size() - 1));
     }
     return cells.withColumns(columns);
+  }
+
+  /** Whether some rows of the last {@link #fill} have an amount of unknown period in a range. */
+  boolean skipsAmounts(int from, int to, TimeRange range) {
+    return reports != null && reports.skips(from, to, () -> range);
   }
 
   /** Gives the rows that were added to a series the rules of their gauge. */

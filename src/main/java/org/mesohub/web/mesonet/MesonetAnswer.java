@@ -15,6 +15,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -28,6 +29,7 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.segment.RowKey;
+import org.mesohub.statistics.Aggregation;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
 
@@ -69,6 +71,9 @@ public final class MesonetAnswer {
   private @Nullable Channels positions;
   private @Nullable FailedValues failed;
   private @Nullable Inputs inputs;
+
+  /** The stations with precipitation of an unknown period. */
+  private final Set<StationKey> skipped = new HashSet<>();
 
   /** Whether the current result is read for {@code minmax}. */
   private boolean readsExtremes;
@@ -202,6 +207,9 @@ public final class MesonetAnswer {
       }
       failures.mark(series, shift, batch, row, end);
       extra.addRules(series, batch, row, end);
+      if (extra.skipsAmounts(row, end, product.range())) {
+        skipped.add(batch.stationAt(row));
+      }
       for (int sensor = 0; (readsExtremes || periods > 0) && sensor < requested; sensor++) {
         for (int i = wanted.isMixed(sensor) ? row : end; i < end; i++) {
           int source = wanted.source(sensor, batch, i);
@@ -545,5 +553,11 @@ public final class MesonetAnswer {
   /** Stations written. */
   public int objects() {
     return objects;
+  }
+
+  /** Sentences that name the stations whose values were left out. */
+  @Internal(shared = true)
+  public List<String> notices() {
+    return Aggregation.skippedAmounts(skipped).stream().toList();
   }
 }

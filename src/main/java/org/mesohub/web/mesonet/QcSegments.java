@@ -3,16 +3,17 @@ package org.mesohub.web.mesonet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Units;
-import org.mesohub.observation.VariableDictionary;
+import org.mesohub.quality.check.Finding;
+import org.mesohub.quality.check.SingleStation;
 import org.mesohub.query.InvalidQueryException;
-import org.mesohub.query.StuckValues;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.Checks.Check;
@@ -88,11 +89,12 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
   public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
     var found = new ArrayList<String>();
     TimeRange read = request.inputRange();
+    List<Finding> findings = findings(site, series);
     for (int i : StationJson.present(series)) {
       Sensor sensor = series.sensors.get(i);
       long first = series.time[series.nearest(i, read.fromMicros())];
       long last = series.time[series.nearest(i, read.toMicros())];
-      for (Segment segment : segments(site, series, i)) {
+      for (Segment segment : segments(findings, series, i)) {
         var json = new JsonMembers();
         json.text("sensor", sensor.name() + "_qc_" + sensor.number());
         json.json("qc_flag", segment.flag.id);
@@ -109,26 +111,43 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
     return found.isEmpty() ? null : "\"QC\":" + JsonMembers.array(found.stream());
   }
 
-  private List<Segment> segments(Site site, StationColumns series, int sensor) {
+  /** Calms explain a resting vane. */
+  @Override
+  public Inputs.Kind inputs() {
+    return Inputs.Kind.SPEEDS;
+  }
+
+  /** Runs the checks that need no neighbours on the buffered rows. */
+  private static List<Finding> findings(Site site, StationColumns series) {
+    var columns = new LinkedHashMap<Column, ColumnVector>();
+    for (StationColumns part : List.of(series, series.inputs())) {
+      for (int i : StationJson.present(part)) {
+        columns.putIfAbsent(
+            part.sensors.get(i).column().withUnit(""), part.vector(i, Check.RANGE.bit));
+      }
+    }
+    return columns.isEmpty()
+        ? List.of()
+        : new SingleStation(series.batch(site, List.copyOf(columns.values()))).check();
+  }
+
+  private List<Segment> segments(List<Finding> findings, StationColumns series, int sensor) {
     var segments = new ArrayList<Segment>();
     addRuns(series, sensor, Check.RANGE, Flag.RANGE, segments);
     addRuns(series, sensor, Check.SOURCE, Flag.SOURCE, segments);
     addRuns(series, sensor, Check.BAD, Flag.BAD, segments);
     addRuns(series, sensor, Check.SUSPECT, Flag.SUSPECT, segments);
     Column column = series.sensors.get(sensor).column();
-    if (VariableDictionary.variable(column.variable())
-        .filter(one -> Units.convertible(column.unit(), one.unit()))
-        .isPresent()) {
-      var check =
-          new StuckValues(
-              span ->
-                  segments.add(
-                      new Segment(
-                          span.check() == StuckValues.Check.STEP ? Flag.RATE : Flag.PERSISTENCE,
-                          span.fromMicros(),
-                          span.toMicros())));
-      check.take(series.batch(site, List.of(series.vector(sensor, Check.RANGE.bit))));
-      check.finish();
+    for (Finding one : findings) {
+      Flag flag =
+          switch (one.check()) {
+            case PERSISTENCE -> Flag.PERSISTENCE;
+            case STEP -> Flag.RATE;
+            default -> null;
+          };
+      if (flag != null && one.column().withKind(column.kind()).equals(column)) {
+        segments.add(new Segment(flag, one.fromMicros(), one.toMicros()));
+      }
     }
     return segments.stream()
         .filter(one -> flags.contains(one.flag))

@@ -2,11 +2,17 @@ package org.mesohub.web.table;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -19,12 +25,14 @@ import org.mesohub.web.table.OutputFormat.Trait;
 public final class TypedTable {
   private static final int DIGITS_MAX = 18;
 
+  private final OutputFormat format;
   private final RowStyle style;
 
   /** Only text can show an offset. Parquet holds instants, which its readers show in any zone. */
   private final boolean timesAsText;
 
   public TypedTable(OutputFormat format, RowStyle style) {
+    this.format = format;
     this.style = style;
     this.timesAsText = !style.isUtc() && !format.has(Trait.SCHEMA);
   }
@@ -74,5 +82,46 @@ public final class TypedTable {
       }
     }
     return new Cells.Numbers(states, unscaled);
+  }
+
+  /**
+   * Writes a whole table of spelled cells, of which empty ones are missing.
+   *
+   * @param heading the columns, as in {@code id,rows:number,first:time}
+   */
+  public ByteBuilder write(
+      String heading, List<String[]> rows, FormulaGuard guard, Map<String, String> attributes) {
+    var columns = new ArrayList<TableColumn>();
+    var cells = new ArrayList<Cells>();
+    for (String column : heading.split(",", -1)) {
+      String name = column.split(":", -1)[0];
+      List<String> texts = rows.stream().map(row -> row[cells.size()]).toList();
+      if (column.endsWith(":time")) {
+        columns.add(timeColumn(name));
+        cells.add(times(rows.size(), texts.stream().mapToLong(TypedTable::micros).toArray()));
+      } else if (column.endsWith(":number")) {
+        columns.add(column(name, ValueKind.DECIMAL));
+        cells.add(numbers(rows.size(), row -> texts.get(row).isEmpty() ? null : texts.get(row)));
+      } else {
+        columns.add(column(name, ValueKind.TEXT));
+        cells.add(texts(rows.size(), texts::get));
+      }
+    }
+    TableWriter writer = format.writer(columns, guard);
+    var out = new ByteBuilder(1 << 12);
+    writer.head(out);
+    if (!rows.isEmpty()) {
+      writer.rows(new Rows(rows.size(), cells), out);
+    }
+    writer.tail(out, attributes);
+    return out;
+  }
+
+  private static long micros(String time) {
+    if (time.isEmpty()) {
+      return Cells.Times.MISSING;
+    }
+    Instant instant = Instant.parse(time);
+    return instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000;
   }
 }

@@ -25,12 +25,15 @@ import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.StationCalls;
+import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
+import org.mesohub.quality.check.Reviews;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
@@ -266,5 +269,76 @@ class CheckIT {
     assertThat(found)
         .filteredOn(row -> !row.contains("vlinder05"))
         .noneMatch(row -> row.matches(".*,persistence,2022-09-0[13-6].*"));
+  }
+
+  /** Three days in which all sensors freeze on the second. */
+  private static void putFrozen(String id) {
+    var rows =
+        new StringBuilder(
+            "network,station,time,air_temperature[Cel],relative_humidity[%],surface_air_pressure[Pa]\n");
+    for (int hour = 0; hour < 72; hour++) {
+      int step = hour >= 24 && hour < 48 ? 9 : hour % 7;
+      Instant time = Instant.parse("2012-03-05T00:00:00Z").plusSeconds(3_600L * hour);
+      rows.append("cold,%s,%s,5.%d,6%3$d,990%3$d0\n".formatted(id, time, step));
+    }
+    put(rows.toString());
+  }
+
+  @Test
+  void one_fault_is_one_event_in_every_interface_until_it_is_dismissed() {
+    putFrozen("F");
+    String text =
+        "All sensors frozen from Tue 6 Mar 2012 00:00 to Tue 6 Mar 2012 23:00 UTC (temperature 5.9 °C)";
+    var http = new HttpProbe(node.port());
+    String report = "/report.json?station=F&month=2012-03";
+
+    Run spans = ok("check -s F");
+    assertThat(spans.rows).hasSize(3).allMatch(row -> row.endsWith(",1," + text));
+    assertThat(spans.err).contains("1 finding at 1 station");
+    assertThat(ok("check -s F --format table").rows).singleElement().asString().contains(text);
+    assertThat(http.get("/check.csv?station=F").expect(200).text().lines().skip(1))
+        .hasSize(1)
+        .isEqualTo(ok("check -s F --by event").rows);
+    assertThat(http.get("/check.json?station=F&by=span").expect(200).text())
+        .contains(text, "unchanged for");
+    assertThat(http.get(report).expect(200).text()).contains(text);
+
+    var note =
+        Reviews.dismissal(
+            List.of("persistence"),
+            List.of("air_temperature", "relative_humidity", "surface_air_pressure"));
+    var day = Day.of(Timestamps.parse("2012-03-06T00:00:00Z")).range();
+    var edit = EditCodec.write(new Edit(new StationKey("cold", "F"), day, note, ""));
+    NodeFixture.await(
+        node.call(
+            StationServiceGrpcClient.Edit,
+            List.of(EditRequest.newBuilder().addEdits(edit).build())));
+
+    assertThat(ok("check -s F").rows).isEmpty();
+    assertThat(ok("check -s F --raw").rows).hasSize(3);
+    assertThat(http.get(report).expect(200).text()).doesNotContain("frozen");
+  }
+
+  @Test
+  void a_report_omits_an_event_once_it_is_flagged() {
+    putFrozen("R");
+    assertThat(ok("report -s R --month 2012-03").rows.toString()).contains("All sensors frozen");
+    ok("check -s R --flag --as suspect");
+    assertThat(ok("report -s R --month 2012-03").rows.toString())
+        .doesNotContain("All sensors frozen");
+  }
+
+  @Test
+  void the_route_refuses_what_it_cannot_do() {
+    for (String bad :
+        List.of(
+            "var=nothing",
+            "from=soon",
+            "from=2024-05-02&to=2024-05-01",
+            "by=day",
+            "units=x",
+            "where=TMPF=1")) {
+      new HttpProbe(node.port()).get("/check.csv?" + bad).expect(400);
+    }
   }
 }

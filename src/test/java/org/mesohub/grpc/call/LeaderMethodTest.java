@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.proto.contract.ContractProto;
 import org.mesohub.proto.v1.AlertServiceGrpcService;
 import org.mesohub.proto.v1.BackupServiceGrpcService;
+import org.mesohub.proto.v1.CheckServiceGrpcService;
 import org.mesohub.proto.v1.ClusterServiceGrpcService;
 import org.mesohub.proto.v1.FederationServiceGrpcService;
 import org.mesohub.proto.v1.LinkServiceGrpcService;
@@ -31,6 +32,7 @@ class LeaderMethodTest {
             StationServiceGrpcService.SERVICE_DESCRIPTOR,
             OverviewServiceGrpcService.SERVICE_DESCRIPTOR,
             ReportServiceGrpcService.SERVICE_DESCRIPTOR,
+            CheckServiceGrpcService.SERVICE_DESCRIPTOR,
             AlertServiceGrpcService.SERVICE_DESCRIPTOR,
             ClusterServiceGrpcService.SERVICE_DESCRIPTOR,
             BackupServiceGrpcService.SERVICE_DESCRIPTOR,

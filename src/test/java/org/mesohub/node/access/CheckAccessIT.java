@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.node.Federation;
+import org.mesohub.node.HttpProbe;
 
 /** The command {@code check} without a token, and without one of its peers. */
 class CheckAccessIT {
@@ -17,6 +18,7 @@ class CheckAccessIT {
         anonymous: [read]
         tokens:
           - {principal: ops, token: ops-token, rights: [read, put, curate]}
+          - {principal: guest, token: guest-token, rights: [read], networks: [other]}
       """;
   private static final String ROWS =
       "network,station,time,air_temperature[Cel]\nopen,A,2018-03-01T12:00:00Z,99\n";
@@ -33,6 +35,15 @@ class CheckAccessIT {
       assertThat(anonymous.code()).as(anonymous.err()).isZero();
       assertThat(anonymous.out()).contains("open,A,air_temperature[Cel],range,");
       assertThat(anonymous.err()).contains("flags are ignored");
+
+      var http = new HttpProbe(port);
+      http.get("/check.csv").expect(503);
+      var accepted = http.get("/check.csv?partial=allow").expect(200);
+      assertThat(accepted.header("mesohub-incomplete")).contains("far");
+      assertThat(accepted.text()).contains("Impossible temperature");
+      assertThat(http.get("/check.json?scope=local&token=guest-token").expect(200).text())
+          .doesNotContain("open");
+      http.get("/check.json?network=open&token=guest-token").expect(403);
 
       Client.Result partial = ops.run("check --flag", "");
       assertThat(partial.code()).as(partial.err()).isEqualTo(ExitCode.PARTIAL);

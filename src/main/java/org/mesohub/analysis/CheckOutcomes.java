@@ -1,19 +1,19 @@
-package org.mesohub.cli.read;
-
-import static org.mesohub.cli.terminal.Numbers.count;
+package org.mesohub.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
-import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.observation.StationKey;
 import org.mesohub.quality.check.Check;
 import org.mesohub.quality.check.CheckSuite;
+import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.quality.check.Unchecked;
+import org.mesohub.query.InvalidQueryException;
 
 /** Collects the outcomes of {@code check}, and summarizes them. */
 final class CheckOutcomes implements CheckSuite.Outcomes {
@@ -22,16 +22,26 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
 
   private static final int NAMED_MAX = 3;
 
-  private final List<Finding> findings = new ArrayList<>();
+  /** The heap of a span, with its event and its row of a table. */
+  private static final long SPAN_BYTES = 600;
+
+  private final LongConsumer hold;
+  private final Map<StationKey, List<Finding>> findings = new TreeMap<>();
   private final List<Unchecked> unchecked = new ArrayList<>();
   private final Map<StationKey, Long> tested = new TreeMap<>();
+  private int spans;
+
+  CheckOutcomes(LongConsumer hold) {
+    this.hold = hold;
+  }
 
   @Override
   public void found(Finding finding) {
-    if (findings.size() == SPANS_MAX) {
-      throw CliException.usage("more than " + SPANS_MAX + " spans; select fewer days or stations");
+    if (++spans > SPANS_MAX) {
+      throw InvalidQueryException.tooLarge(
+          "more than " + SPANS_MAX + " spans; select fewer days or stations");
     }
-    findings.add(finding);
+    findings.computeIfAbsent(finding.station(), absent -> new ArrayList<>()).add(finding);
   }
 
   @Override
@@ -42,10 +52,10 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
   @Override
   public void tested(StationKey station, long rows) {
     tested.merge(station, rows, Long::sum);
+    hold.accept(SPAN_BYTES * (spans + unchecked.size() / 4));
   }
 
-  List<Finding> findings() {
-    findings.sort(Finding.ORDER);
+  Map<StationKey, List<Finding>> findings() {
     return findings;
   }
 
@@ -54,23 +64,24 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
     return unchecked;
   }
 
-  /** Lines for standard error; the count of rows is omitted if it is 0. */
-  List<String> summary(boolean withHint) {
+  /** The count of rows is omitted if it is 0. */
+  List<String> summary(List<Event> events) {
+    List<Finding> causes = events.stream().map(Event::cause).toList();
     long rows = tested.values().stream().mapToLong(Long::longValue).sum();
     var lines = new ArrayList<String>();
     String scope = rows == 0 ? "" : " in " + count(rows, "row");
-    if (!findings.isEmpty()) {
+    if (!causes.isEmpty()) {
       Map<Check, Long> byCheck =
-          findings.stream()
+          causes.stream()
               .collect(Collectors.groupingBy(Finding::check, TreeMap::new, Collectors.counting()));
       lines.add(
           "%s at %s%s: %s"
               .formatted(
-                  count(findings.size(), "finding"),
-                  count(findings.stream().map(Finding::station).distinct().count(), "station"),
+                  count(causes.size(), "finding"),
+                  count(causes.stream().map(Finding::station).distinct().count(), "station"),
                   scope,
                   byCheck.entrySet().stream()
-                      .map(one -> one.getKey() + " " + Numbers.grouped(one.getValue()))
+                      .map(one -> one.getKey() + " " + one.getValue())
                       .collect(Collectors.joining(", "))));
     } else if (rows > 0) {
       lines.add("no findings" + scope);
@@ -88,9 +99,7 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
           .add(values);
     }
     groups.values().forEach(byReason -> byReason.values().forEach(group -> lines.add(line(group))));
-    if (withHint && !groups.isEmpty()) {
-      lines.add("--unchecked lists what was not checked");
-    }
+
     return lines;
   }
 
@@ -111,5 +120,9 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
     return stations.size() > NAMED_MAX
         ? count(stations.size(), "station")
         : stations.stream().map(StationKey::toString).collect(Collectors.joining(", "));
+  }
+
+  private static String count(long number, String noun) {
+    return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
   }
 }

@@ -1,0 +1,112 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.admission.Turns;
+import org.mesohub.api.Caller;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.concurrent.Threads;
+import org.mesohub.quality.check.CheckSuite;
+import org.mesohub.quality.check.Event;
+import org.mesohub.quality.check.Unchecked;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Query;
+import org.mesohub.query.VariableNames;
+import org.mesohub.statistics.Workspace;
+
+/**
+ * A client's request for the checks. Each runs on its own thread and one snapshot, and reads
+ * through the caller's view of the node, so it has no evidence from hidden networks.
+ *
+ * @param rows the values to check, with the variables as the client named them
+ * @param zone of the times in notices
+ * @param brief whether it reads a short history, and leaves out what any flag covers
+ */
+@Internal(shared = true)
+public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros) {
+  /** Like the heap, the threads are shared by the nodes of a process. */
+  private static final Turns THREADS = new Turns(8, "checks are in progress");
+
+  /**
+   * The outcome of a check.
+   *
+   * @param notices the summary, and why the result is empty or lacks something that was named
+   * @param warnings what the check had to do without
+   * @param failures what could not be read, so that the result is incomplete
+   */
+  @Internal(shared = true)
+  public record Result(
+      List<Event> events,
+      List<Unchecked> unchecked,
+      List<String> notices,
+      List<String> warnings,
+      List<String> failures,
+      AnswerSources sources,
+      List<PeerOutcome> peers) {}
+
+  public CheckQuery {
+    if (!rows.selection().where().isEmpty()) {
+      throw new InvalidQueryException(
+          "where: the checks compare consecutive rows, and a condition would remove some; omit it");
+    }
+    variables(rows.variables());
+  }
+
+  /** The dictionary ids of some names; all that have checks for none. */
+  public static Set<String> variables(List<String> names) {
+    List<String> checked = CheckSuite.variables();
+    var ids = new TreeSet<>(names.isEmpty() ? checked : List.of());
+    for (String name : names) {
+      String id = VariableNames.find(name).map(named -> named.variable().id()).orElse(name);
+      List<String> meant =
+          Stream.concat(Stream.of(id), VariableNames.common(name).stream())
+              .filter(checked::contains)
+              .toList();
+      if (meant.isEmpty()) {
+        throw new InvalidQueryException(
+            "var %s has no checks; use %s".formatted(name, String.join(", ", checked)));
+      }
+      ids.addAll(meant);
+    }
+    return ids;
+  }
+
+  /**
+   * Starts the check, and completes on the current context.
+   *
+   * @param done the caller must complete it; that cancels the check and releases its snapshot and
+   *     memory
+   */
+  public Future<Result> start(
+      NodeApi node, Caller caller, Supplier<Workspace> workspaces, CompletableFuture<?> done) {
+    Context context = Vertx.currentContext();
+    Executor thread = work -> Threads.daemon("mesohub-check", work).start();
+    Supplier<Result> run =
+        () -> {
+          try (var source = new CheckSource(context, node, workspaces, nowMicros, done)) {
+            return new CheckRun(this, source).run(caller.scope().publicOnly());
+          } finally {
+            THREADS.leave(caller);
+          }
+        };
+    return THREADS
+        .enter(caller, () -> !done.isDone())
+        .compose(
+            entered ->
+                Future.fromCompletionStage(CompletableFuture.supplyAsync(run, thread), context))
+        .recover(e -> Future.failedFuture(e instanceof CompletionException ? e.getCause() : e));
+  }
+}

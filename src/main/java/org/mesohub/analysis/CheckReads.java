@@ -1,0 +1,89 @@
+package org.mesohub.analysis;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.mesohub.Internal;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.quality.check.Observations;
+import org.mesohub.quality.check.Observations.DailyTotal;
+import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
+import org.mesohub.query.Selection;
+import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Subject;
+
+/** Turns the reads of the checks into queries and statistics. */
+@Internal(shared = true)
+public record CheckReads(Source source, Query options) implements Observations {
+  /** The heap per hourly value of a variable, in a check of all variables. */
+  public static final long HEAP_BYTES_PER_HOUR = 40;
+
+  /** Runs them. Calls block. */
+  @Internal(shared = true)
+  public interface Source {
+    /**
+     * @param selected whether these are the rows to check, and not their history or neighbours
+     */
+    void read(Query query, boolean selected, Consumer<ObservationBatch> rows);
+
+    void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows);
+  }
+
+  @Override
+  public void read(
+      Set<StationKey> stations,
+      Set<String> variables,
+      TimeRange range,
+      Consumer<ObservationBatch> rows) {
+    source.read(query(select(Selection.ALL, stations, range), variables), false, rows);
+  }
+
+  @Override
+  public void readSelected(
+      Set<StationKey> stations,
+      Set<String> variables,
+      TimeRange range,
+      Consumer<ObservationBatch> rows) {
+    source.read(query(select(options.selection(), stations, range), variables), true, rows);
+  }
+
+  @Override
+  public void readTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals) {
+    var daily = new StatisticsOptions();
+    // An amount at midnight closes the day before, which the local range allows for.
+    daily.selection = select(Selection.ALL, stations, TimeRange.ALL);
+    daily.from = range.firstDay().toString();
+    daily.to = Day.of(range.toMicros()).toString();
+    daily.variables = List.of(Subject.PRECIPITATION);
+    daily.statistics = List.of("sum");
+    daily.units = "metric";
+    daily.raw = options.rules() == RuleMode.RAW;
+    daily.asOfCommit = options.asOfCommit();
+    source.aggregate(
+        daily,
+        row -> {
+          if (!Double.isNaN(row.values()[0]) && Units.convertible(row.unit(), "mm")) {
+            double sum = Units.convert(row.values()[0], row.unit(), "mm");
+            totals.accept(
+                new DailyTotal(
+                    row.station(), Day.of(row.range().fromMicros()), sum, row.coverage()));
+          }
+        });
+  }
+
+  private Query query(Selection rows, Set<String> variables) {
+    return options.toBuilder().selection(rows).variables(List.copyOf(variables)).build();
+  }
+
+  private static Selection select(Selection within, Set<StationKey> stations, TimeRange range) {
+    var named = stations.stream().map(key -> new StationSelector(key.network(), key.station()));
+    return within.withStations(named.toList()).withRange(range.intersect(TimeRange.ALL));
+  }
+}

@@ -1,0 +1,211 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.ResultDrain;
+import org.mesohub.concurrent.Futures;
+import org.mesohub.heap.HeapPool;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.query.Unadjustable;
+import org.mesohub.query.VariableNames;
+import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Workspace;
+import org.mesohub.statistics.time.Micros;
+
+/**
+ * The blocking reads of one check, on one snapshot of a node. It charges their heap, and records
+ * what they report beside rows.
+ */
+final class CheckSource implements CheckReads.Source, AutoCloseable {
+  /** For more stations than this, a read names none, unless it must avoid one that has failed. */
+  private static final int NAMED_MAX = 2_000;
+
+  final NodeApi node;
+  final Map<StationKey, StationInfo> stations = new TreeMap<>();
+  final Map<StationKey, RuntimeException> failed = new TreeMap<>();
+  final Map<String, PeerOutcome> peers = new TreeMap<>();
+
+  // Of the selected rows.
+  final AnswerSources sources = new AnswerSources();
+  final Unadjustable unadjustable = new Unadjustable();
+  final Set<StationKey> reporting = new HashSet<>();
+  final Set<String> variables = new HashSet<>();
+
+  private final Context context;
+  private final Supplier<Workspace> workspaces;
+  private final long nowMicros;
+  private final CompletableFuture<?> done;
+  private final HeapPool.Reservation series = HeapPool.PROCESS.reservation();
+  private final HeapPool.Reservation outcomes = HeapPool.PROCESS.reservation();
+
+  CheckSource(
+      Context context,
+      NodeApi live,
+      Supplier<Workspace> workspaces,
+      long nowMicros,
+      CompletableFuture<?> done) {
+    this.context = context;
+    this.workspaces = workspaces;
+    this.nowMicros = nowMicros;
+    this.done = done;
+    done.thenRun(outcomes::close);
+    this.node = await(() -> live.snapshot(done));
+  }
+
+  <T> T await(Supplier<Future<T>> call) {
+    return use(call, value -> value, value -> {});
+  }
+
+  /** Opens a resource on the context, and closes it there even if it opens after a cancellation. */
+  private <R, T> T use(Supplier<Future<R>> open, Function<R, T> work, Consumer<R> close) {
+    var opened = new CompletableFuture<R>();
+    try {
+      if (!done.isDone()) {
+        context.runOnContext(
+            turn ->
+                Futures.attempt(open).onComplete(opened::complete, opened::completeExceptionally));
+        CompletableFuture.anyOf(opened, done).join();
+      }
+      if (done.isDone()) {
+        throw ResultDrain.cancelled();
+      }
+      return work.apply(opened.join());
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    } finally {
+      opened.thenAccept(resource -> context.runOnContext(turn -> close.accept(resource)));
+    }
+  }
+
+  @Override
+  public void read(Query query, boolean selected, Consumer<ObservationBatch> rows) {
+    hold(series, query.selection().stations().stream().mapToLong(one -> bytes(one, query)).sum());
+    Query sent = query.of(forPeers(query.selection()), 0);
+    AnswerStream read = drain(sent, selected ? rows.andThen(this::survey) : rows);
+    if (selected) {
+      sources.include(read.sources());
+    }
+  }
+
+  AnswerStream drain(Query query, Consumer<ObservationBatch> rows) {
+    AnswerStream read =
+        use(
+            () ->
+                DerivedReads.prepareNamed(node, query, false, false)
+                    .compose(one -> one.begin().andThen(begun -> one.close())),
+            open -> await(() -> ResultDrain.into(open, batch -> rows.accept(batch.rows()))),
+            AnswerStream::close);
+    note(read.peers());
+    return read;
+  }
+
+  private void survey(ObservationBatch batch) {
+    unadjustable.add(batch, 0, batch.rows(), TimeRange.ALL);
+    IntStream.range(0, batch.rows()).forEach(row -> reporting.add(batch.stationAt(row)));
+    batch.columns().stream()
+        .filter(cells -> IntStream.range(0, batch.rows()).anyMatch(cells::isPresent))
+        .forEach(cells -> variables.add(VariableNames.of(cells.column())));
+  }
+
+  @Override
+  public void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows) {
+    options.selection = forPeers(options.selection);
+    StatisticsQuery query = await(() -> StatisticsQuery.of(node, options, nowMicros));
+    Function<PreparedRead, List<PeerOutcome>> compute =
+        read ->
+            use(
+                () -> Future.succeededFuture(query.open(context.owner(), read, workspaces)),
+                result -> pages(result, rows),
+                StatisticsQuery.Result::close);
+    note(use(query::prepare, compute, PreparedRead::close));
+  }
+
+  private List<PeerOutcome> pages(StatisticsQuery.Result result, Consumer<StatisticsRow> rows) {
+    List<StatisticsRow> page;
+    do {
+      page = await(() -> result.next(List::copyOf));
+      page.forEach(rows);
+    } while (!page.isEmpty());
+    return result.peers();
+  }
+
+  /** A request to a peer cannot name any number of stations, or a network with a slash. */
+  private Selection forPeers(Selection rows) {
+    boolean canName =
+        (rows.stations().size() <= NAMED_MAX || !failed.isEmpty())
+            && rows.stations().stream().noneMatch(one -> one.network().contains("/"));
+    return canName ? rows : rows.withStations(List.of());
+  }
+
+  /** A failure prevails over a success in another read. */
+  void note(List<PeerOutcome> more) {
+    more.forEach(
+        one ->
+            peers.merge(
+                one.cluster(),
+                one,
+                (a, b) -> a.isIncomplete() || (!b.isIncomplete() && !a.text().isEmpty()) ? a : b));
+  }
+
+  /** The heap of the hourly series that the checks make of a station's rows. */
+  private long bytes(StationSelector named, Query query) {
+    StationInfo one =
+        Objects.requireNonNull(stations.get(new StationKey(named.network(), named.station())));
+    TimeRange range = query.selection().range();
+    long micros =
+        Math.min(one.lastMicros(), range.toMicros())
+            - Math.max(one.firstMicros(), range.fromMicros());
+    // Daily values take a slot every few hours.
+    long hours = Math.min(Math.max(0, micros) / Micros.HOUR, 6 * one.rows());
+    return hours
+        * Float.BYTES
+        * one.variables().stream().filter(query.variables()::contains).count();
+  }
+
+  /** Charges the outcomes until the client has read them. */
+  void holdOutcomes(long bytes) {
+    hold(outcomes, bytes);
+  }
+
+  private static void hold(HeapPool.Reservation memory, long bytes) {
+    if (bytes > HeapPool.PROCESS.requestBytesMax()) {
+      throw InvalidQueryException.tooLarge(
+          HeapPool.PROCESS.exceededBy("this check", "select fewer days, stations or variables"));
+    }
+    if (!memory.growTo(bytes)) {
+      throw ApiException.overloaded(
+          "other requests hold the memory that this check needs; try again later");
+    }
+  }
+
+  @Override
+  public void close() {
+    series.close();
+  }
+}

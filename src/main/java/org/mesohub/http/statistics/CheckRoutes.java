@@ -1,0 +1,166 @@
+package org.mesohub.http.statistics;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.CheckQuery;
+import org.mesohub.api.Caller;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.format.FormulaGuard;
+import org.mesohub.format.RowStyle;
+import org.mesohub.http.HttpInterface;
+import org.mesohub.http.HttpInterface.Audience;
+import org.mesohub.http.HttpInterface.Endpoint;
+import org.mesohub.http.body.BodyEncoder;
+import org.mesohub.http.body.BodySource;
+import org.mesohub.http.body.BufferedBody;
+import org.mesohub.http.body.ErrorFormat;
+import org.mesohub.http.body.Exchange;
+import org.mesohub.http.body.ForwardingBody;
+import org.mesohub.http.body.PreparedReads;
+import org.mesohub.http.body.ResponseMetadata;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Quality;
+import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
+import org.mesohub.web.Params;
+import org.mesohub.web.overview.OverviewWriter;
+import org.mesohub.web.statistics.CheckTable;
+import org.mesohub.web.statistics.StatisticsParams;
+import org.mesohub.web.table.OutputFormat;
+import org.mesohub.web.table.TypedTable;
+
+/** Serves {@code /check.FORMAT}, whose parameters are named as the options of the command. */
+public final class CheckRoutes {
+  public static final HttpInterface<CheckRoutes> INTERFACE =
+      new HttpInterface<>(
+          "stats",
+          "/check.csv?from=now-7d   faults of sensors; also .json",
+          CheckRoutes::parse,
+          ErrorFormat.TEXT,
+          Audience.CLIENTS,
+          (vertx, web, caches) -> new CheckRoutes(),
+          List.of(Endpoint.get("/check.:format", CheckRoutes::serve)));
+
+  private static final String NAMES =
+      "station network bbox from to var units qc raw as-of by unchecked scope partial token formulaguard";
+
+  private static Params parse(@Nullable String query) {
+    Params params = Params.parse(query, Set.of("station", "network", "var"));
+    params.allow(Set.of(NAMES.split(" ", -1)));
+    return params;
+  }
+
+  private void serve(Exchange exchange) {
+    var query =
+        new CheckQuery(
+            rows(exchange.params(), exchange.nowMicros()),
+            ZoneOffset.UTC,
+            false,
+            exchange.nowMicros());
+    OutputFormat format = OutputFormat.parse(exchange.pathParam("format"));
+    // A read without a name is not cached: the result depends on the history of all neighbours.
+    Function<NodeApi, Exchange.Content> content =
+        node ->
+            new Exchange.Content(
+                new PreparedReads(List.of()),
+                (reads, encoder) -> body(exchange, node, query, format, encoder));
+    exchange.serve(
+        OverviewWriter.mediaType(exchange.pathParam("format")),
+        "",
+        null,
+        content.andThen(Future::succeededFuture));
+  }
+
+  private static Query rows(Params params, long nowMicros) {
+    long from = params.has("from") ? time(params, "from", nowMicros) : TimeRange.TIME_MIN_MICROS;
+    long to = params.has("to") ? time(params, "to", nowMicros) : TimeRange.TIME_END_MICROS;
+    if (to <= from) {
+      throw new InvalidQueryException("to: must be later than from");
+    }
+    return Query.builder(StatisticsParams.selection(params).withRange(new TimeRange(from, to)))
+        .variables(params.list("var"))
+        .units(params.has("units") ? params.get("units") : "dictionary")
+        .quality(
+            params.choice("qc", "keep", "remove").equals("remove") ? Quality.REMOVE : Quality.KEEP)
+        .rules(params.isSet("raw") ? RuleMode.RAW : RuleMode.APPLY)
+        .asOfCommit(params.commit("as-of"))
+        .build();
+  }
+
+  private static long time(Params params, String name, long nowMicros) {
+    return TimeExpression.micros(params.get(name), nowMicros)
+        .orElseThrow(
+            () -> new InvalidQueryException(name + ": expected " + TimeExpression.EXPECTED));
+  }
+
+  private static Function<CheckQuery.Result, CheckTable> layout(Params params) {
+    boolean bySpan = params.choice("by", "event", "span").equals("span");
+    if (params.isSet("unchecked")) {
+      return result -> CheckTable.ofUnchecked(result.unchecked(), RowStyle.DEFAULT);
+    }
+    return result ->
+        bySpan
+            ? CheckTable.ofSpans(result.events(), RowStyle.DEFAULT)
+            : CheckTable.ofEvents(result.events(), RowStyle.DEFAULT);
+  }
+
+  private static BodySource body(
+      Exchange exchange, NodeApi node, CheckQuery query, OutputFormat format, BodyEncoder encoder) {
+    var layout = layout(exchange.params());
+    FormulaGuard guard = exchange.formulaGuard();
+    var trailers = new HashMap<String, String>();
+    Function<CheckQuery.Result, Buffer> encode =
+        result -> {
+          trailers.putAll(ResponseMetadata.trailers(result.sources(), result.peers()));
+          var attributes = ResponseMetadata.attributes(result.sources(), result.peers());
+          var lines = Stream.of(result.failures(), result.warnings(), result.notices());
+          ResponseMetadata.addNotices(lines.flatMap(List::stream).toList(), trailers, attributes);
+          CheckTable table = layout.apply(result);
+          return encoder.finish(
+              new TypedTable(format, RowStyle.DEFAULT)
+                  .write(table.heading(), table.rows(), guard, attributes));
+        };
+    var done = new CompletableFuture<Void>();
+    var body =
+        new BufferedBody(
+            exchange.memory(),
+            unused ->
+                run(exchange, node, query, done)
+                    .compose(result -> exchange.onWorker(() -> encode.apply(result))));
+    return new ForwardingBody(BodySource.closing(body, () -> done.complete(null))) {
+      @Override
+      public Map<String, String> trailers() {
+        return trailers;
+      }
+    };
+  }
+
+  /** A station that cannot be read makes the response partial, as a failed peer does. */
+  private static Future<CheckQuery.Result> run(
+      Exchange exchange, NodeApi node, CheckQuery query, CompletableFuture<?> done) {
+    Caller caller = exchange.caller();
+    return query
+        .start(node, caller, () -> exchange.guard().workspace(caller.name()), done)
+        .map(
+            result -> {
+              exchange.require(result.peers());
+              for (String failure : result.failures()) {
+                exchange.require(
+                    List.of(new PeerOutcome("local", PeerOutcome.State.PARTIAL, 0, failure)));
+              }
+              return result;
+            });
+  }
+}

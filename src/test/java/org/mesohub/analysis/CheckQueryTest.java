@@ -1,0 +1,55 @@
+package org.mesohub.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.lang.reflect.Proxy;
+import java.time.ZoneOffset;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
+import org.mesohub.api.NodeApi;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.statistics.HeapWorkspace;
+
+class CheckQueryTest {
+  @Test
+  void cancelledChecksEndWhileTheNodeIsSilentAndFreeTheirThreads() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try {
+      var calls = new Semaphore(0);
+      var silent =
+          (NodeApi)
+              Proxy.newProxyInstance(
+                  NodeApi.class.getClassLoader(),
+                  new Class<?>[] {NodeApi.class},
+                  (self, method, arguments) -> {
+                    calls.release();
+                    return Promise.promise().future();
+                  });
+      var query = new CheckQuery(Query.of(Selection.ALL), ZoneOffset.UTC, false, 0);
+      for (int i = 0; i < 20; i++) {
+        var done = new CompletableFuture<Void>();
+        Promise<CheckQuery.Result> result = Promise.promise();
+        vertx.runOnContext(
+            turn ->
+                query.start(silent, Caller.ANYBODY, HeapWorkspace::new, done).onComplete(result));
+        assertThat(calls.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+
+        done.complete(null);
+
+        assertThatThrownBy(() -> result.future().await(30, TimeUnit.SECONDS))
+            .isInstanceOf(ApiException.class)
+            .hasMessageContaining("cancelled");
+      }
+    } finally {
+      vertx.close().await();
+    }
+  }
+}
