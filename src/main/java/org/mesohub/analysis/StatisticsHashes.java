@@ -79,6 +79,7 @@ final class StatisticsHashes {
                     one.zone(),
                     one.longitude(),
                     one.zoneChanged(),
+                    one.intervals(),
                     variables));
       }
     }

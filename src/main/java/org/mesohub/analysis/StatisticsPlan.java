@@ -2,12 +2,14 @@ package org.mesohub.analysis;
 
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.StationEdits;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -60,7 +62,8 @@ public record StatisticsPlan(
   /** A plan for the stations of {@code rows}. */
   static Future<StatisticsPlan> of(NodeApi node, StatisticsRequest request, Selection rows) {
     if (!request.needsStations()) {
-      return Future.succeededFuture(new StatisticsPlan(node, request, Listed.own(List.of())));
+      return withIntervals(node, request, rows)
+          .map(facts -> new StatisticsPlan(node, request, Listed.own(facts)));
     }
     return SelectedStations.of(node, rows, request.query().asOfCommit())
         .map(
@@ -75,10 +78,50 @@ public record StatisticsPlan(
             });
   }
 
+  /**
+   * The stations with a recorded interval. Listing is costly, so a lone cluster asks its records
+   * first.
+   */
+  private static Future<List<StationFacts>> withIntervals(
+      NodeApi node, StatisticsRequest request, Selection rows) {
+    long commit = request.query().asOfCommit();
+    var records = new StationEdits.Filter(rows, Set.of(), false, commit, network -> true);
+    return node.peerVersions(false)
+        .compose(
+            peers ->
+                peers.isEmpty()
+                    ? node.edits()
+                        .histories(records)
+                        .map(
+                            all ->
+                                all.values().stream().anyMatch(one -> !one.intervals().isEmpty()))
+                    : Future.succeededFuture(true))
+        .compose(
+            any ->
+                any
+                    ? SelectedStations.of(node, rows, commit).map(Listed::items)
+                    : Future.succeededFuture(List.<SelectedStations.Entry>of()))
+        .map(
+            all ->
+                all.stream()
+                    .filter(
+                        one -> one.info().rows() > 0 && !one.info().history().intervals().isEmpty())
+                    .map(one -> facts(request, one))
+                    .toList())
+        // Damage outside the range must not fail the request, which then estimates the intervals.
+        .otherwise(List.of());
+  }
+
   private static StationFacts facts(StatisticsRequest request, SelectedStations.Entry entry) {
     NodeApi.StationInfo station = entry.info();
     var rows = new TimeRange(station.firstMicros(), station.lastMicros() + 1);
-    return StationZones.facts(request, station.key(), entry.timeline(), rows, station.variables());
+    return StationZones.facts(
+        request,
+        station.key(),
+        entry.timeline(),
+        rows,
+        station.variables(),
+        station.history().intervals());
   }
 
   /** The read of the rows to aggregate. Its name is that of the statistics. */
@@ -116,6 +159,7 @@ public record StatisticsPlan(
                                 one.zone(),
                                 one.longitude(),
                                 one.zoneChanged(),
+                                one.intervals(),
                                 one.variables()))));
     return DerivedReads.prepareResolved(node, query, false, request.derived())
         .map(rows -> new DependentRead(rows, variant, stations.peers(), null));

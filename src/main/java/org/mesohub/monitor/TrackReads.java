@@ -207,7 +207,9 @@ record TrackReads(
               Double.NaN,
               listing.firstMicros(),
               track.recent.lastMicros(),
-              listing.variables()));
+              listing.variables(),
+              false,
+              listing.history().intervals()));
       start = Math.min(start, track.today.range().fromMicros());
       end = Math.max(end, track.today.range().toMicros());
     }

@@ -4,11 +4,9 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.check.CheckedSite;
 import org.mesohub.query.StationPlace;
@@ -66,9 +64,7 @@ public record Listing(
 
   /** The attribute {@code interval}, such as {@code 10min}; 0 unless it is a duration. */
   long recordedIntervalMicros(long timeMicros) {
-    String text = history.at(timeMicros).attributes().get("interval");
-    long seconds = text == null ? 0 : TimeExpression.seconds(text).orElse(0);
-    return TimeUnit.SECONDS.toMicros(Math.min(seconds, 366 * 86_400));
+    return history.at(timeMicros).intervalMicros();
   }
 
   /** The sites at which it has stood; empty without rows. */

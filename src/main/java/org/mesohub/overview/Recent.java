@@ -22,6 +22,7 @@ import org.mesohub.quality.check.Housekeeping;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.query.ValueMark;
 import org.mesohub.query.VariableNames;
+import org.mesohub.statistics.time.Gaps;
 
 /** The times of a station's last reports, and the last number in each column. Not thread-safe. */
 @Internal(shared = true)
@@ -106,7 +107,7 @@ public final class Recent {
   /** 0 if unknown. */
   public long intervalMicros() {
     if (intervalMicros < 0) {
-      intervalMicros = Interval.of(times);
+      intervalMicros = Gaps.intervalOf(times);
     }
     return intervalMicros;
   }

@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.mesohub.Internal;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change.Describe;
 import org.mesohub.station.Change.Sensor;
@@ -22,6 +24,13 @@ public record Period(
   /** All times, with nothing but a description. */
   public static Period always(Description description) {
     return new Period(TimeRange.ALL, description, Map.of(), Map.of(), List.of());
+  }
+
+  /** The attribute {@code interval}, such as {@code 10min}; 0 unless it is a duration. */
+  public long intervalMicros() {
+    String text = attributes.get("interval");
+    long seconds = text == null ? 0 : TimeExpression.seconds(text).orElse(0);
+    return TimeUnit.SECONDS.toMicros(Math.min(seconds, 366 * 86_400));
   }
 
   /** Whether nothing is known. */

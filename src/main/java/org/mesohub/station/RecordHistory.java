@@ -1,7 +1,9 @@
 package org.mesohub.station;
 
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
@@ -68,6 +70,19 @@ public record RecordHistory(List<Period> periods, List<Edit> notes, List<String>
                       : filled.get(field));
     }
     return known;
+  }
+
+  /**
+   * {@link Period#intervalMicros} by the times at which it changes; empty if there never is one.
+   */
+  public NavigableMap<Long, Long> intervals() {
+    var changes = new TreeMap<Long, Long>();
+    for (Period period : periods) {
+      if (period.intervalMicros() != (changes.isEmpty() ? 0 : changes.lastEntry().getValue())) {
+        changes.put(period.range().fromMicros(), period.intervalMicros());
+      }
+    }
+    return changes;
   }
 
   /** Whether a field has several values over time, counting an unknown one. */

@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -156,7 +157,7 @@ final class Partition {
     }
   }
 
-  private record Calendar(ZoneId zone, boolean isFallback) {}
+  private record Calendar(ZoneId zone, boolean isFallback, NavigableMap<Long, Long> intervals) {}
 
   private Periods periods(StationKey station) {
     StationFacts known = facts.get(station);
@@ -164,8 +165,11 @@ final class Partition {
     String listed = known == null ? "" : known.zone();
     double longitude = known == null ? Double.NaN : known.longitude();
     return calendars.computeIfAbsent(
-        new Calendar(choice.of(station, listed, longitude), choice.fallsBack(listed, longitude)),
-        key -> request.timing().in(key.zone, key.isFallback));
+        new Calendar(
+            choice.of(station, listed, longitude),
+            choice.fallsBack(listed, longitude),
+            known == null ? Collections.emptyNavigableMap() : known.intervals()),
+        key -> request.timing().in(key.zone, key.isFallback).withIntervals(key.intervals));
   }
 
   /** Adds a station to the result even if it has no values, provided it has a variable. */

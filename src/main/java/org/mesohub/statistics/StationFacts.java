@@ -1,6 +1,8 @@
 package org.mesohub.statistics;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 
@@ -11,6 +13,7 @@ import org.mesohub.observation.StationKey;
  * @param longitude NaN if unknown
  * @param variables those that it has values of at any time
  * @param zoneChanged whether it also had another zone in the range of the request
+ * @param intervals its recorded reporting intervals in microseconds, each from a time on
  */
 public record StationFacts(
     StationKey key,
@@ -19,7 +22,8 @@ public record StationFacts(
     long firstMicros,
     long lastMicros,
     List<String> variables,
-    @Internal(shared = true) boolean zoneChanged) {
+    @Internal(shared = true) boolean zoneChanged,
+    @Internal(shared = true) NavigableMap<Long, Long> intervals) {
   @Internal(shared = true)
   public StationFacts {}
 
@@ -31,6 +35,14 @@ public record StationFacts(
       long firstMicros,
       long lastMicros,
       List<String> variables) {
-    this(key, zone, longitude, firstMicros, lastMicros, variables, false);
+    this(
+        key,
+        zone,
+        longitude,
+        firstMicros,
+        lastMicros,
+        variables,
+        false,
+        Collections.emptyNavigableMap());
   }
 }

@@ -2,6 +2,7 @@ package org.mesohub.statistics;
 
 import java.time.ZoneId;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.function.Function;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
@@ -39,7 +40,8 @@ public final class StationZones {
       StationKey key,
       StationTimeline timeline,
       TimeRange rows,
-      List<String> variables) {
+      List<String> variables,
+      NavigableMap<Long, Long> intervals) {
     Timing timing = request.timing();
     ZoneChoice choice = timing.zone();
     Period site = timeline.at(rows.toMicros() - 1);
@@ -68,7 +70,8 @@ public final class StationZones {
         rows.fromMicros(),
         rows.toMicros() - 1,
         variables,
-        changed);
+        changed,
+        intervals);
   }
 
   /** The zone of a site by the option {@code zone}. Throws {@link InvalidQueryException}. */

@@ -10,11 +10,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.statistics.time.Gaps;
 
 class IntervalTest {
   private static long seconds(Collection<Long> times) {
     long[] all = times.stream().sorted().mapToLong(time -> time * 1_000_000).toArray();
-    return Interval.of(Arrays.copyOfRange(all, Math.max(0, all.length - Recent.ROWS), all.length))
+    return Gaps.intervalOf(
+            Arrays.copyOfRange(all, Math.max(0, all.length - Recent.ROWS), all.length))
         / 1_000_000;
   }
 

@@ -208,7 +208,8 @@ public final class AmountSeries implements Series {
       for (int i = 0; channel != null && i < channel.logs.length; i++) {
         AmountLog amounts = channel.logs[i];
         if (amounts != null) {
-          layers.add(new Reconciliation.Layer(amounts.read(), i, channel.repeats > 0));
+          layers.add(
+              new Reconciliation.Layer(amounts.read(), i, channel.repeats > 0, channel.kind));
         }
       }
     }

@@ -45,14 +45,15 @@ final class TableDates {
     states = dates.states();
     for (int row = 0; row < batch.rows(); row++) {
       long midnight = dates.isPresent(row) ? midnights[dates.codes()[row]] : NONE;
-      if ((times[row] + Micros.MINUTE) % OFFSET_STEP != 0) {
-        times[row] = Math.abs(midnight - times[row]) < Micros.DAY ? midnight : times[row];
-      } else if (Math.abs(midnight + Micros.DAY - times[row]) < Micros.DAY) {
+      boolean isSummary = isLastMinute(times[row]);
+      long end = isSummary ? midnight + Micros.DAY : midnight;
+      if (Math.abs(end - times[row]) < Micros.DAY) {
         if (summarized.length == 0) {
           summarized = new long[batch.rows()];
           Arrays.fill(summarized, NONE);
         }
-        summarized[row] = midnight;
+        summarized[row] = end - Micros.DAY;
+        times[row] = isSummary ? times[row] : midnight;
       }
     }
   }
@@ -64,11 +65,18 @@ final class TableDates {
         && periods.usualMicros() >= 23 * Micros.HOUR;
   }
 
-  /** The last minute of a summary's date in the zone of some periods; else the row's own time. */
+  /**
+   * The last minute of a summary's date in the zone of some periods, or the midnight at which a
+   * value beside a bare date ends; else the row's own time.
+   */
   long summaryTime(int row, long own, Periods periods) {
     return summarized.length == 0 || summarized[row] == NONE
         ? own
-        : periods.dayOfDate(summarized[row]).toMicros() - Micros.MINUTE;
+        : periods.dayOfDate(summarized[row]).toMicros() - (isLastMinute(own) ? Micros.MINUTE : 0);
+  }
+
+  private static boolean isLastMinute(long time) {
+    return (time + Micros.MINUTE) % OFFSET_STEP == 0;
   }
 
   /** A user may have put any text; it is far from all times. */

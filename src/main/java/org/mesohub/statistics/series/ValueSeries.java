@@ -372,7 +372,7 @@ final class ValueSeries implements Series {
 
   private PeriodResult result(Summary summary) {
     var gaps = new Gaps(summary.timing());
-    long cadence = times.cadence(gaps);
+    long cadence = times.cadence(gaps, periods.recordedInterval(summary.last()));
     TimeRange closed = periods.closed(summary.period(), summary.first(), summary.last() + cadence);
     double coverage = coverage(periods, closed, summary.first(), summary.last(), gaps, cadence);
     int width = summary.values().length - 2;

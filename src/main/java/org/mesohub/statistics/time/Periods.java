@@ -8,7 +8,11 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 
 /** Divides time into periods and days in one zone. Not thread-safe. */
@@ -24,6 +28,7 @@ public final class Periods {
   private final LocalDate firstDate;
   private boolean zoneStated;
   private long now = Long.MAX_VALUE;
+  private NavigableMap<Long, Long> intervals = Collections.emptyNavigableMap();
 
   /**
    * Times that are far from a clock change, in which days start {@link #dayOffset} after 00 UTC.
@@ -56,6 +61,20 @@ public final class Periods {
     zoneStated |= stated;
     now = nowMicros;
     return this;
+  }
+
+  /** Completes the construction with a station's recorded intervals, each from a time on. */
+  @Internal
+  public Periods withIntervals(NavigableMap<Long, Long> recorded) {
+    intervals = recorded;
+    return this;
+  }
+
+  /** The reporting interval that the station's record states for a time; 0 for none. */
+  @Internal
+  public long recordedInterval(long time) {
+    Map.Entry<Long, Long> entry = intervals.floorEntry(time);
+    return entry == null ? 0 : entry.getValue();
   }
 
   /** Whether the zone is the station's, and not merely the default. */

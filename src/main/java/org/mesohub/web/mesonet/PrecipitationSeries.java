@@ -152,7 +152,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
       byClass.computeIfAbsent(lengthClass, absent -> new ArrayDeque<>()).add(one);
     }
     return byClass.entrySet().stream()
-        .map(one -> new Reconciliation.Layer(one.getValue()::poll, one.getKey(), false))
+        .map(one -> new Reconciliation.Layer(one.getValue()::poll, one.getKey(), false, kind))
         .toList();
   }
 }

@@ -8,7 +8,6 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.VariableNames;
 import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
@@ -212,7 +211,7 @@ record PrecipitationTotals(
   /** The kind of report that a total is made of. */
   private static ColumnVector basis(SeriesStatistics.Period total, List<ColumnVector> kinds) {
     return kinds.stream()
-        .filter(kind -> VariableNames.of(kind.column()).equals(total.row().basis()))
+        .filter(kind -> Reports.name(kind.column()).equals(total.row().basis()))
         .findFirst()
         .orElseThrow();
   }
