@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
+import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
@@ -62,7 +63,10 @@ public final class MappedVariables {
 
   /** What a label tells, and for the rest what the name stands for. */
   private static Column joined(Column told, Column usual) {
-    String unit = Units.code(told.unit()).orElse(told.unit());
+    String unit =
+        Units.code(told.unit())
+            .or(() -> UnitNames.code(told.unit(), usual.unit()))
+            .orElse(told.unit());
     boolean isText = usual.kind() == ValueKind.TEXT;
     if (!isText && Units.code(unit).isPresent() && !Units.convertible(unit, usual.unit())) {
       throw new IllegalArgumentException(

@@ -31,7 +31,11 @@ final class DictionaryTable {
           PlainNames.PRECIPITATION,
           ValueRange::precipitationMax,
           "thickness_of_snowfall_amount",
-          ValueRange::snowfallMax);
+          ValueRange::snowfallMax,
+          PlainNames.RADIATION_TOTAL,
+          ValueRange::radiationMax,
+          PlainNames.SUNSHINE,
+          ValueRange::sunshineMax);
 
   final Map<String, Variable> variables = new LinkedHashMap<>();
   final Map<Column, String> mesowestLabels = new HashMap<>();
@@ -101,6 +105,9 @@ final class DictionaryTable {
 
   /** What is possible of a variable, in the unit and over the interval of a column. */
   Optional<ValueRange> range(Column column) {
+    if (column.variable().equals("integral_wrt_time_of_" + PlainNames.DIFFUSE_RADIATION)) {
+      return range(column.withVariable(PlainNames.RADIATION_TOTAL));
+    }
     ValueRange usual = ranges.get(column.variable());
     Variable variable = variables.get(column.variable());
     if (usual == null || variable == null || !Units.convertible(variable.unit(), column.unit())) {

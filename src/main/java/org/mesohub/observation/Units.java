@@ -67,6 +67,9 @@ public final class Units {
       Ly        | radiant exposure | 41840          | 1       | 0      | langley, langleys
       J/cm2     | radiant exposure | 10000          | 1       | 0      | j/cm^2, j cm-2
       W.h/m2    | radiant exposure | 3600           | 1       | 0      | wh/m2, wh/m^2, wh m-2
+      s         | duration         | 1              | 1       | 0      | sec
+      min       | duration         | 60             | 1       | 0      | minutes
+      h         | duration         | 3600           | 1       | 0      | hours
       """;
 
   static {

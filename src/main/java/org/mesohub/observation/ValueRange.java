@@ -28,6 +28,17 @@ public record ValueRange(double min, double max) {
     return envelope(seconds, 600, 3_000);
   }
 
+  /** J/m²: what arrives above the atmosphere, which reflections from clouds exceed only briefly. */
+  static double radiationMax(long seconds) {
+    return Math.min(
+        seconds * (seconds < 3_600 ? 2_200.0 : 1_500.0), 50e6 * Math.max(1, seconds / DAY_SECONDS));
+  }
+
+  /** Seconds. The allowance is for rounding, a day of 25 hours and a month of 31 days. */
+  static double sunshineMax(long seconds) {
+    return seconds * 25.0 / 24;
+  }
+
   /** Records grow with the square root of the duration, and faster over the days of a cyclone. */
   private static double envelope(long seconds, double hourMax, double dayMax) {
     return seconds > DAY_SECONDS

@@ -13,8 +13,10 @@ import org.mesohub.format.text.CsvFields;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.ValueRange;
+import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 
 /**
@@ -308,6 +310,12 @@ public final class NumberField implements FieldReader {
 
   @Override
   public void finish() {
+    String usual = VariableDictionary.variable(column.variable()).map(Variable::unit).orElse("");
+    if (!usual.isEmpty() && !Units.convertible(column.unit(), usual)) {
+      context.warn(
+          "column '%s': the unit '%s' cannot be converted to %s, so totals, indices and checks ignore it: map it to a known unit, with 'scale' if needed"
+              .formatted(heading, column.unit(), usual));
+    }
     warn(codes, "impossible, and taken for a missing-value code");
     warn(
         impossible,

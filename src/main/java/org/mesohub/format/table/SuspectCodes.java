@@ -22,7 +22,7 @@ public final class SuspectCodes implements FieldReader {
 
   /** Variables with a range in which such a number is no everyday value. */
   private static final Pattern CHECKED =
-      Pattern.compile(".*(temperature|precipitation|wind_speed|snow).*");
+      Pattern.compile(".*(temperature|precipitation|wind_speed|snow|sunshine|integral).*");
 
   private static final double OUTLIER_RATIO = 1.5;
   private static final int CODES_REPORTED_MAX = 4;
@@ -117,7 +117,9 @@ public final class SuspectCodes implements FieldReader {
   }
 
   private boolean isImplausible(double value) {
-    if (possible == null) {
+    if (possible == null
+        || Units.convertible(column.unit(), "s")
+        || Units.convertible(column.unit(), "J/m2")) {
       return value <= -999;
     }
     if (Units.convertible(column.unit(), "K")) {

@@ -118,7 +118,10 @@ public final class Gauge {
       if (counts) {
         changeGauge(GaugeRules.gauge(cell));
       }
-      rules = cell.isEmpty() ? rules : new GaugeRules(cell, kind);
+      rules =
+          cell.isEmpty()
+              ? rules
+              : new GaugeRules(cell, Reports.isDrySynop(kind) ? kind.withSensor(0) : kind);
     }
     if (!rules.isEmpty()
         && (rules.isBad(rowTime) || (!counts && interval > 0 && isBadAmount(rowTime)))) {

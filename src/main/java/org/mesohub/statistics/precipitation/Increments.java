@@ -2,7 +2,9 @@ package org.mesohub.statistics.precipitation;
 
 import java.time.LocalTime;
 import java.time.ZonedDateTime;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.statistics.time.Gaps;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
@@ -22,6 +24,11 @@ final class Increments implements ReportDecoder {
   private long gap = UNKNOWN;
   private long earlierGap = UNKNOWN;
 
+  /** The gaps of the current UTC day, and the reporting interval of the day before, or 0. */
+  private final Gaps ofDay = new Gaps();
+
+  private long earlierInterval;
+
   Increments(Periods periods, Amounts out) {
     this.periods = periods;
     this.out = out;
@@ -30,7 +37,12 @@ final class Increments implements ReportDecoder {
   @Override
   public void add(long time, double millimetres) {
     if (held) {
+      ofDay.add(time - heldTime, 1);
       emit(time - heldTime);
+      if (Day.epochDayOf(time) != Day.epochDayOf(heldTime)) {
+        earlierInterval = ofDay.estimate(2, Micros.DAY / 4, 0);
+        ofDay.drain();
+      }
       earlierGap = gap;
       gap = time - heldTime;
     }
@@ -70,7 +82,18 @@ final class Increments implements ReportDecoder {
                 || isNear(earlierGap, nextGap)
                 || gap == UNKNOWN);
     span = 2 * gap <= 3 * usual ? gap : span;
+    if (span < gap && 2 * gap <= 3 * interval()) {
+      out.add(heldTime - gap, heldTime, heldAmount); // additional rows beside it are no outage
+      return;
+    }
     out.add(heldTime - (regular ? span : Math.min(span, Micros.HOUR)), heldTime, heldAmount);
+  }
+
+  private long interval() {
+    long recorded = periods.recordedInterval(heldTime);
+    return recorded > 0
+        ? recorded
+        : Math.max(earlierInterval, ofDay.estimate(2, Micros.DAY / 4, 0));
   }
 
   private static boolean isNear(long a, long b) {

@@ -38,6 +38,9 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
   /** The upper limits of the classes of length, in minutes, between the usual intervals. */
   private static final int[] CLASS_LIMITS = {7, 20, 90, 270, 540, 1_080, 2_160};
 
+  /** The usual interval of each class, up to a day. */
+  private static final int[] CLASS_HOURS = {1, 1, 1, 3, 6, 12, 24, 24};
+
   public static final int LENGTH_CLASSES = CLASS_LIMITS.length + 1;
 
   /**
@@ -46,7 +49,8 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
    * @param rolling whether the kind repeats a long total at short intervals
    */
   @Internal(shared = true)
-  public record Layer(Supplier<@Nullable Amount> amounts, int lengthClass, boolean rolling) {}
+  public record Layer(
+      Supplier<@Nullable Amount> amounts, int lengthClass, boolean rolling, int kind) {}
 
   private final List<Column> kinds;
   private final Periods periods;
@@ -86,10 +90,24 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
    */
   public static Supplier<@Nullable Amount> of(
       List<Column> kinds, List<Layer> layers, Periods periods) {
+    List<Layer> dry =
+        layers.stream().filter(one -> Reports.isDrySynop(kinds.get(one.kind))).toList();
+    var ordered = new ArrayList<>(layers);
+    ordered.removeAll(dry);
+    ordered.sort(Comparator.comparingInt(Layer::lengthClass));
+    int hoursMax = ordered.stream().mapToInt(one -> CLASS_HOURS[one.lengthClass]).max().orElse(24);
+    // Dry reports precede daily totals, so that the rounding of shorter amounts is not spread over
+    // them.
+    int shorter = (int) ordered.stream().filter(one -> CLASS_HOURS[one.lengthClass] < 24).count();
+    ordered.addAll(shorter == 0 ? ordered.size() : shorter, dry);
     Supplier<@Nullable Amount> merged = null;
-    for (Layer layer :
-        layers.stream().sorted(Comparator.comparingInt(Layer::lengthClass)).toList()) {
-      merged = merged == null ? layer.amounts : new Reconciliation(kinds, periods, merged, layer);
+    for (Layer layer : ordered) {
+      if (dry.contains(layer)) {
+        merged =
+            new DryPeriods(merged == null ? () -> null : merged, layer.amounts, kinds, hoursMax);
+      } else {
+        merged = merged == null ? layer.amounts : new Reconciliation(kinds, periods, merged, layer);
+      }
     }
     return merged == null ? () -> null : merged;
   }
@@ -113,12 +131,19 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
         while (next != null && instant(next) < over.end()) {
           inside.add(take());
         }
+        if (over.millimetres() > 0 && inside.stream().noneMatch(Amount::isWet)) {
+          inside.removeIf(this::isImplied); // a reported amount prevails
+        }
         lay(over, inside).forEach(this::emit);
         previous = inside.isEmpty() ? previous : inside.get(inside.size() - 1);
         report = longer.amounts.get();
       }
     }
     return ready.poll();
+  }
+
+  private boolean isImplied(Amount amount) {
+    return Reports.isDrySynop(kinds.get(amount.kind()));
   }
 
   private Amount take() {
@@ -152,8 +177,14 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     }
     boolean summary = isDailySummary(over);
     boolean touches =
-        (previous != null && previous.kind() != over.kind() && previous.end() >= over.start())
-            || (next != null && next.kind() != over.kind() && next.start() <= over.end());
+        (previous != null
+                && previous.kind() != over.kind()
+                && !isImplied(previous)
+                && previous.end() >= over.start())
+            || (next != null
+                && next.kind() != over.kind()
+                && !isImplied(next)
+                && next.start() <= over.end());
     boolean whole = start - over.start() <= slack && over.end() - end <= slack;
     if (inside.isEmpty() && whole && (!touches || fitsDay(over))) {
       return List.of(whole(over, start, end));

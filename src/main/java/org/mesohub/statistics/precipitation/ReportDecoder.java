@@ -24,6 +24,9 @@ public interface ReportDecoder {
       case PlainNames.SINCE_LOCAL_MIDNIGHT ->
           new DailyCounter(periods.zone(), false, periods.isZoneStated(), out);
       default -> {
+        if (Reports.isDrySynop(kind)) {
+          yield (time, zero) -> out.add(time - Micros.HOUR, time, zero);
+        }
         if (interval == 0) {
           yield new Increments(periods, out);
         }
@@ -43,7 +46,7 @@ public interface ReportDecoder {
   void add(long time, double millimetres);
 
   /** After the last report. */
-  void finish();
+  default void finish() {}
 
   /** Heap of the reports that are held back. */
   default long bytes() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -21,6 +22,7 @@ import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.VariableNames;
 import org.mesohub.statistics.time.Micros;
 
 /** The precipitation reports of a batch, by kind and in millimetres. Not thread-safe. */
@@ -39,6 +41,15 @@ public final class Reports {
   public static final String METAR = "raw_report";
 
   public static final Column METAR_HOUR = Column.decimal(PlainNames.PRECIPITATION, 3_600, "[in_i]");
+
+  /**
+   * The kinds of the zeros that SYNOP texts imply: see {@link DryPeriods}. No gauge has their
+   * number.
+   */
+  private static final Column DRY_SYNOP =
+      Column.decimal(PlainNames.PRECIPITATION, 21_600, "mm").withSensor(1_000_000);
+
+  static final Column DRY_SINCE_0300 = DRY_SYNOP.withInterval(86_400);
 
   /** The variable that shows which amounts without an interval are from MADIS. */
   public static final String FLAGS = MadisAmounts.FLAGS;
@@ -91,7 +102,7 @@ public final class Reports {
     var distinct = new TreeSet<>(PREFERENCE);
     header.stream().filter(usable).forEach(distinct::add);
     if (metarPosition >= 0) {
-      distinct.add(METAR_HOUR);
+      Stream.of(METAR_HOUR, DRY_SYNOP, DRY_SINCE_0300).filter(wanted).forEach(distinct::add);
     }
     kinds = List.copyOf(distinct);
     metarKind = distinct.headSet(METAR_HOUR).size();
@@ -114,6 +125,17 @@ public final class Reports {
   @Internal(shared = true)
   public static boolean isCounter(Column kind) {
     return VARIABLES.indexOf(kind.variable()) > 0;
+  }
+
+  /** Whether a kind stands for SYNOP reports that state that nothing fell. */
+  static boolean isDrySynop(Column kind) {
+    return kind.sensor() == DRY_SYNOP.sensor();
+  }
+
+  /** The name of a kind in results. */
+  @Internal(shared = true)
+  public static String name(Column kind) {
+    return VariableNames.of(isDrySynop(kind) ? kind.withSensor(0) : kind);
   }
 
   /** A column of each variable, interval, sensor and level, in order of preference. */
@@ -179,6 +201,14 @@ public final class Reports {
     for (int row = from; row < to; row++) {
       if (metars.isPresent(row) && (Double.isNaN(hourly[row]) || hourly[row] == 0)) {
         String report = metars.dictionary()[metars.codes()[row]];
+        int station = DryReports.drySynopStation(report);
+        int kind =
+            station < 0
+                ? -1
+                : kinds.indexOf(DryReports.isIndian(station) ? DRY_SINCE_0300 : DRY_SYNOP);
+        if (kind >= 0) {
+          millimetres[kind][row] = 0;
+        }
         boolean dry = hourly[row] == 0 ? DryReports.allowsZero(report) : DryReports.isDry(report);
         hourly[row] = dry ? 0 : Double.NaN;
       }
@@ -236,6 +266,11 @@ public final class Reports {
         if (vectors.get(column.position).isPresent(row)) {
           return vectors.get(column.position).column().unit();
         }
+      }
+    }
+    for (int kind = kinds.size() - 1; kind >= 0 && isDrySynop(kinds.get(kind)); kind--) {
+      if (Arrays.stream(millimetres[kind], from, to).anyMatch(amount -> amount == 0)) {
+        return DRY_SYNOP.unit();
       }
     }
     return null;

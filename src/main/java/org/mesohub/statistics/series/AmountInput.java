@@ -10,7 +10,6 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.query.GaugeRules;
-import org.mesohub.query.VariableNames;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
@@ -40,7 +39,7 @@ public final class AmountInput implements SeriesInput {
     this.reports = new Reports(header, subject::matches, subject.amountUnit());
     this.dates = new TableDates(header);
     this.rulesPosition = header.indexOf(GaugeRules.COLUMN);
-    this.kindNames = reports.kinds().stream().map(VariableNames::of).toList();
+    this.kindNames = reports.kinds().stream().map(Reports::name).toList();
     this.needsReportMaxima =
         !subject.isAllPrecipitation() && request.computes(AmountInput::isMaximum);
   }

@@ -2,6 +2,7 @@ package org.mesohub.statistics.series;
 
 import org.jspecify.annotations.Nullable;
 import org.mesohub.statistics.time.Gaps;
+import org.mesohub.statistics.time.Micros;
 
 /** The times of a series' values: those of the open period, and the gaps of the whole series. */
 final class ReportTimes {
@@ -19,6 +20,9 @@ final class ReportTimes {
   private long gap;
 
   private long repeats;
+
+  /** The interval of the whole series; 0 until it is needed. */
+  private long usual;
 
   /**
    * @param requested the cadence of the request, 0 to detect it
@@ -103,9 +107,18 @@ final class ReportTimes {
     return ofPeriod.drain();
   }
 
-  /** The expected time between the values of a period, once the series has ended. */
-  long cadence(Gaps gaps) {
-    return requested > 0 ? requested : Math.max(interval, gaps.cadence(ofSeries.cadence()));
+  /**
+   * The expected time between the values of a period, once the series has ended.
+   *
+   * @param recorded the station's interval, which does not apply to daily values; 0 for none
+   */
+  long cadence(Gaps gaps, long recorded) {
+    if (requested > 0) {
+      return requested;
+    }
+    usual = usual == 0 ? ofSeries.cadence() : usual;
+    long estimated = gaps.cadence(usual);
+    return Math.max(interval, recorded > 0 && estimated < 23 * Micros.HOUR ? recorded : estimated);
   }
 
   long bytes() {

@@ -1,11 +1,19 @@
 package org.mesohub.statistics.time;
 
 import java.util.Arrays;
+import java.util.function.LongUnaryOperator;
+import org.mesohub.Internal;
 
-/** A histogram of the times between consecutive values. Not thread-safe. */
+/**
+ * A histogram of the times between consecutive values, from which their reporting interval is
+ * estimated. Not thread-safe.
+ */
 public final class Gaps {
-  /** Occurrences of a gap from which a period has a reporting interval of its own. */
-  private static final int REGULAR = 20;
+  /** Occurrences from which a gap is regular, as in a day of three-hourly reports. */
+  private static final int REGULAR = 7;
+
+  /** Gaps of any length from which a period has a reporting interval of its own. */
+  private static final int MANY = 20;
 
   /** Pairs of a gap and its count. */
   private long[] pairs;
@@ -22,12 +30,21 @@ public final class Gaps {
     this.size = pairs.length;
   }
 
+  /** The reporting interval of some ascending times; 0 for fewer than two. */
+  @Internal(shared = true)
+  public static long intervalOf(long[] times) {
+    var gaps = new Gaps();
+    for (int i = 1; i < times.length; i++) {
+      gaps.add(times[i] - times[i - 1], 1);
+    }
+    return gaps.estimate(1, Long.MAX_VALUE, 0);
+  }
+
   /** Gaps are rounded, so that jitter does not hide the reporting interval. */
   public void add(long micros, long count) {
-    long gap =
-        micros < 45 * Micros.SECOND
-            ? Math.max(1, (micros + Micros.SECOND / 2) / Micros.SECOND) * Micros.SECOND
-            : (micros + Micros.MINUTE / 2) / Micros.MINUTE * Micros.MINUTE;
+    long step =
+        Micros.SECOND * (micros < 45 * Micros.SECOND ? 1 : micros < 165 * Micros.SECOND ? 30 : 60);
+    long gap = Math.max(1, (micros + step / 2) / step) * step;
     int at = 0;
     while (at < size && pairs[at] != gap) {
       at += 2;
@@ -51,12 +68,102 @@ public final class Gaps {
   /** The reporting interval of a whole series; an hour if its gaps show none. */
   public long cadence() {
     boolean daily = mode(1, 25 * Micros.HOUR, 0) >= 23 * Micros.HOUR;
-    return mode(2, Micros.DAY, daily ? Micros.DAY : Micros.HOUR);
+    return estimate(2, Micros.DAY, daily ? Micros.DAY : Micros.HOUR);
   }
 
   /** That of one period, because stations change theirs over the years. */
   public long cadence(long ofSeries) {
-    return mode(REGULAR, Math.max(ofSeries, 3 * Micros.HOUR), ofSeries);
+    long own = estimate(1, Math.max(ofSeries, 3 * Micros.HOUR), ofSeries);
+    boolean isBurst = own < ofSeries && sum(gap -> gap) < Math.min(ofSeries, 3 * Micros.HOUR);
+    return !isBurst && (near(own) >= REGULAR || sum(gap -> 1) >= MANY) ? own : ofSeries;
+  }
+
+  /**
+   * The most frequent gap, unless it stems from additional rows within a longer cycle. Lost rows
+   * differ from those in that they leave more gaps of two intervals than of any greater length.
+   *
+   * @param countMin occurrences of a gap up to {@code gapMax}, without which the result is {@code
+   *     otherwise}
+   */
+  @Internal
+  public long estimate(long countMin, long gapMax, long otherwise) {
+    long mode = mode(countMin, gapMax, 0);
+    if (mode == 0) {
+      return otherwise;
+    }
+    // Where most rows are lost, gaps of two intervals may be the most frequent by chance.
+    if (2 * near(mode / 2) >= near(mode)
+        && 4 * near(mode * 3 / 2) >= near(mode)
+        && isOnGrid(mode / 2)) {
+      mode /= 2;
+    }
+    long interval = mode;
+    for (int at = 0; at < size; at += 2) {
+      long gap = pairs[at];
+      if (gap > interval
+          && 2 * gap > 3 * mode
+          && gap <= Math.min(gapMax, Micros.DAY)
+          && (isScattered(gap, mode) || isCycle(gap, mode))) {
+        interval = roundedUp(gap);
+      }
+    }
+    return interval;
+  }
+
+  /**
+   * Whether the rows keep no steady interval, and a quarter of the time, outages apart, is spent in
+   * gaps of at least a length.
+   */
+  private boolean isScattered(long length, long mode) {
+    long count = sum(gap -> 1);
+    long usual = near(mode);
+    if (length > Micros.HOUR || count < REGULAR || usual > 0.6 * count) {
+      return false;
+    }
+
+    boolean alternates = sum(gap -> gap == length ? 1 : 0) >= Math.max(REGULAR, 0.8 * usual);
+    return (usual < 0.2 * count || !isOnGrid(mode) || alternates)
+        && 4 * sum(gap -> gap >= length && gap <= Micros.HOUR ? gap : 0)
+            >= sum(gap -> gap <= Micros.HOUR ? gap : 0);
+  }
+
+  private boolean isOnGrid(long step) {
+    return 4 * sum(gap -> gap % step == 0 ? 1 : 0) >= 3 * sum(gap -> 1);
+  }
+
+  /** The longer a recurring gap, the more of the time it must fill: a nightly pause is no cycle. */
+  private boolean isCycle(long length, long mode) {
+    long count = near(length);
+    if (count < 3 || count <= 2 * near(2 * mode)) {
+      return false;
+    }
+    double share = (double) (count * length) / (double) sum(gap -> Math.min(gap, length));
+    return share
+        >= (length > 6 * Micros.HOUR ? 0.9 : length > Micros.HOUR || count < REGULAR ? 0.7 : 0.25);
+  }
+
+  /** To a divisor or a multiple of the hour: rows at :00 and :05 are hourly. */
+  private static long roundedUp(long gap) {
+    long step =
+        gap > Micros.HOUR ? Micros.HOUR : gap > Micros.MINUTE ? Micros.MINUTE : Micros.SECOND;
+    long cycle = (gap + step - 1) / step * step;
+    while (cycle < Micros.HOUR && Micros.HOUR % cycle != 0) {
+      cycle += step;
+    }
+    return cycle;
+  }
+
+  /** The number of gaps within a fifth of a length. */
+  private long near(long length) {
+    return sum(gap -> Math.abs(gap - length) <= length / 5 ? 1 : 0);
+  }
+
+  private long sum(LongUnaryOperator ofGap) {
+    long sum = 0;
+    for (int at = 0; at < size; at += 2) {
+      sum += ofGap.applyAsLong(pairs[at]) * pairs[at + 1];
+    }
+    return sum;
   }
 
   private long mode(long countMin, long gapMax, long otherwise) {
@@ -74,11 +181,7 @@ public final class Gaps {
 
   /** The time that lacks reports: of each gap above 1.5 intervals, all but one interval. */
   public long uncovered(long cadence) {
-    long sum = 0;
-    for (int at = 0; at < size; at += 2) {
-      sum += 2 * pairs[at] > 3 * cadence ? (pairs[at] - cadence) * pairs[at + 1] : 0;
-    }
-    return sum;
+    return sum(gap -> 2 * gap > 3 * cadence ? gap - cadence : 0);
   }
 
   public long bytes() {

@@ -84,7 +84,8 @@ final class Elements {
     fixed(Quantity.VISIBILITY, 0, same, 20_001);
     // From 500 on, the codes say why there is none.
     fixed(Quantity.WEATHER, 0, value -> value.intValue() < 500 ? value : null, 20_003);
-    fixed(Quantity.CLOUD_COVER, 0, same, 20_010);
+    // 113 is the code for an obscured sky.
+    fixed(Quantity.CLOUD_COVER, 0, value -> value.intValue() == 113 ? null : value, 20_010);
     fixed(Quantity.CLOUD_BASE, 0, same, 20_013);
     fixed(Quantity.WAVE_PERIOD, 0, same, 22_011, 22_074);
     fixed(Quantity.WAVE_HEIGHT, 0, same, 22_021, 22_070);

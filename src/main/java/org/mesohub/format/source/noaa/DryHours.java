@@ -9,13 +9,15 @@ import org.mesohub.observation.DryReports;
 import org.mesohub.observation.PlainNames;
 
 /**
- * The archives give many stations no amount for a dry hour. The METAR text in the remarks is then
- * the only evidence that the gauge worked, and is stored.
+ * The archives give many stations no amount for a dry hour. The METAR or SYNOP in the remarks is
+ * then the only evidence that the gauge worked, and is stored.
  */
 public final class DryHours {
   private static final Column REPORT = Column.text("raw_report");
   private static final Pattern METAR =
       Pattern.compile("(?:SPECI )?\\b[A-Z][A-Z0-9]{3} [0-9]{6}Z [^=;]*");
+
+  private static final Pattern SYNOP = Pattern.compile("SYN[0-9]{3}((?:AAXX )?[0-9/ ]+)");
 
   private DryHours() {}
 
@@ -31,6 +33,10 @@ public final class DryHours {
             Matcher report = METAR.matcher(row.cell(index));
             if (report.find() && DryReports.isDry(report.group())) {
               out.text(REPORT, report.group().strip(), Flags.NONE);
+            }
+            Matcher synop = SYNOP.matcher(row.cell(index));
+            if (synop.find() && DryReports.drySynopStation(synop.group(1)) >= 0) {
+              out.text(REPORT, synop.group(1).strip(), Flags.NONE);
             }
           }
         });

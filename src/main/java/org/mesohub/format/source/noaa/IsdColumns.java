@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
@@ -33,6 +34,10 @@ public final class IsdColumns {
   private static final Column CHANGE = NoaaColumns.column("air_pressure_change[hPa]/10800s");
   private static final Column TENDENCY =
       Column.decimal("air_pressure_change_character", 10_800, "");
+
+  /** Remarks with a SYNOP that has no wind, which ISD nevertheless gives the type "calm". */
+  private static final Pattern NO_WIND =
+      Pattern.compile("SYN[0-9]{3}(?:AAXX +\\S{5} )?[0-9]{5} \\S{5} \\S////");
 
   /** The words for the coverage codes of the groups GD1 to GD6. */
   private static final List<String> SUMMATION = List.of("CLR", "FEW", "SCT", "BKN", "OVC", "VV");
@@ -110,6 +115,7 @@ public final class IsdColumns {
     int type = ReportKind.index(table);
     // A report may have its layers twice; the summation is then the copy.
     int discrete = name.startsWith("GD") ? table.indexOf("GA1") : -1;
+    int remarks = name.equals("WND") ? table.indexOf("REM") : -1;
     Column dailySnow = SNOW.withInterval(NoaaColumns.DAY);
     return new Decoder(
         group.columns,
@@ -117,6 +123,9 @@ public final class IsdColumns {
         (row, out) -> {
           String[] parts = parts(row, index, group, out);
           if (parts.length == 0 || !row.cell(discrete).isEmpty()) {
+            return;
+          }
+          if (remarks >= 0 && parts[2].equals("C") && NO_WIND.matcher(row.cell(remarks)).find()) {
             return;
           }
           ReportKind kind = ReportKind.of(row, type);

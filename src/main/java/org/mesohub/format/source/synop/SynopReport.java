@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.DryReports;
 import org.mesohub.observation.Trace;
 
 /**
@@ -20,6 +21,7 @@ public final class SynopReport {
   private static final int HOUR = 3_600;
   private static final int DAY = 24 * HOUR;
   private static final int GUST_SECONDS = 600;
+  private static final int OBSCURED = 9;
   private static final String KNOTS = "[kn_i]";
 
   /** By tR, table 4019. */
@@ -83,6 +85,7 @@ public final class SynopReport {
     Quantity.POSITION.forEach(position -> all.remove(position.column()));
     all.add(Quantity.SPEED.column().withUnit(KNOTS));
     all.add(Quantity.PRESSURE_CHARACTER.column(3 * HOUR));
+    IntStream.range(1, 24).forEach(hours -> all.add(Quantity.PRECIPITATION.column(hours * HOUR)));
     for (int hours : PRECIPITATION_HOURS) {
       Stream.of(
               Quantity.PRECIPITATION,
@@ -107,7 +110,10 @@ public final class SynopReport {
     put(Quantity.VISIBILITY.column(), visibilityMetres(number(groups.get(0), 3, 5)), 0);
     String wind = groups.get(1);
     int oktas = number(wind, 0, 1);
-    put(Quantity.CLOUD_COVER.column(), oktas < 0 ? -1 : (oktas * 25 + 1) / 2, 0);
+    put(
+        Quantity.CLOUD_COVER.column(),
+        oktas < 0 || oktas == OBSCURED ? -1 : (oktas * 25 + 1) / 2,
+        0);
     int tens = number(wind, 1, 3);
     if (tens > 36 && tens != 99) {
       problems.add("the wind direction of '" + wind + "' exceeds 360 degrees");
@@ -170,7 +176,7 @@ public final class SynopReport {
     }
     char last = '/';
     int layers = 0;
-    int gustSeconds = hour % 6 == 0 ? 6 * HOUR : hour % 3 == 0 ? 3 * HOUR : HOUR;
+    int gustSeconds = DryReports.synopticHours(hour) * HOUR;
     while (at < end) {
       String group = groups.get(at++);
       if (!isUsable(group)) {
@@ -237,6 +243,8 @@ public final class SynopReport {
     int sign = number(group, 1, 2);
     if (sign > 1) {
       problems.add("the sign of the temperature '" + group + "' is neither 0 nor 1");
+    } else if (sign >= 0 && group.endsWith("/") && number(group, 2, 4) >= 0) {
+      cells.put(column, "" + (sign == 1 ? -1 : 1) * number(group, 2, 4)); // whole degrees
     } else if (sign >= 0) {
       signed(column, sign, number(group, 2, 5));
     }
@@ -289,6 +297,9 @@ public final class SynopReport {
   private void precipitation(String group) {
     int amount = number(group, 1, 4);
     int hours = PRECIPITATION_HOURS[Math.max(0, number(group, 4, 5))];
+    if (group.endsWith("/") && DryReports.isIndian(station)) {
+      hours = DryReports.hoursSince0300(hour);
+    }
     Column column = Quantity.PRECIPITATION.column(hours * HOUR);
     if (hours == 0) {
       if (amount > 0) {

@@ -54,6 +54,9 @@ public final class UnitNames {
     spell("[in_i]", "in ini inch inches");
     spell("[ft_i]", "ft fti feet");
     spell("[mi_i]", "mi mii miles sm");
+    spell("s", "secs second seconds");
+    spell("min", "mins minute minuten");
+    spell("h", "hr hrs hour std stunden");
   }
 
   /** Units that the dictionary's variables may have, as suggestions. */
@@ -64,6 +67,7 @@ public final class UnitNames {
           List.of("m/s", "km/h", "mph", "kt"),
           List.of("Pa", "hPa", "kPa", "inHg"),
           List.of("mm", "in", "cm"),
+          List.of("s", "min", "h"),
           List.of("m", "ft", "km", "mi"));
 
   private UnitNames() {}
@@ -76,12 +80,15 @@ public final class UnitNames {
 
   /**
    * The UCUM code of a unit, without knowing the quantity. Short spellings that have other meanings
-   * ({@code ms} for milliseconds) are left to {@link #code(String, String)}.
+   * ({@code ms} for milliseconds) and durations ({@code min} for minimum) are left to {@link
+   * #code(String, String)}.
    */
   public static Optional<String> code(String text) {
     String unit = text.strip();
     boolean isDistinct = unit.length() > 2 || unit.equals("℃") || unit.equals("℉");
-    return Units.code(text).or(() -> isDistinct ? loose(text) : Optional.empty());
+    return Units.code(text)
+        .or(() -> isDistinct ? loose(text) : Optional.empty())
+        .filter(code -> !Units.convertible(code, "s"));
   }
 
   /** The UCUM code of a unit, if it is one of the same quantity as {@code like}. */

@@ -25,6 +25,7 @@ class SynopReportTest {
     "11/56 /////, visibility_in_air[m]=6000",
     "11/83 /////, visibility_in_air[m]=45000",
     "11/// 399//, cloud_area_fraction[%]=38",
+    "11/// 9//// 1012/ 2105/, air_temperature[Cel]=12 dew_point_temperature[Cel]=-5",
     "11/// /3699 00104, DRCT=360 wind_speed[m/s]=104",
     "11/// ///// 11028 29085, air_temperature[Cel]=-2.8 RELH=85",
     "11/// ///// 37901 49976, surface_air_pressure[mbar]=790.1 PMSL=997.6",
@@ -73,5 +74,12 @@ class SynopReportTest {
     var report = new SynopReport("11001", 12, '/', body);
     assertThat(report.cells()).isEmpty();
     assertThat(report.problems()).singleElement().asString().contains(problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 86400", "6, 10800", "0, 75600"})
+  void indian_rain_without_a_period_is_that_since_0300(int hour, int seconds) {
+    assertThat(cells(new SynopReport("43057", hour, '4', "21/// ///// 333 6014/")))
+        .containsExactly(RAIN + "/" + seconds + "s=14");
   }
 }

@@ -161,6 +161,16 @@ public enum RowPeriod {
             || values.stream().anyMatch(Synonyms::namesExtreme));
   }
 
+  /** Whether the rows have bare dates, and a heading has a period of a day that ends at them. */
+  public static boolean endsAtDates(Table table, TimeColumns times, List<Heading> values) {
+    return hasOnlyDates(table, times, table.context().settings().timeFormat())
+        && values.stream()
+            .anyMatch(
+                heading ->
+                    ColumnGuess.of(heading, false, false).column().intervalSeconds()
+                        == DAY.seconds);
+  }
+
   private static boolean endsAtItsTime(Column column) {
     return column.intervalSeconds() > 0 || column.variable().startsWith("precipitation_since");
   }

@@ -209,7 +209,8 @@ public final class PlainPlanner {
             : table.values(variable).stream().distinct().map(Heading::of).toList();
     RowPeriod period = RowPeriod.of(table, times, time, values);
     columns.cover(period, time.questions().isEmpty());
-    summaryDate = period == RowPeriod.INSTANT ? null : new SummaryDate(time);
+    boolean isDated = period != RowPeriod.INSTANT || RowPeriod.endsAtDates(table, times, values);
+    summaryDate = isDated ? new SummaryDate(time) : null;
     if (period == RowPeriod.DAY || (period == RowPeriod.MONTH && !times.isMonthly(table))) {
       draft.known("# Summaries are detected. Without the line 'columns', add: interval : day");
     }

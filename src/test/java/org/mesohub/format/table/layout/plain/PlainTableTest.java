@@ -38,6 +38,11 @@ class PlainTableTest {
           WindGust (kt)            | wind_speed_of_gust[[kn_i]]
           Pressure (in)            | surface_air_pressure[[in_i'Hg]]
           rain_mm                  | lwe_thickness_of_precipitation_amount[mm]
+          Sunshine (h)             | duration_of_sunshine[h]
+          Hours of sunshine        | duration_of_sunshine[h]
+          Sunshine duration (min)  | duration_of_sunshine[min]
+          sunshine_min             | duration_of_sunshine[min]
+          duration_of_sunshine[h]  | duration_of_sunshine[h]
           precip_24h_mm            | lwe_thickness_of_precipitation_amount[mm]/86400s
           Rain Rate (mm/hr)        | lwe_precipitation_rate[mm/h]
           Solar Radiation (W/m²)   | surface_downwelling_shortwave_flux_in_air[W/m2]

@@ -289,4 +289,12 @@ class UnclearTableTest {
     assertThat(TextInput.of("{\"head\":{\"transaction\":0},\"data\":[{\"vals\":[1]}]}").refusal())
         .contains("CSIJSON");
   }
+
+  @Test
+  void a_unit_that_cannot_be_converted_gets_a_warning() {
+    assertThat(local("time,wind_speed[Bft]@3", "2023-01-02 10:00,1").read().warnings)
+        .singleElement()
+        .asString()
+        .contains("'Bft' cannot be converted to m/s");
+  }
 }

@@ -320,4 +320,18 @@ public class IsdTest {
             "00999999999 NOWHERE   null null null",
             "USW00000001 A FIELD IA US 41.5 -93.25 290.0");
   }
+
+  @Test
+  void theSynopInTheRemarksDecidesCalmsAndDryPeriods() {
+    var rows =
+        cells(
+            TextInput.of(
+                "STATION,DATE,REPORT_TYPE,WND,REM",
+                "01999099999,2016-03-01T00:00:00,FM-12,\"999,9,C,9999,9\",SYN02401999 36/// ///// 10050=",
+                "01999099999,2016-03-01T06:00:00,FM-12,\"999,9,C,9999,9\",SYN02401999 46/// /0000 10050="));
+    assertThat(rows.get(0))
+        .doesNotContainKey("wind_speed[m/s]")
+        .containsEntry("raw_report", "01999 36/// ///// 10050");
+    assertThat(rows.get(1)).containsEntry("wind_speed[m/s]", "0.0").doesNotContainKey("raw_report");
+  }
 }
