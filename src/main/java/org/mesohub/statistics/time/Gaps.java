@@ -91,12 +91,7 @@ public final class Gaps {
     if (mode == 0) {
       return otherwise;
     }
-    // Where most rows are lost, gaps of two intervals may be the most frequent by chance.
-    if (2 * near(mode / 2) >= near(mode)
-        && 4 * near(mode * 3 / 2) >= near(mode)
-        && isOnGrid(mode / 2)) {
-      mode /= 2;
-    }
+
     long interval = mode;
     for (int at = 0; at < size; at += 2) {
       long gap = pairs[at];
@@ -121,20 +116,23 @@ public final class Gaps {
       return false;
     }
 
-    boolean alternates = sum(gap -> gap == length ? 1 : 0) >= Math.max(REGULAR, 0.8 * usual);
-    return (usual < 0.2 * count || !isOnGrid(mode) || alternates)
+    // Where most rows are lost, the most frequent gap may be of two or three intervals.
+    boolean isOnGrid =
+        usual >= 0.15 * count
+            && sum(gap -> 2 * gap % mode == 0 || 3 * gap % mode == 0 ? 1 : 0) >= 0.75 * count;
+    boolean alternates =
+        sum(gap -> gap == length ? 1 : 0) >= 0.8 * usual
+            && sum(gap -> gap > length ? 1 : 0) <= count / 10;
+    return (!isOnGrid || alternates)
         && 4 * sum(gap -> gap >= length && gap <= Micros.HOUR ? gap : 0)
             >= sum(gap -> gap <= Micros.HOUR ? gap : 0);
-  }
-
-  private boolean isOnGrid(long step) {
-    return 4 * sum(gap -> gap % step == 0 ? 1 : 0) >= 3 * sum(gap -> 1);
   }
 
   /** The longer a recurring gap, the more of the time it must fill: a nightly pause is no cycle. */
   private boolean isCycle(long length, long mode) {
     long count = near(length);
-    if (count < 3 || count <= 2 * near(2 * mode)) {
+    long between = sum(gap -> gap > 1.5 * mode && gap < 0.8 * length ? 1 : 0);
+    if (count < 3 || count <= 2 * Math.max(between, near(2 * mode))) {
       return false;
     }
     double share = (double) (count * length) / (double) sum(gap -> Math.min(gap, length));
