@@ -77,7 +77,8 @@ public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros)
               .toList();
       if (meant.isEmpty()) {
         throw new InvalidQueryException(
-            "var %s has no checks; use %s".formatted(name, String.join(", ", checked)));
+            "var %s has no checks; use one such as air_temperature, or none for all"
+                .formatted(name));
       }
       ids.addAll(meant);
     }

@@ -23,12 +23,14 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.overview.Listing;
+import org.mesohub.quality.check.Check;
 import org.mesohub.quality.check.CheckSuite;
 import org.mesohub.quality.check.CheckedSite;
 import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.FailedRead;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.quality.check.Reviews;
+import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
@@ -213,6 +215,8 @@ final class CheckRun {
               : List.of();
       List<Finding> open = entry.getValue();
       ZoneId zone = station.zoneAt(open.get(0).fromMicros());
+      // A sensor whose values were removed has not stopped.
+      open.removeIf(one -> one.check() == Check.STOPPED && query.quality() == Quality.REMOVE);
       dismissed |=
           query.rules() != RuleMode.RAW
               && open.removeIf(one -> Reviews.isReviewed(one, own, station.history()));

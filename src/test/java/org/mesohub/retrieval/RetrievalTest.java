@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.mesohub.api.Caller;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -33,6 +34,33 @@ class RetrievalTest {
                       }));
 
       assertThat(delayNanos.get(1, TimeUnit.MINUTES)).isPositive();
+    } finally {
+      vertx.close().await();
+    }
+  }
+
+  @Test
+  void aSnapshotIgnoresLaterCommitsAndIsPinnedUntilItIsDone() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try (var world = new IngestWorld()) {
+      var live =
+          new Retrieval(
+              world.catalogue,
+              world.engine,
+              world.pins,
+              vertx.createSharedWorkerExecutor("reads"),
+              4);
+      world.put(new IngestWorld.Row("A", 0, 1));
+      var done = new CompletableFuture<Void>();
+      Retrieval fixed = live.snapshot(done).await().calledBy(Caller.ANYBODY);
+
+      world.put(new IngestWorld.Row("A", 1, 2));
+
+      assertThat(fixed.count(Selection.ALL, 0).await().rows()).isEqualTo(1);
+      assertThat(live.count(Selection.ALL, 0).await().rows()).isEqualTo(2);
+      assertThat(world.pins.held()).isEqualTo(1);
+      done.complete(null);
+      assertThat(world.pins.held()).isZero();
     } finally {
       vertx.close().await();
     }

@@ -65,7 +65,8 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
   @Option(
       names = "--as",
       paramLabel = "GRADE",
-      description = "With --flag: bad (the default) or suspect.")
+      description =
+          "With --flag: bad (the default) or suspect. Values that are only rare are always suspect.")
   @Nullable String grade;
 
   @Option(names = "--dry-run", description = "With --flag: count the flags without storing them.")

@@ -5,6 +5,8 @@ import static org.mesohub.cli.terminal.Numbers.count;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
@@ -12,6 +14,7 @@ import org.mesohub.cli.client.StationCalls;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.quality.check.Finding;
+import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
 
@@ -21,7 +24,7 @@ record FindingFlags(Console console, NodeClient client, Grade grade, boolean dry
     List<Edit> flags =
         findings.stream().map(finding -> finding.flag(grade)).filter(Objects::nonNull).toList();
     var batches = new ArrayList<String>();
-    long stored = 0;
+    var stored = new TreeMap<Grade, Long>();
     try {
       for (int from = 0; from < flags.size(); from += StationCalls.EDITS_MAX) {
         var request = EditRequest.newBuilder().setDryRun(dryRun);
@@ -30,15 +33,20 @@ record FindingFlags(Console console, NodeClient client, Grade grade, boolean dry
             .forEach(flag -> request.addEdits(EditCodec.write(flag)));
         EditResponse done = StationCalls.edit(client, request.build());
         done.getWarningsList().forEach(warning -> console.message("warning: " + warning));
-        stored += done.getEditsCount();
+        for (var edit : done.getEditsList()) {
+          stored.merge(((Change.Flag) EditCodec.read(edit).change()).grade(), 1L, Long::sum);
+        }
         if (done.getEditsCount() > 0) {
           batches.add(done.getEdits(0).getStamp().getBatch());
         }
       }
     } finally {
       // Earlier batches stay if a later one fails.
-      if (stored > 0) {
-        String spans = count(stored, "span") + " as " + grade;
+      if (!stored.isEmpty()) {
+        String spans =
+            stored.entrySet().stream()
+                .map(one -> count(one.getValue(), "span") + " as " + one.getKey())
+                .collect(Collectors.joining(" and "));
         console.message(
             dryRun
                 ? "dry run: would flag " + spans
@@ -46,13 +54,13 @@ record FindingFlags(Console console, NodeClient client, Grade grade, boolean dry
                     .formatted(spans, String.join(",", batches)));
       }
     }
-    if (stored == 0) {
+    if (stored.isEmpty()) {
       console.message("nothing new to flag");
     }
     if (flags.size() < findings.size()) {
       console.message(
-          "not flagged: %s whose wrong values are in other findings or cannot be identified"
-              .formatted(count(findings.size() - flags.size(), "finding")));
+          "not flagged: %s whose wrong values are in other spans or cannot be identified"
+              .formatted(count(findings.size() - flags.size(), "span")));
     }
   }
 }

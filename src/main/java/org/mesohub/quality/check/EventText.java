@@ -69,7 +69,8 @@ record EventText(FindingGroup group, Event.Context station) {
       case DRY_GAUGE -> phrase(gauge + " may be blocked", versus);
       case STOPPED -> phrase(subject + " not reported", "");
       case BATTERY -> phrase("battery low", cause.evidence());
-      case WET_GAUGE -> phrase(gauge + " may read too much", versus);
+      case WET_GAUGE ->
+          phrase(gauge + " may read too much", cause.neighbours().isEmpty() ? value : versus);
       default ->
           phrase(subject + " " + cause.check().toString().replace('_', ' '), cause.evidence());
     };

@@ -31,6 +31,9 @@ final class FindingGroup {
       Comparator.<Finding, Boolean>comparing(
               one -> one.check() == Check.STEP || one.check() == Check.CONSISTENCY)
           .thenComparing(one -> one.column().variable().equals(DEW_POINT))
+          // A wrong sample is a spike in the extremes of its interval.
+          .thenComparing(
+              one -> one.check() == Check.SPIKE && one.column().variable().endsWith("imum"))
           .thenComparingInt(one -> EFFECTS.indexOf(one.check()))
           .thenComparingLong(Finding::fromMicros)
           .thenComparing(Finding.ORDER);

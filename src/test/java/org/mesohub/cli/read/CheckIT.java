@@ -3,6 +3,7 @@ package org.mesohub.cli.read;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,12 +26,14 @@ import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.StationCalls;
+import org.mesohub.grpc.CheckCodec;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.proto.v1.CheckRequest;
+import org.mesohub.proto.v1.CheckServiceGrpcClient;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
 import org.mesohub.quality.check.Reviews;
@@ -303,12 +306,21 @@ class CheckIT {
         .contains(text, "unchanged for");
     assertThat(http.get(report).expect(200).text()).contains(text);
 
-    var note =
-        Reviews.dismissal(
-            List.of("persistence"),
-            List.of("air_temperature", "relative_humidity", "surface_air_pressure"));
-    var day = Day.of(Timestamps.parse("2012-03-06T00:00:00Z")).range();
-    var edit = EditCodec.write(new Edit(new StationKey("cold", "F"), day, note, ""));
+    var request = CheckRequest.newBuilder();
+    request.getSelectionBuilder().addStations("F");
+    var event =
+        NodeFixture.await(node.call(CheckServiceGrpcClient.Check, List.of(request.build())))
+            .stream()
+            .flatMap(one -> one.getEventsList().stream())
+            .findFirst()
+            .orElseThrow();
+    var edit =
+        EditCodec.write(
+            new Edit(
+                new StationKey("cold", "F"),
+                new TimeRange(event.getFromUs(), event.getToUs() + 1),
+                Reviews.dismissal(CheckCodec.read(event)),
+                ""));
     NodeFixture.await(
         node.call(
             StationServiceGrpcClient.Edit,
@@ -340,5 +352,23 @@ class CheckIT {
             "where=TMPF=1")) {
       new HttpProbe(node.port()).get("/check.csv?" + bad).expect(400);
     }
+  }
+
+  @Test
+  void the_mesonet_api_finds_the_same_spans() {
+    putFrozen("M");
+    String query = "/v2/stations/qcsegments?stid=M&start=201203050000&end=201203080000";
+    var segments =
+        new JsonObject(new HttpProbe(node.port()).get(query).expect(200).text())
+            .getJsonArray("STATION")
+            .getJsonObject(0)
+            .getJsonArray("QC");
+
+    assertThat(segments)
+        .hasSize(3)
+        .allSatisfy(
+            one ->
+                assertThat(one.toString())
+                    .contains("2012-03-06T00:00:00Z", "2012-03-06T23:00:00Z"));
   }
 }

@@ -272,6 +272,18 @@ class SynopticServicesIT {
   }
 
   @Test
+  void amountsOfAnUnknownPeriodAreNamed() {
+    put(
+        "lwe_thickness_of_precipitation_amount[mm],lwe_thickness_of_precipitation_amount_qc",
+        "9,MADIS,2010-06-01T01:00:00Z,3,V\n9,MADIS,2010-06-01T02:00:00Z,4,V\n");
+    for (String service : List.of("precip?", "timeseries?precip=1&")) {
+      assertThat(get(service + "stid=madis&start=201006010000&end=201006020000").summary().encode())
+          .contains("totals leave out precipitation of station 9/MADIS");
+    }
+    assertThat(get("precip" + DAY + "stid=asos").summary().encode()).doesNotContain("NOTICES");
+  }
+
+  @Test
   void segmentsReachBeforeTheRange() {
     String names = "sensor qc_flag start end is_open is_truncated";
     String query = "qcsegments" + DAY + "timeformat=%25d.%25H&stid=";
