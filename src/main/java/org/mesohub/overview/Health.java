@@ -40,30 +40,6 @@ public record Health(
     @Nullable Column battery,
     long noticedMicros) {
 
-  public Health(
-      StationKey station,
-      String name,
-      long lastMicros,
-      long intervalMicros,
-      @Nullable List<String> findings,
-      boolean unreadable,
-      String cluster) {
-    this(
-        station,
-        name,
-        lastMicros,
-        intervalMicros,
-        findings,
-        unreadable,
-        cluster,
-        lastMicros,
-        Long.MIN_VALUE,
-        "",
-        0,
-        null,
-        0);
-  }
-
   public boolean inMaintenance(long nowMicros) {
     return nowMicros < maintenanceEndMicros;
   }

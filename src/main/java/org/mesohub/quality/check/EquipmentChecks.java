@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -24,6 +25,9 @@ final class EquipmentChecks {
   private static final double LIGHT_WIND = 3.1;
 
   private static final double POLAR_LATITUDE = 65;
+
+  /** A sensor that has been missing for longer is no longer one of the usual ones. */
+  private static final long HISTORY_MICROS = 90 * Day.MICROS;
 
   private final Map<StationKey, Map<Target, SensorWatch>> sensors = new HashMap<>();
   private final Map<StationKey, Map<Column, BatteryWatch>> batteries = new HashMap<>();
@@ -48,7 +52,9 @@ final class EquipmentChecks {
     if (sites.isEmpty()) {
       return;
     }
-    var history = new TimeRange(plan.context().fromMicros(), range.toMicros());
+    var history =
+        new TimeRange(range.toMicros() - HISTORY_MICROS, range.toMicros())
+            .intersect(plan.context());
     FailedRead.<ObservationBatch>guard(
         sites.keySet(), checks::add, (some, to) -> observations.read(some, Set.of(), history, to));
     boolean all = variables.containsAll(CheckSuite.variables());
@@ -67,15 +73,23 @@ final class EquipmentChecks {
     var targets = columns.stream().map(one -> SensorWatch.sensorOf(one.column())).toList();
     var levels = columns.stream().filter(one -> Housekeeping.isBattery(one.column())).toList();
     BitSet reports = Housekeeping.reports(batch);
+    var watches = new SensorWatch[columns.size()];
+    Map<Target, SensorWatch> own = new HashMap<>();
     for (int row = 0; row < batch.rows(); row++) {
       long time = batch.timeMicros()[row];
-      var own = sensors.computeIfAbsent(batch.stationAt(row), absent -> new LinkedHashMap<>());
+      if (row == 0 || batch.station()[row] != batch.station()[row - 1]) {
+        own = sensors.computeIfAbsent(batch.stationAt(row), absent -> new LinkedHashMap<>());
+        watches = new SensorWatch[columns.size()];
+      }
       boolean lightWind = false;
       for (int at = 0; at < columns.size(); at++) {
         if (targets.get(at) != null && columns.get(at).isPresent(row)) {
           Column column = columns.get(at).column();
           double value = columns.get(at).doubleAt(row);
-          own.computeIfAbsent(targets.get(at), absent -> new SensorWatch(column)).add(time, value);
+          if (watches[at] == null) {
+            watches[at] = own.computeIfAbsent(targets.get(at), absent -> new SensorWatch(column));
+          }
+          watches[at].add(time, value);
           lightWind |= isLightWind(column, value);
         }
       }

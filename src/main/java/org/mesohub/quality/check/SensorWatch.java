@@ -48,11 +48,12 @@ final class SensorWatch {
     if (Gauges.VARIABLES.contains(name)) {
       return Target.ofInstrument(column.withVariable(PlainNames.PRECIPITATION));
     }
+    // Of a file's own columns, those of events are sparse, and extremes repeat their sensor.
     boolean watched =
         VariableDictionary.variable(name).isPresent()
             ? CONTINUOUS.matcher(name).matches()
             : !column.unit().isEmpty()
-                && !name.contains("lightning")
+                && !name.matches("(?i).*(lightning|gust|snow|rain|imum).*")
                 && Housekeeping.isMeasurement(column);
     return watched ? Target.ofInstrument(column) : null;
   }
