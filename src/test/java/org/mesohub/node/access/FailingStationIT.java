@@ -129,7 +129,9 @@ class FailingStationIT {
     assertThat(hut.getDouble("air_temperature")).isEqualTo(-3);
     assertThat(hut.getValue("battery")).isNull();
     assertThat(hut.getString("state")).isEqualTo("suspect");
-    assertThat(hut.getJsonArray("findings").getString(0)).startsWith("battery[%]: unknown");
+    assertThat(hut.getJsonArray("findings").getString(0))
+        .startsWith("Unknown (an adjustment")
+        .endsWith(": battery");
     assertThat(get(open, "/overview.json").expect(200).text()).doesNotContain("HUT", "secret");
     String first = message();
     assertThat(first.contains("HUT") ? first : first + message())
@@ -254,7 +256,7 @@ class FailingStationIT {
     assertThat(check.err()).contains("secret/HUT was neither checked");
     assertThat(get(ops, "/overview.json").text()).contains("the checks of secret/HUT failed");
     assertThat(get(open, "/overview.json").text())
-        .contains("air_temperature: range")
+        .contains("Impossible temperature")
         .doesNotContain("HUT");
   }
 
@@ -297,7 +299,7 @@ class FailingStationIT {
       assertThat(hut.getJsonArray("findings").getString(0)).contains("stored rows are lost");
       assertThat(overview(open, "A").getDouble("air_temperature")).isEqualTo(-4);
       assertThat(get(open, "/overview.json").text())
-          .contains("relative_humidity: range")
+          .contains("Impossible relative humidity")
           .doesNotContain("secret");
       assertThat(message()).startsWith("frost firing: open/A");
       assertThat(ops.ok("alerts")).contains("quiet,silent,,ok");

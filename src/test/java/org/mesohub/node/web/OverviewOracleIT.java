@@ -175,7 +175,7 @@ class OverviewOracleIT {
   /** Without what depends on the progress of the checks. */
   private static List<JsonObject> measured(JsonObject overview) {
     return stations(overview).stream()
-        .map(row -> row.copy().putNull("state").putNull("findings"))
+        .map(row -> row.copy().putNull("state").putNull("findings").putNull("events"))
         .toList();
   }
 
