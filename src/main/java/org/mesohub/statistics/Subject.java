@@ -152,7 +152,7 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   }
 
   /** Whether the values of a variable add up over time. */
-  @Internal
+  @Internal(shared = true)
   public static boolean isAmount(String id) {
     return isPrecipitation(id) || OTHER_AMOUNTS.contains(id) || SUMMABLE.containsKey(id);
   }
