@@ -164,7 +164,7 @@ class AlertsIT {
           ops,
           "uni,BAD,0,14,90",
           "uni,OLD,600,14,90",
-          "uni,WARM,300,14,90",
+          "uni,WARM,800,14,90",
           "uni,WARM,0,50,90",
           "uni,ROOF,5,23,90",
           "uni,ROOF,0,,90",
