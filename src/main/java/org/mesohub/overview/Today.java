@@ -15,6 +15,8 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
@@ -27,18 +29,20 @@ import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.precipitation.Reports;
 
 /**
- * The extremes and the rain of a station's local day. They are results of statistics. Later rows
- * update them only where the outcome is certain; otherwise they become stale. Not thread-safe.
+ * The extremes and the rain of a station's local day. They are those of the daily summary. Later
+ * rows update them only where the outcome is certain; otherwise they become stale. Not thread-safe.
  */
 @Internal(shared = true)
 public final class Today {
   static final String TEMPERATURE = "air_temperature";
+  private static final String SUMMARY = "daily_temperature";
+  private static final int HOUR_SECONDS = 3_600;
   private static final List<String> EXTREMES = Subject.extremes(TEMPERATURE);
 
   /** What one request for statistics computes. */
   @Internal(shared = true)
   public enum Part {
-    EXTREMES(TEMPERATURE, List.of("min", "max")),
+    EXTREMES(SUMMARY, List.of("min", "max")),
     RAIN(Subject.PRECIPITATION, List.of("sum", "trace"));
 
     private final String variable;
@@ -80,12 +84,15 @@ public final class Today {
   private final Set<Part> stale = EnumSet.allOf(Part.class);
   private final Map<Column, RainColumn> gauges = new HashMap<>(2);
 
-  /** The column of the extremes, in their unit. */
+  /** A source of the extremes, in their unit. */
   private @Nullable Column thermometer;
 
-  /**
-   * Thermometers with a value today. Values at 00 UTC do not count: they may be of a daily table.
-   */
+  private boolean isUsualSensor;
+
+  /** Whether an extreme may be reported for the whole date, and so prevail over later samples. */
+  private boolean isOfDate;
+
+  /** Columns with a value today. Values at 00 UTC do not count: they may be of a daily table. */
   private final Set<Column> sampled = new HashSet<>(2);
 
   private double min = Double.NaN;
@@ -156,10 +163,9 @@ public final class Today {
     for (ColumnVector cells : batch.columns()) {
       if (part == Part.RAIN && isRain(cells.column())) {
         observeRain(cells, batch.timeMicros(), from, to);
-      } else if (cells.column().variable().equals(TEMPERATURE)) {
-        for (int row = to - 1; row >= from; row--) {
-          long time = batch.timeMicros()[row];
-          if (cells.isPresent(row) && time > range.fromMicros() && time % Day.MICROS != 0) {
+      } else if (part == Part.EXTREMES) {
+        for (int row = to - 1; row >= from && batch.timeMicros()[row] > range.fromMicros(); row--) {
+          if (cells.isPresent(row) && batch.timeMicros()[row] % Day.MICROS != 0) {
             sampled.add(cells.column());
             break;
           }
@@ -184,7 +190,9 @@ public final class Today {
    * @param columns those that were read
    */
   public void take(Part part, StatisticsRow row, List<Column> columns) {
-    if (!row.range().contains(range.fromMicros()) || Double.isNaN(row.values()[0])) {
+    boolean isKnown =
+        !Double.isNaN(row.values()[0]) || (part == Part.EXTREMES && !Double.isNaN(row.values()[1]));
+    if (!isKnown || !row.range().contains(range.fromMicros())) {
       return;
     }
     if (part == Part.RAIN) {
@@ -193,56 +201,87 @@ public final class Today {
       rainUnit = row.unit();
       return;
     }
-    // A daily table without means has a series but no column.
-    Column read =
+    List<String> basis = List.of(row.basis().split(" ", -1));
+    List<Column> sources =
         columns.stream()
-            .filter(column -> VariableNames.of(column).equals(row.variable()))
-            .findFirst()
-            .orElse(Column.decimal(TEMPERATURE, 86_400, ""));
-    var series = read.withVariable(TEMPERATURE).withUnit(row.unit());
-    if (thermometer == null || Value.PREFERENCE.compare(series, thermometer) < 0) {
-      thermometer = series;
+            .map(LoggedStatistic::asExtreme)
+            .filter(column -> basis.contains(VariableNames.of(column)))
+            .toList();
+    // The summary may have moved a logger's extremes to a series that is not stored.
+    Column series = sources.isEmpty() ? Column.decimal(TEMPERATURE, 0, "") : sources.get(0);
+    if (thermometer == null
+        || (!isUsualSensor && Value.PREFERENCE.compare(series, thermometer) < 0)) {
+      thermometer = series.withUnit(row.unit());
+      isUsualSensor = row.variable().equals(SUMMARY);
+      isOfDate = sources.isEmpty() || sources.stream().anyMatch(Today::mayBeOfDate);
       min = row.values()[0];
       max = row.values()[1];
     }
+  }
+
+  private static boolean mayBeOfDate(Column source) {
+    return source.intervalSeconds() == 0
+        ? EXTREMES.contains(source.variable())
+        : IntervalExtremes.coversDay(source);
   }
 
   /** Takes rows of the station that are later than all before. */
   public void append(ObservationBatch batch, int from, int to) {
     for (ColumnVector cells : batch.columns()) {
       Column column = cells.column();
+      String variable = null;
       for (int row = from; row < to; row++) {
         if (!cells.isPresent(row)) {
           continue;
         }
         long time = batch.timeMicros()[row];
-        if (column.variable().equals(TEMPERATURE) && column.kind() != ValueKind.TEXT) {
-          appendTemperature(column, time, Value.number(cells, row));
+        variable = variable == null ? LoggedStatistic.asExtreme(column).variable() : variable;
+        if ((variable.equals(TEMPERATURE) || EXTREMES.contains(variable))
+            && column.kind() != ValueKind.TEXT) {
+          appendTemperature(column, variable, time, Value.number(cells, row));
         } else if (isRain(column)) {
           appendRain(column, time, amount(cells, row));
         } else if (column.equals(Day.TABLE_DATE)) {
           stale.addAll(List.of(Part.values()));
-        } else if (column.intervalSeconds() >= 23 * 3_600 && EXTREMES.contains(column.variable())) {
-          stale.add(Part.EXTREMES);
         }
       }
     }
   }
 
-  private void appendTemperature(Column column, long time, double value) {
-    int rank = thermometer == null ? -1 : Value.PREFERENCE.compare(column, thermometer);
-    if (rank > 0) {
+  /**
+   * @param variable the temperature, or the extreme that the column holds
+   */
+  private void appendTemperature(Column column, String variable, long time, double value) {
+    Column main = thermometer;
+    if (main != null && column.sensor() > main.sensor()) {
       return;
     }
-    if (rank == 0
-        && column.unit().equals(figures().temperatureUnit)
-        && column.intervalSeconds() <= 3_600
-        && sampled.contains(column)
-        && time < range.toMicros()) {
-      min = Math.min(min, value);
-      max = Math.max(max, value);
-    } else {
+    // Reported extremes replace the samples once they cover the day, which is in its last hour.
+    long margin = sampled.size() > 1 ? TimeUnit.SECONDS.toMicros(HOUR_SECONDS) : 0;
+    if (main == null
+        || !sampled.contains(column)
+        || column.intervalSeconds() > HOUR_SECONDS
+        || !column.unit().equals(main.unit())
+        || time + margin >= range.toMicros()) {
       stale.add(Part.EXTREMES);
+      return;
+    }
+    double low = variable.endsWith("_maximum") ? min : Math.min(min, value);
+    double high = variable.endsWith("_minimum") ? max : Math.max(max, value);
+    Column atMainLevel = column.withLevel(main.level());
+    if ((low == min && high == max)
+        || (!atMainLevel.equals(column) && sampled.contains(atMainLevel))) {
+      return;
+    }
+    Column meant = LoggedStatistic.asExtreme(column);
+    if (isOfDate
+        || Double.isNaN(low + high)
+        || meant.sensor() != main.sensor()
+        || !meant.level().equals(main.level())) {
+      stale.add(Part.EXTREMES);
+    } else {
+      min = low;
+      max = high;
     }
   }
 

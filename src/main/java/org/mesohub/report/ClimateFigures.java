@@ -43,6 +43,7 @@ final class ClimateFigures {
 
   private final List<Figure> figures;
   private final List<Figure> recorded;
+  private final IndexRequest daily;
   private final List<IndexColumn> columns;
   private final List<StatisticsRow> statistics;
   private final List<StatisticsRow> traces;
@@ -86,7 +87,7 @@ final class ClimateFigures {
                 orNull(value(one)),
                 orNull(normal(one)),
                 orNull(departure(one)),
-                days(one).size(),
+                completeDays(one),
                 hasTrace(one),
                 isIncomplete(one)));
       }
@@ -115,8 +116,20 @@ final class ClimateFigures {
       return known(record.subMap(label, label + "~").values().stream(), figure);
     }
 
+    int completeDays(Figure figure) {
+      int index = figures.indexOf(figure);
+      return (int) days(figure).stream().filter(day -> !daily.isIncomplete(day.row, index)).count();
+    }
+
     boolean isIncomplete(Figure figure) {
-      return days(figure).size() < length();
+      return completeDays(figure) < length();
+    }
+
+    /** Whether the true value of a total or an extreme may be higher, or lower, because of gaps. */
+    boolean mayBe(boolean higher, Figure figure) {
+      return figure.kind() != Figure.Kind.MEAN
+          && higher != (figure.kind() == Figure.Kind.LOWEST)
+          && isIncomplete(figure);
     }
 
     boolean hasTrace(Figure figure) {
@@ -145,7 +158,7 @@ final class ClimateFigures {
     this.zone = statistics.isEmpty() ? ZoneOffset.UTC : ZoneId.of(statistics.get(0).zone());
     int trace = request.tracePosition();
     this.traces = statistics.stream().filter(row -> row.values()[trace] == 1).toList();
-    IndexRequest daily = request.ofRecord("day");
+    this.daily = request.ofRecord("day");
     this.columns = daily.columns();
     compute(daily).stream()
         .filter(day -> figures.stream().anyMatch(one -> !Double.isNaN(day.value(one))))
@@ -231,9 +244,8 @@ final class ClimateFigures {
     return record.isEmpty() ? "" : record.firstKey() + " to " + record.lastKey();
   }
 
-  /** The number of the report's days that its best-covered figure has. */
-  int daysWithData() {
-    return figures.stream().mapToInt(one -> whole.days(one).size()).max().orElseThrow();
+  boolean hasCompleteDay() {
+    return figures.stream().anyMatch(one -> whole.completeDays(one) > 0);
   }
 
   /** Whether any day of the record has a value. */

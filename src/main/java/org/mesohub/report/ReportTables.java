@@ -119,7 +119,8 @@ final class ReportTables {
     extremes.add(0, values.get(0));
     for (Figure figure : Stream.of(MEAN, PRECIPITATION).filter(climate::has).toList()) {
       String name = figure.equals(MEAN) ? "Temp." : "Precip.";
-      extremes.add(new Column<>("Days with data", name, part -> Cell.of(part.days(figure).size())));
+      extremes.add(
+          new Column<>("Days with data", name, part -> Cell.of(part.completeDays(figure))));
     }
     return List.of(months, table("Extremes and coverage", extremes, climate.parts, List.of()));
   }
@@ -143,9 +144,8 @@ final class ReportTables {
     if (whole.days(SNOW).stream().anyMatch(day -> day.value(SNOW) > 0 || day.hasTrace(SNOW))) {
       addValue(columns, precipitation, "Snow", SNOW);
     }
-    // Sources that report gusts only when there are some have them on few whole days.
     Stream.of(WIND, GUST, PEAK)
-        .filter(one -> 2 * whole.days(one).size() >= climate.daysWithData())
+        .filter(one -> !whole.days(one).isEmpty())
         .forEach(one -> addValue(columns, withUnit("Wind", one), one.name(), one));
     return columns;
   }
@@ -187,7 +187,7 @@ final class ReportTables {
       rows.add(footerRow(columns, "Normal", one -> normal(whole, one)));
       rows.add(footerRow(columns, "Departure", one -> departure(whole, one)));
     }
-    rows.add(footerRow(columns, "Days with data", one -> Cell.of(whole.days(one).size())));
+    rows.add(footerRow(columns, "Days with data", one -> Cell.of(whole.completeDays(one))));
     return rows;
   }
 
@@ -313,10 +313,10 @@ final class ReportTables {
 
   /** The record of the report's period. A record day counts even if its month has no value. */
   private Optional<Period> ofYears(Figure figure, boolean highest) {
+    Stream<Period> years = climate.years.stream().filter(one -> !one.mayBe(!highest, figure));
     return figure.kind() == (highest ? Kind.HIGHEST : Kind.LOWEST)
         ? ofDays(whole, figure)
-        : ClimateFigures.extreme(
-            ClimateFigures.known(climate.years.stream(), figure), figure, highest);
+        : ClimateFigures.extreme(ClimateFigures.known(years, figure), figure, highest);
   }
 
   private Cell record(Optional<Period> holder, Figure figure) {
@@ -330,15 +330,25 @@ final class ReportTables {
         .orElse(Cell.EMPTY);
   }
 
-  /** Counted from the nearer end. A period in progress has none. */
+  /**
+   * Counted from the nearer end. A period in progress has none, nor has one that gaps may have
+   * moved towards that end.
+   */
   private Cell rank(Figure figure) {
-    List<Period> years = ClimateFigures.known(climate.years.stream(), figure);
-    if (years.size() < 2 || years.stream().noneMatch(one -> one.label.equals(whole.label))) {
-      return Cell.EMPTY;
-    }
     double value = whole.value(figure);
+    List<Period> years =
+        ClimateFigures.known(climate.years.stream(), figure).stream()
+            .filter(
+                one ->
+                    one.label.equals(whole.label) || !one.mayBe(one.value(figure) < value, figure))
+            .toList();
     long above = years.stream().filter(one -> one.value(figure) > value).count();
     long below = years.stream().filter(one -> one.value(figure) < value).count();
+    if (years.size() < 2
+        || years.stream().noneMatch(one -> one.label.equals(whole.label))
+        || whole.mayBe(above > below, figure)) {
+      return Cell.EMPTY;
+    }
     return Cell.of(
         (above + below + 1 < years.size() ? "tied " : "")
             + ordinal(Math.min(above, below) + 1)

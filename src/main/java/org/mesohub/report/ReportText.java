@@ -134,7 +134,7 @@ final class ReportText {
       warnings.add(
           "Days are in UTC, except those of daily tables: the station has no time zone or position. Record one, or set the option zone.");
     }
-    if (climate.daysWithData() == 0) {
+    if (!climate.hasCompleteDay()) {
       warnings.add(
           "No day of this %s has enough reports. 'mesohub stats' shows their coverage; reports of whole days may need the option zone or day-starts."
               .formatted(unitOfTime));
@@ -176,13 +176,13 @@ final class ReportText {
   }
 
   private static String symbols() {
-    return "M: missing, or withheld because too many days are missing (option max-missing). *: some"
-        + " days are missing, so a total or count may be too low. T: trace. + after a date: also on"
-        + " earlier days.";
+    return "M: missing, or withheld because too many days are missing (option max-missing). *: days"
+        + " or hours are missing, so a total, maximum or count and its departure may be too low, and a"
+        + " minimum too high. T: trace. + after a date: also on earlier days.";
   }
 
   private String days() {
-    return "Days begin at %s, %s; daily tables keep their own days. A day without enough reports is missing.%s%s"
+    return "Days begin at %s, %s; daily tables keep their own days. A day without enough reports shows what was measured, but has no mean and is not among the days with data.%s%s"
         .formatted(
             climate.request.dayStarts().isEmpty() ? "00:00" : climate.request.dayStarts(),
             climate.zone,
@@ -226,7 +226,7 @@ final class ReportText {
     if (!climate.hasRecords()) {
       return "None, as no other year has values on these dates.";
     }
-    return "Of the stored days, %s, with the latest year of each. Values that equal a record of %s or more years are highlighted. Ranks compare the %ss that have enough days.%s"
+    return "Of the stored days, %s, with the latest year of each. Values that equal a record of %s or more years are highlighted. Ranks compare the %ss that have enough days, except where gaps leave the order open.%s"
         .formatted(
             climate.span(),
             ReportTables.RECORD_YEARS_MIN,

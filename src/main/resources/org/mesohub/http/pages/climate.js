@@ -2,8 +2,7 @@
 
 import { chart, coverageTrace, periodPoints } from "./chart.js";
 import { periodSpans, seriesMeasurand } from "./marks.js";
-import { COVERAGE_MIN, coverageOf, mainSeries, statistics, sum } from "./statistics.js";
-import { seriesLabel } from "./table.js";
+import { COVERAGE_MIN, bySeries, coverageOf, mainSeries, statistics, sum } from "./statistics.js";
 import { emptyState, figures, note, percent, quantity } from "./widgets.js";
 
 /** @typedef {import("./statistics.js").Period} Period */
@@ -14,13 +13,12 @@ const YEARS_MIN = 3;
 
 /** @type {import("./station.js").StationView} */
 export async function climate(station, context) {
-  const { variables } = station;
-  const id = variables.includes("air_temperature_maximum") && !variables.includes("air_temperature") ? "daily_temperature" : "air_temperature";
+  const id = "daily_temperature";
   const [periods, allNormals] = await Promise.all([
     statistics(station, context, { var: id, stat: "min,max,count" }),
     statistics(station, context, { var: id, stat: "min,max", normals: "true", from: "", to: "" }),
   ]);
-  const days = mainSeries(periods, id);
+  const days = bySeries(periods).get(id) ?? mainSeries(periods, id);
   if (!days.length) return [emptyState("No temperatures in this range.")];
   const [{ variable, unit }] = days;
   const normals = new Map(allNormals.filter((one) => one.variable === variable && one.stat.years >= YEARS_MIN).map((one) => [one.period, one.stat]));
@@ -40,15 +38,16 @@ export async function climate(station, context) {
     ] : []),
     coverageTrace(days, context.range),
   ];
-  const thermometer = seriesMeasurand(station, { variable: variable.replace("daily_temperature", "air_temperature"), unit });
+  const source = days[0].basis?.split(" ")[0].replace(/_(min|max)imum/, "") ?? "air_temperature";
+  const thermometer = seriesMeasurand(station, { variable: source, unit });
   return [
     figures([extreme("Highest", days, "max"), extreme("Lowest", days, "min"), departure(days, normalOf), ["Coverage", percent(coverageOf(days, context.range))]]),
-    chart({ title: `${seriesLabel(variable)}: daily extremes`, unit, height: 240, traces, series: [days], measurands: [thermometer], spans: periodSpans(days, thermometer, context) }, context),
+    chart({ title: `${thermometer.label}: daily extremes`, unit, height: 240, traces, series: [days], measurands: [thermometer], spans: periodSpans(days, thermometer, context) }, context),
     note(
       years.length
         ? `Normals (green) are unsmoothed means of ${[...new Set([Math.min(...years), Math.max(...years)])].join(" to ")} years of this record, not official 30-year normals. Records are grey.`
         : `No normals: they need ${YEARS_MIN} years with data for a date.`,
-      id === "air_temperature" && "Extremes are those of the reports, and can miss a peak between two.",
+      days.some(({ basis }) => /_(min|max)imum/.test(basis ?? "")) ? "Highs and lows include the extremes that the station reports." : "Highs and lows are those of the samples, and can miss a peak between two.",
       `Orange on the axis: under ${percent(COVERAGE_MIN)} coverage.`,
     ),
   ];
@@ -57,7 +56,7 @@ export async function climate(station, context) {
 /** @type {(label: string, days: Period[], name: "min" | "max") => string[]} */
 function extreme(label, days, name) {
   const [day] = days.filter(({ stat }) => name in stat).sort((a, b) => (a.stat[name] - b.stat[name]) * (name === "min" ? 1 : -1));
-  return day ? [label, quantity(day.stat[name], day.unit), day.period] : [label, "–"];
+  return day ? [label, quantity(day.stat[name], day.unit), day.period + (day.basis?.includes("incomplete") ? ", incomplete" : "")] : [label, "–"];
 }
 
 /**
@@ -66,7 +65,7 @@ function extreme(label, days, name) {
  */
 function departure(days, normalOf) {
   const middle = (/** @type {Period["stat"] | undefined} */ stat) => (stat ? (stat.min + stat.max) / 2 : NaN);
-  const values = days.filter(({ coverage }) => coverage >= COVERAGE_MIN).map((day) => middle(day.stat) - middle(normalOf(day))).filter(Number.isFinite);
+  const values = days.filter(({ basis }) => !basis?.includes("incomplete")).map((day) => middle(day.stat) - middle(normalOf(day))).filter(Number.isFinite);
   if (!values.length) return ["Departure", "–"];
   const mean = sum(values) / values.length;
   return ["Departure", (mean > 0 ? "+" : "") + quantity(mean, days[0].unit), `over ${values.length} days`];

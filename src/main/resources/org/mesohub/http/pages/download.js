@@ -2,9 +2,10 @@
 
 import { askPartial } from "./ask.js";
 import { statisticsUrl, tableUrl } from "./download-url.js";
+import { findingsNotice } from "./download-findings.js";
 import { lookUp, searchBox } from "./search.js";
 import { codeBlock, downloadLink, snippets } from "./snippets.js";
-import { isPrecipitation, isSeriesOf, records } from "./statistics.js";
+import { dailyExtremes, isPrecipitation, isSeriesOf, records } from "./statistics.js";
 import { UTC, addDays, isDate, localDate } from "./time.js";
 import { chip, emptyState, errorMessage, note, optionList } from "./widgets.js";
 import { VARIABLES, h, variable } from "./words.js";
@@ -18,6 +19,21 @@ const ZONES = { "station,solar,UTC": "Station's, else solar", UTC: "UTC" };
 const UNITS = { metric: "°C, m/s, mm, Pa", english: "°F, kt, in, mbar, inHg" };
 const FORMATS = { csv: "CSV", xlsx: "Excel (xlsx)", parquet: "Parquet", ndjson: "JSON lines" };
 const QUALITY = { remove: "Leave out", keep: "Keep" };
+const BASES = { summary: "Daily summary, as in reports", samples: "Each column's own values" };
+
+/** @param {string} every */
+const isOfDays = (every) => !["", "hour"].includes(every);
+
+/**
+ * The names under which /stats has the daily summary of a variable.
+ * @type {(id: string, stations: Station[]) => string[]}
+ */
+function summaryNames(id, stations) {
+  if (/^air_temperature(_minimum|_maximum)?$/.test(id)) return ["daily_temperature"];
+  const extremes = dailyExtremes(id, stations.flatMap(({ variables }) => variables));
+  if (!extremes.length) return [id];
+  return extremes.length > 1 ? [...extremes, `${id}.mean`] : extremes;
+}
 
 /** @type {(label: string, control: HTMLElement) => HTMLElement} */
 const field = (label, control) => h("label", {}, h("span", {}, label), control);
@@ -49,20 +65,22 @@ async function describe(keys) {
 }
 
 /** @type {(stations: Station[], variables: Variable[], options: Record<string, string>) => string} */
-function downloadUrl(stations, variables, { from, to, every, zone, units, format, qc }) {
+function downloadUrl(stations, variables, { from, to, every, zone, units, format, qc, basis }) {
   const end = to && addDays(to, 1);
   if (every) {
-    const names = new Set(variables.map(({ id }) => (isPrecipitation(id) ? "precipitation" : id)));
+    const names = new Set(variables.flatMap(({ id }) => (isPrecipitation(id) ? "precipitation" : isOfDays(every) && basis === "summary" ? summaryNames(id, stations) : id)));
     return statisticsUrl(format, { station: stations.map(({ key }) => key).join(), var: [...names].join(), from, to: end, every, zone, units, qc, empty: "true" });
   }
   const columns = ["network", "station", "time", ...variables.flatMap((one) => one.columns)];
   return tableUrl(format, stations, columns, [from && `time>=${from}`, end && `time<${end}`, `.units=${units}`, `.qc=${qc}`].filter(Boolean));
 }
 
-/** @type {(selection: Selection, chosen: Set<string>, options: Record<string, string>) => HTMLElement[]} */
-function result({ stations, variables, namesakes }, chosen, options) {
-  const { from, to, every, format } = options;
-  const wanted = variables.filter(({ id, numeric }) => chosen.has(id) && (numeric || !every));
+/** @type {(selection: Selection, chosen: Set<string>, options: Record<string, string>, findings: ReturnType<typeof findingsNotice>) => HTMLElement[]} */
+function result({ stations, variables, namesakes }, chosen, options, findings) {
+  const { from, to, every, format, basis } = options;
+  // Stations report precipitation under different variables: as amounts, or as counters.
+  const withRain = variables.some(({ id }) => chosen.has(id) && isPrecipitation(id));
+  const wanted = variables.filter(({ id, numeric }) => (chosen.has(id) || (withRain && isPrecipitation(id))) && (numeric || !every));
   if (!stations.length) return [emptyState("Add a station to get a file, its URL, and code for pandas and R.")];
   if (!wanted.length) return [emptyState("Choose at least one variable.")];
   if ([from, to].some((date) => date && !isDate(date)) || (to && from > to)) return [errorMessage("Enter valid dates, the first not after the last.")];
@@ -71,13 +89,17 @@ function result({ stations, variables, namesakes }, chosen, options) {
   const outside = stations.filter(({ first, last }) => first === null || last === null || localDate(last, UTC) < from || (to && localDate(first, UTC) > to));
   return [
     downloadLink(`Download ${format}`, address, `mesohub.${format}`),
+    findings(stations, wanted.map(({ id }) => id), options),
     ...outside.map(({ key }) => errorMessage(`The record of ${key} is outside these dates.`)),
     ...(every ? [] : namesakes.map((key) => errorMessage(`The file also contains ${key}, which shares an id with a chosen station.`))),
     note(
       every
         ? "One row per station, variable and period, with its coverage and zone: minimum, maximum and mean, or the total of precipitation. Periods without data are listed too."
         : "One row per report, with a column for each sensor and interval. Dates and times are UTC.",
-      !every && wanted.some(({ id }) => isPrecipitation(id)) && "Precipitation reports can overlap: choose statistics for totals.",
+      isOfDays(every) && (basis === "summary"
+        ? "In daily_temperature, the mean of a day is halfway between its low and its high. A variable that ends in .min, .max or .mean is that figure of each day. Monthly tables have no daily summary."
+        : "Highs and lows of samples can differ from those of reports, which include the extremes that a station records."),
+      !every && withRain && "Precipitation reports can overlap, and counters are running totals: choose statistics for totals.",
       format === "xlsx" && "A table of more than 1,048,575 rows is refused.",
     ),
     ...Object.entries({ URL: address, pandas, R }).flatMap(([name, text]) => [h("h3", {}, name), codeBlock(text)]),
@@ -94,14 +116,16 @@ export function downloadForm(params) {
   let selection = { stations: [], variables: [], namesakes: [] };
   const chosen = new Set(params.has("var") ? params.getAll("var") : ["air_temperature"]);
   const [from, to] = ["from", "to"].map((name) => h("input", { type: "date", name }));
-  const [every, zone, units, format, qc] = Object.entries({ every: EVERY, zone: ZONES, units: UNITS, format: FORMATS, qc: QUALITY }).map(([name, options]) => select(name, options));
-  const controls = [from, to, every, zone, units, format, qc];
+  const [every, zone, units, format, qc, basis] = Object.entries({ every: EVERY, zone: ZONES, units: UNITS, format: FORMATS, qc: QUALITY, basis: BASES }).map(([name, options]) => select(name, options));
+  const controls = [from, to, every, zone, units, format, qc, basis];
   for (const control of controls) {
     const fallback = control.value;
     control.value = params.get(control.name) ?? fallback;
     if (control.selectedIndex < 0) control.value = fallback;
   }
   const zoneField = field("Time zone", zone);
+  const basisField = field("Highs and lows", basis);
+  const findings = findingsNotice();
   const chips = h("div", { className: "row" });
   const boxes = h("div", { className: "variables" });
   const output = h("div", { id: "download-result", className: "card" });
@@ -109,8 +133,9 @@ export function downloadForm(params) {
   function render() {
     const options = Object.fromEntries(controls.map(({ name, value }) => [name, value]));
     zoneField.hidden = !every.value;
+    basisField.hidden = !isOfDays(every.value);
     selection.variables.forEach(({ numeric }, i) => { boxes.children[i].hidden = !numeric && every.value !== ""; });
-    output.replaceChildren(...result(selection, chosen, options));
+    output.replaceChildren(...result(selection, chosen, options, findings));
     const query = new URLSearchParams([...keys.map((key) => ["station", key]), ...[...chosen].map((id) => ["var", id]), ...Object.entries(options).filter(([, value]) => value)]);
     if (output.isConnected && location.hash.startsWith("#/data")) history.replaceState(null, "", keys.length ? `#/data?${query}` : "#/data");
   }
@@ -140,7 +165,7 @@ export function downloadForm(params) {
     h("h3", {}, "Range ", h("small", { className: "fine" }, "empty for the whole record")),
     h("div", { className: "fields" }, field("First day", from), field("Last day", to)),
     h("h3", {}, "File"),
-    h("div", { className: "fields" }, field("Rows", every), field("Format", format), field("Units", units), field("Values that fail checks", qc), zoneField));
+    h("div", { className: "fields" }, field("Rows", every), field("Format", format), field("Units", units), field("Impossible or rejected values", qc), zoneField, basisField));
   setStations(keys);
   return h("section", {}, h("h1", {}, "Download data"), h("div", { id: "download" }, form, output));
 }

@@ -53,6 +53,9 @@ export const columnOf = (field, i) => field.columns[field.column?.[i] ?? 0];
 /** @type {(field: Field, i: number) => boolean} */
 export const isSuspect = (field, i) => field.reports?.[i]?.state === "suspect";
 
+/** @type {(field: Field, i: number) => boolean} Whether a station may be named as the highest or the lowest. */
+export const isRanked = (field, i) => !isSuspect(field, i) && field.reports?.[i]?.state !== "maintenance";
+
 /** @type {(field: Field, network: string) => Uint8Array} 1 for each station of a network, or for all. */
 export function inNetwork(field, network) {
   const only = field.networks.findIndex(([id]) => id === network);
@@ -98,7 +101,7 @@ export async function withOverview(field, { variable, network, time, units }, si
     if (counts.silent === total) return { ...field, silent: total > 0 };
   }
   /** @type {{time: string, units: Record<string, string>, stations: Report[]}} */
-  const overview = await askOverview({ ...selection, state: today ? "" : "silent,late,suspect,unavailable" }, signal);
+  const overview = await askOverview({ ...selection, state: today ? "" : "silent,late,suspect,maintenance,unavailable" }, signal);
   const byKey = new Map(overview.stations.map((row) => [`${row.network}/${row.station}`, row]));
   const reports = field.station.map((_, i) => byKey.get(stationKey(field, i)));
   /** @type {(values: Field["value"]) => Field["value"]} */

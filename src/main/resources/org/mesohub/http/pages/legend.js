@@ -1,7 +1,7 @@
 /** The map's legend, and the hint about the station under the pointer. */
 
 import { TODAY } from "./begin.js";
-import { columnOf, isSuspect, label, stationKey, withUnit } from "./field.js";
+import { columnOf, isRanked, isSuspect, label, stationKey, withUnit } from "./field.js";
 import { count, h, interval, number, reading, span, unit, utc, variable } from "./words.js";
 
 /** @typedef {import("./field.js").Field} Field */
@@ -45,7 +45,7 @@ function extremes(field, valued, open) {
   const [highest, lowest] = [1, -1].map((sign) => valued.reduce((best, i) => (sign * (Number(field.value[i]) - Number(field.value[best])) > 0 ? i : best)));
   /** @type {(text: string, i: number) => HTMLElement} */
   const button = (text, i) => h("button", { type: "button", className: "extreme", onclick: () => open(stationKey(field, i)) },
-    `${text} `, h("b", {}, label(field, i)), " ", h("span", {}, field.name?.[i] || field.station[i]), isSuspect(field, i) && " (suspect)");
+    `${text} `, h("b", {}, label(field, i)), " ", h("span", {}, field.name?.[i] || field.station[i]));
   return highest === lowest || field.unit === "deg" ? null : h("div", { className: "extremes" }, button("Highest", highest), button("Lowest", lowest));
 }
 
@@ -87,16 +87,18 @@ export function legend(field, shown, scale, open) {
   }
   const derived = valued.filter((i) => field.derived?.[i]).length;
   const inUtc = valued.filter((i) => field.reports?.[i]?.zone === "UTC").length;
+  const ranked = valued.filter((i) => isRanked(field, i));
   const notes = [
     today && (inUtc === valued.length ? "Since 00:00 UTC." : `Since local midnight${inUtc ? `; ${count(inUtc)} since 00:00 UTC` : ""}.`),
     !today && field.within > 90 && `Last values of the preceding ${span(field.within * 60)}.`,
     derived > 0 && `${derived === valued.length ? "All" : count(derived)} derived from other variables.`,
+    ranked.length < valued.length && "Stations that are suspect or in maintenance are not ranked.",
     !scale.fixed && "No fixed scale: the colours span these values.",
   ].filter(Boolean);
   return [
     caption,
     ...ramp(scale),
-    extremes(field, valued, open),
+    ranked.length > 0 && extremes(field, ranked, open),
     h("p", {}, `${count(valued.length)} of ${count(valued.length + missing.length)} stations, `, h("time", {}, time)),
     symbols(field, valued, missing),
     notes.length > 0 && h("p", {}, notes.join(" ")),
@@ -113,8 +115,8 @@ export function hint(field, i) {
     ...(value !== null && field.column ? qualifiers(field, [columnOf(field, i)]) : []),
     value !== null && !TODAY.includes(field.variable) && `${field.minutes[i]} min before`,
     field.derived?.[i] && "derived",
-    report?.state !== "ok" && report?.state,
-    ...(report?.findings ?? []).map((/** @type {string} */ finding) => finding.split(" since ")[0]),
+    report?.maintenance_until ? `in maintenance until ${utc(Date.parse(report.maintenance_until) / 1000)} UTC` : report?.state !== "ok" && report?.state,
+    ...(report?.findings ?? []).map((/** @type {string} */ finding) => finding.split(" (")[0]),
   ];
   return [...head, h("b", {}, value === null ? "no value" : withUnit(reading(value, field.unit, 2), field.unit)), ` ${details.filter(Boolean).join(", ")}`];
 }

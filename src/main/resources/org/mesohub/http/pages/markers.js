@@ -2,7 +2,7 @@
 
 import { drawBarb } from "./barb.js";
 import { drawDots } from "./dots.js";
-import { isSuspect, label } from "./field.js";
+import { isRanked, isSuspect, label } from "./field.js";
 import { around } from "./labels.js";
 import { worldX, worldY } from "./mercator.js";
 
@@ -70,7 +70,7 @@ export class Markers {
       if (!this.shown[i] || x < -9 || y < -9 || x > size.width + 9 || y > size.height + 9) continue;
       (this.value[i] !== null ? valued : this.#field.reports?.[i]?.state === "silent" ? silent : empty).push({ i, x, y });
     }
-    const extremes = this.#extremes(valued, space);
+    const extremes = this.#extremes(valued.filter(({ i }) => isRanked(this.#field, i)), space);
     const labels = this.#labels(context, extremes, valued, [...silent, ...empty], size, space);
     return (colours) => {
       drawEmpty(context, empty, colours);

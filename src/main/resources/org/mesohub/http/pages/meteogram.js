@@ -4,7 +4,7 @@ import { chart, coverageTrace, periodPoints } from "./chart.js";
 import { measurand, periodSpans, rowSpans, seriesMeasurand, withOthers } from "./marks.js";
 import { resolution } from "./range.js";
 import { PRECIPITATION, columnLabel, companion, gapSeconds, mainColumn, numberCount, numericRows, reports, sameSensor } from "./series.js";
-import { COVERAGE_MIN, bySeries, coverageOf, isPrecipitation, isSeriesOf, mainSeries, statistics, sum } from "./statistics.js";
+import { COVERAGE_MIN, OF_SUMMARY, bySeries, coverageOf, dailyExtremes, isPrecipitation, isSeriesOf, mainSeries, statistics, sum } from "./statistics.js";
 import { qualityNotes, seriesLabel } from "./table.js";
 import { HOUR } from "./time.js";
 import { emptyState, note, percent, quantity } from "./widgets.js";
@@ -42,7 +42,7 @@ const NOTHING = "Nothing to plot in this range. Try All, or look at Table and Av
 export function aggregation({ variables }, every) {
   const ids = PANELS.flatMap((panel) => (panel.bars ? [] : panel.ids)).filter((id) => id === "air_temperature" || (!variables.length && id !== BATTERY) || variables.includes(id));
   const totals = variables.some(isPrecipitation);
-  return { every, var: [...ids, ...(totals ? ["precipitation"] : [])].join(), stat: `min,mean,max,count${totals ? ",sum" : ""}` };
+  return { every, var: [...ids, ...ids.flatMap((id) => dailyExtremes(id, variables)), ...(totals ? ["precipitation"] : [])].join(), stat: `min,mean,max,count${totals ? ",sum" : ""}` };
 }
 
 /** @type {(context: Context) => Promise<HTMLElement[]>} */
@@ -190,6 +190,6 @@ async function aggregated(context, every) {
     note(`Mean and min–max band of each ${every}. Orange on the axis: under ${percent(COVERAGE_MIN)} coverage.`),
     ...absent(context, all),
     ...charts,
-    note(DRAG, "Values that failed a quality check or are flagged bad are omitted.", !context.edits && "Without a token, flags are marked only in ranges of up to 31 days.", all.flatMap((periods) => [...bySeries(periods)]).length > shown && "Table has further series."),
+    note(DRAG, OF_SUMMARY, "Values that failed a quality check or are flagged bad are omitted.", !context.edits && "Without a token, flags are marked only in ranges of up to 31 days.", all.flatMap((periods) => [...bySeries(periods)]).length > shown && "Table has further series."),
   ];
 }

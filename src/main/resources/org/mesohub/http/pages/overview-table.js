@@ -1,6 +1,6 @@
 /** The table of the Stations page. An update changes only the cells that differ, which keeps the focus and the scroll position. */
 
-import { h, reading, span, unit } from "./words.js";
+import { h, reading, span, unit, utc } from "./words.js";
 
 /**
  * A row of /overview.json; the current values and today's figures are keyed by their column.
@@ -11,9 +11,10 @@ import { h, reading, span, unit } from "./words.js";
 /** @type {Record<string, {label: string, mark: string, meaning: string}>} In the order of urgency. */
 export const STATES = {
   silent: { label: "Silent", mark: "✕", meaning: "has stopped reporting" },
-  suspect: { label: "Suspect", mark: "▲", meaning: "has open findings of the checks" },
+  suspect: { label: "Suspect", mark: "▲", meaning: "has a faulty sensor or unreviewed findings" },
   late: { label: "Late", mark: "◐", meaning: "has missed reports" },
-  ok: { label: "OK", mark: "✓", meaning: "reports on time" },
+  maintenance: { label: "Maintenance", mark: "‖", meaning: "is in maintenance, and raises no alerts" },
+  ok: { label: "OK", mark: "✓", meaning: "reports usable values on time" },
   unavailable: { label: "Unavailable", mark: "?", meaning: "is at a cluster that does not respond or no longer shares it" },
 };
 
@@ -57,9 +58,9 @@ function valueText(row, name, code) {
 const CELLS = {
   station: ({ network, station, name, peer }) => [
     h("a", { href: `#/station?${new URLSearchParams({ station: `${network}/${station}` })}` }, name || station), h("small", {}, `${network}/${station}`), peer ? h("small", {}, `cluster ${peer}`) : ""],
-  state: ({ state }) => [stateLabel(state)],
+  state: ({ state, maintenance_until: until }) => [stateLabel(state), until ? h("small", {}, `until ${utc(Date.parse(until) / 1000)} UTC`) : ""],
   age: ({ age, interval, state }) => [state === "unavailable" ? "unknown" : age === null ? "never" : age < 0 ? "in the future" : age < 60 ? "just now" : `${span(age - (age % 60))} ago`, h("small", {}, interval ? `every ${span(interval)}` : "")],
-  findings: ({ findings, time, state }) => findings?.map((text) => h("p", {}, text.replaceAll("_", " ").replace(/(\d)T(\d\d:\d\d):\d\dZ/g, "$1 $2 UTC"))) ?? (time && state !== "unavailable" ? [h("small", {}, "not checked yet")] : []),
+  findings: ({ findings, time, state }) => findings?.map((text) => h("p", {}, text)) ?? (time && state !== "unavailable" ? [h("small", {}, "not checked yet")] : []),
 };
 
 export class StationTable {

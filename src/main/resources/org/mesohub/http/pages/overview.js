@@ -34,7 +34,9 @@ const networks = new Set();
 let descriptions = new Map();
 
 const table = new StationTable((column) => go({ sort: (view.sort || "state") === column ? `-${column}` : column }));
-const chips = ["", ...Object.keys(STATES)].map((state) => h("button", { type: "button", value: state, hidden: state === "unavailable", title: state ? `A station that ${STATES[state].meaning}` : null, onclick: () => go({ state: view.state === state ? "" : state }) },
+/** These have a button only while a station is in them. */
+const RARE_STATES = ["maintenance", "unavailable"];
+const chips = ["", ...Object.keys(STATES)].map((state) => h("button", { type: "button", value: state, hidden: RARE_STATES.includes(state), title: state ? `A station that ${STATES[state].meaning}` : null, onclick: () => go({ state: view.state === state ? "" : state }) },
   h("b", {}, "–"), state ? stateLabel(state) : h("span", {}, "All")));
 const search = h("input", { type: "search", id: "stations-search", placeholder: "Name or id", ariaLabel: "Search by name or id", oninput: () => go({ search: search.value }, TYPING_MS) });
 const network = h("select", { id: "stations-network", ariaLabel: "Network", onchange: () => go({ network: network.value }) });
@@ -166,7 +168,7 @@ function render({ cluster, total, counts, notices: sentences, units: codes, stat
   setText(updated, `as of ${rendered.time}`);
   for (const chip of chips) {
     setText(chip.firstChild, count(chip.value ? counts[chip.value] ?? 0 : all));
-    chip.hidden = chip.value === "unavailable" && !counts.unavailable && view.state !== chip.value;
+    chip.hidden = RARE_STATES.includes(chip.value) && !counts[chip.value] && view.state !== chip.value;
   }
   offerNetworks(stations.map((row) => row.network));
   table.update(stations.map((row) => ({ ...row, peer: row.cluster === cluster ? "" : row.cluster })), codes, view.sort || "state");

@@ -3,7 +3,7 @@
 import { chart, coverageTrace, periodPoints } from "./chart.js";
 import { periodSpans, seriesMeasurand } from "./marks.js";
 import { daysIn } from "./range.js";
-import { COVERAGE_MIN, coverageOf, mainSeries, statistics } from "./statistics.js";
+import { COVERAGE_MIN, TOTAL_COVERAGE_MIN, coverageOf, mainSeries, statistics } from "./statistics.js";
 import { emptyState, figures, note, percent, quantity } from "./widgets.js";
 import { count } from "./words.js";
 
@@ -29,7 +29,7 @@ export async function precipitation(station, context) {
   return [
     figures([
       ["Total", !total && traceOnly ? "Trace" : quantity(total, unit), coverage < 1 ? "incomplete" : ""],
-      [`Wettest ${every}`, quantity(wet[0]?.stat.sum, unit), wet[0]?.period],
+      [`Wettest ${every}`, quantity(wet[0]?.stat.sum, unit), wet[0] && wet[0].period + (wet[0].coverage < TOTAL_COVERAGE_MIN ? ", incomplete" : "")],
       [`Wet ${every}s`, `${count(wet.length)} of ${count(series.length)}`, traceOnly ? `${count(traceOnly)} more with a trace` : ""],
       ["Coverage", percent(coverage)],
     ]),

@@ -35,10 +35,20 @@ const fieldFacts = ({ identifiers = {}, attributes = {}, ...fields }) => [
 ];
 
 /**
- * What changed at the start of each period, and the notes.
- * @type {(history: History) => {time: number, title: string, lines: string[]}[]}
+ * The title and the lines of a note. Maintenance and dismissals are stored as notes.
+ * @type {(text: string) => string[]}
  */
-function events({ periods = [], notes = [] }) {
+function noteParts(text) {
+  const [, checks, variables] = /^\[dismissed\] (\S+) (.+)$/.exec(text) ?? [];
+  if (checks) return ["Finding dismissed", `${variables.split(",").map(variableLabel).join(", ")} (${checks.replaceAll("_", " ").replaceAll(",", ", ")})`];
+  return text === "[maintenance]" ? ["Maintenance"] : ["Note", text];
+}
+
+/**
+ * What changed at the start of each period, and the notes.
+ * @type {(history: History, zone: Zone) => {time: number, title: string, lines: string[]}[]}
+ */
+function events({ periods = [], notes = [] }, zone) {
   const facts = periods.map(({ fields = {}, sensors = [] }) => new Map([...fieldFacts(fields), ...sensors.map(sensorFact)].filter(([, value]) => value)));
   const changes = periods.map((period, i) => {
     const [before = new Map(), after] = [facts[i - 1], facts[i]];
@@ -48,7 +58,10 @@ function events({ periods = [], notes = [] }) {
     const title = (moved && "Moved") || (retired && "Retired") || (!before.size && "First record") || (changed.every((name) => name.includes(" sensor")) ? "Sensors changed" : "Changed");
     return { time: periodOf(period).from, title, lines: changed.map((name) => `${name}: ${after.get(name) ?? "none"}${before.has(name) ? ` (was ${before.get(name)})` : ""}`) };
   });
-  const remarks = notes.map((one) => ({ time: periodOf(one).from, title: one.stamp?.author ? `Note by ${one.stamp.author}` : "Note", lines: [one.note ?? ""] }));
+  const remarks = notes.map((one) => {
+    const [kind, ...lines] = noteParts(one.note ?? "");
+    return { time: periodOf(one).from, title: one.stamp?.author ? `${kind} by ${one.stamp.author}` : kind, lines: kind === "Note" ? lines : [...lines, periodText(periodOf(one), zone)] };
+  });
   return [...changes.filter(({ lines }) => lines.length), ...remarks].sort((a, b) => a.time - b.time || 0).reverse();
 }
 
@@ -63,7 +76,7 @@ function summary({ flag, adjust, describe, sensor, note: text, rename, station }
   if (describe) return fieldFacts(describe).map(([name, value]) => `${name}: ${value || "cleared"}`).join("; ");
   if (sensor) return Object.keys(sensor).length > 1 ? sensorFact(sensor).join(": ") : `${variableLabel(sensor.variable)} sensors removed`;
   if (rename) return `Renamed from ${station} to ${rename}`;
-  return text ? `Note: ${text}` : "Records removed";
+  return text ? noteParts(text).join(": ") : "Records removed";
 }
 
 /** @type {(edit: Edit, zone: Zone) => string} */
@@ -120,7 +133,7 @@ export function historyLists(history, context) {
   const own = context.edits?.filter((edit) => edit.network === station.network && ids.includes(edit.station)).reverse();
   const rules = own?.filter((edit) => edit.flag ?? edit.adjust) ?? [];
   const others = own?.filter((edit) => !rules.includes(edit)) ?? [];
-  const timeline = events(history);
+  const timeline = events(history, zone);
   const list = (/** @type {Edit[]} */ edits) => h("ol", { className: "entries" }, edits.map((edit) => editItem(edit, context)));
   return [
     h("section", { className: "records" },

@@ -5,10 +5,9 @@ import { MARK_NAMES } from "./marks.js";
 import { COMPASS, SECTOR_DEGREES } from "./rose.js";
 import { sitedAt } from "./search.js";
 import { PRECIPITATION, columnLabel, companion, gapSeconds, mainColumn, numericRows } from "./series.js";
-import { seriesLabel } from "./table.js";
 import { UTC, localDate, localTime, namedZone, parseTime, startOfDay, stationZone } from "./time.js";
 import { figures, note, quantity } from "./widgets.js";
-import { count, h, span, unit } from "./words.js";
+import { count, h, span } from "./words.js";
 
 /** @typedef {import("./search.js").Station} Station */
 /** @typedef {import("./time.js").Zone} Zone */
@@ -53,21 +52,18 @@ export function statusLine(station, health, zone) {
   const last = health?.time ? parseTime(health.time) : station.last;
   return h("p", { className: "status" },
     health && h("strong", { className: "health", "data-state": health.state }, health.state),
+    health?.maintenance_until && ` In maintenance until ${localTime(parseTime(health.maintenance_until), zone)} ${zone.label}.`,
     last === null ? " No report is known." : ` Last report ${ageText(last)}, at ${localTime(last, zone)} ${zone.label}.`,
     health?.interval ? ` It usually reports every ${span(health.interval).replace(/^1 h$/, "hour").replace(/^1 d$/, "day")}.` : null,
     health?.state === "ok" && !health.findings && " Its values have not been checked yet.",
     health?.peer ? ` Its data come from cluster ${health.peer}${health.state === "unavailable" ? ", which does not respond or no longer shares them" : ""}.` : null);
 }
 
-/** @type {(health: Health | null, zone: Zone) => HTMLElement | ""} */
-export function findings(health, zone) {
+/** @type {(health: Health | null) => HTMLElement | ""} */
+export function findings(health) {
   /** @type {string[]} */
   const texts = health?.findings ?? [];
-  const readable = (/** @type {string} */ text) => text
-    .replace(/^\w+(?=:)/, seriesLabel)
-    .replace(/(?<=\d )(Cel\b|\[\S+\])/g, unit)
-    .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => localTime(parseTime(time), zone));
-  return texts.length ? h("ul", { className: "findings", ariaLabel: "Open findings" }, texts.map((text) => h("li", {}, readable(text)))) : "";
+  return texts.length ? h("ul", { className: "findings", ariaLabel: "Open findings" }, texts.map((text) => h("li", {}, text))) : "";
 }
 
 /** @type {(station: Station, context: import("./station.js").Context) => HTMLElement} */
@@ -136,7 +132,7 @@ function todaysFigures(health, zone) {
   const { today_min: low, today_max: high, today_rain: rain, state, units } = health;
   const since = `${state === "silent" ? "incomplete, " : ""}since ${otherDayStart(health, zone) ?? "00:00"}`;
   return [
-    low !== null && ["Today's low / high", `${quantity(low, units.today_min)} / ${quantity(high, units.today_max)}`, since, "today-extremes"],
+    (low ?? high) !== null && ["Today's low / high", `${quantity(low, units.today_min)} / ${quantity(high, units.today_max)}`, since, "today-extremes"],
     rain !== null && ["Rain today", quantity(rain, units.today_rain), since, "today-rain"],
   ].filter((figure) => figure !== false);
 }

@@ -133,7 +133,7 @@ export function stationView(id, go, onUpdate) {
     body.classList.remove("unknown");
     controls.update(context, view);
     showSummary = (row) => summary.replaceChildren(
-      statusLine(station, row, zone), findings(row, zone), "failure" in latest ? errorMessage(latest.failure) : latestValues(latest, row, zone), zoneNote(station, row, context));
+      statusLine(station, row, zone), findings(row), "failure" in latest ? errorMessage(latest.failure) : latestValues(latest, row, zone), zoneNote(station, row, context));
     showSummary(health);
     site.replaceChildren(metadata(station, context));
     onUpdate(context);

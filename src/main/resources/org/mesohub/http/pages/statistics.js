@@ -7,6 +7,12 @@ import { HOUR, iso, parseTime } from "./time.js";
 /** A period with less coverage is marked as incomplete. */
 export const COVERAGE_MIN = 0.8;
 
+/** The same for a total. */
+export const TOTAL_COVERAGE_MIN = 0.95;
+
+/** Explains a table or chart of periods. */
+export const OF_SUMMARY = "Highs and lows are those of the daily summary, which includes reported extremes. Means are those of the samples.";
+
 const HECTOPASCALS = "air_pressure_at_mean_sea_level=hPa,surface_air_pressure=hPa";
 
 /**
@@ -44,10 +50,34 @@ export const displayUnits = (system) => `${system},${HECTOPASCALS}${system === "
 /** @type {(station: Station, context: Context, params: Record<string, string>) => Promise<Period[]>} */
 export async function statistics(station, context, params) {
   const json = await request({ ...selection(station, context), ...params }, context);
-  return records(json).map(({ period, variable, unit, basis, coverage, start, end, ...rest }) => ({
+  return withDailyExtremes(records(json).map(({ period, variable, unit, basis, coverage, start, end, ...rest }) => ({
     period, variable, unit, basis, coverage, start: parseTime(start), end: parseTime(end),
     stat: Object.fromEntries(Object.entries(rest).filter(([, value]) => typeof value === "number")),
-  }));
+  })));
+}
+
+/**
+ * The elements of the daily summary that may differ from the extremes of a variable's samples.
+ * @param {string} id
+ * @param {string[]} reported the station's variables; a logger's extremes have their own names, such as `RH_Max`
+ */
+export function dailyExtremes(id, reported) {
+  if (["wind_speed_of_gust", "peak_wind_speed"].includes(id)) return [`${id}.max`];
+  const hasExtremes = ["surface_temperature", "relative_humidity", "wind_speed"].includes(id) && reported.some((name) => /min|max/i.test(name));
+  return hasExtremes || id === "air_temperature" ? [`${id}.min`, `${id}.max`] : [];
+}
+
+/**
+ * Merges rows such as `air_temperature.max` into the series of their sensor, where they replace the extreme of the samples.
+ * @type {(periods: Period[]) => Period[]}
+ */
+function withDailyExtremes(periods) {
+  const byName = new Map(periods.map(({ period, variable, stat }) => [`${period} ${variable}`, stat]));
+  return periods.filter(({ variable }) => !/\.(min|max)/.test(variable)).map((row) => {
+    const [, id, sensor] = /^(.+?)(?:_\d+(?:d|h|min|s))?((?:_m?\d+(?:p\d+)?m)?(?:_\d+)?)$/.exec(row.variable) ?? [];
+    const extremes = ["min", "max"].map((name) => [name, byName.get(`${row.period} ${id}.${name}${sensor}`)?.[name]]);
+    return { ...row, stat: { ...row.stat, ...Object.fromEntries(extremes.filter(([, value]) => value !== undefined)) } };
+  });
 }
 
 /**

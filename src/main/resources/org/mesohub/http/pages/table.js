@@ -2,7 +2,7 @@
 
 import { MARK_NAMES, periodSpans, seriesMeasurand } from "./marks.js";
 import { columnLabel } from "./series.js";
-import { bySeries, isSeriesOf, sum } from "./statistics.js";
+import { OF_SUMMARY, bySeries, isSeriesOf, sum } from "./statistics.js";
 import { localTime } from "./time.js";
 import { emptyState, note, percent } from "./widgets.js";
 import { VARIABLES, count, h, number, reading, unit, variable } from "./words.js";
@@ -111,7 +111,7 @@ export function periodTable(periods, every, station, context) {
   const labels = [...bounds.keys()].sort();
   return [
     pagedTable([["Period", every], ...columns.map(({ heading }) => heading)], labels, (label) => [label, ...columns.map(({ text }) => text(label))]),
-    note(`A ${every} without data has no row. Ranges of up to 31 days list every report and variable.`),
+    note(`A ${every} without data has no row. Ranges of up to 31 days list every report and variable.`, OF_SUMMARY),
   ];
 }
 

@@ -51,6 +51,7 @@ final class Questions {
           new Question("stats-derived", EVERYWHERE, ANY, StatisticsQuestions::derived),
           new Question("stats-rain", EVERYWHERE, Filter::stationOnly, StatisticsQuestions::rain),
           new Question("indices", EVERYWHERE, Filter::networkOnly, SummaryQuestions::indices),
+          new Question("download", EVERYWHERE, Filter::networkOnly, SummaryQuestions::download),
           new Question("report", EVERYWHERE, Filter::networkOnly, SummaryQuestions::reports),
           new Question("overview", STORES, Filter::stationOnly, SummaryQuestions::overview),
           new Question(

@@ -11,6 +11,7 @@ import static org.mesohub.node.model.oracle.Variable.TEMPERATURE;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -98,7 +99,7 @@ final class RowOperations {
       row.keySet().retainAll(columns);
       rows.put(key, row);
       csv.append('\n').append(step.id().replace('/', ',')).append(',').append(Span.time(slot));
-      columns.forEach(column -> csv.append(',').append(row.get(column)));
+      columns.forEach(column -> csv.append(',').append(Objects.toString(row.get(column), "")));
     }
     return oracle.writes().put(step.number(), station, rows)
         ? clusters -> clusters.put(step, csv + "\n")
@@ -117,6 +118,13 @@ final class RowOperations {
     row.put(SPEED, calm ? 0 : random.nextInt(50, 120) / 10.0);
     row.put(DIRECTION, calm ? 0 : 10.0 * random.nextInt(1, 37));
     row.put(GAUGE, 20 + 65 * site + 1.5 * (slot - slot % 3));
+    // Extremes of 12 hours at 06 and 18 UTC. The second day has none, and the third no minimum.
+    if (Set.of(2, 26).contains(slot)) {
+      row.put(Variable.LOW, random.nextInt(-150, -80) / 10.0);
+    }
+    if (Set.of(6, 22, 30).contains(slot)) {
+      row.put(Variable.HIGH, random.nextInt(80, 150) / 10.0);
+    }
     return row;
   }
 }

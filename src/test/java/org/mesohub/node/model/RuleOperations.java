@@ -27,7 +27,8 @@ final class RuleOperations {
   static Operation.@Nullable Action flag(Step step, Oracle oracle) {
     boolean all = step.text("of").equals("all");
     Rule.Kind grade = Rule.Kind.valueOf(step.text("as").toUpperCase(Locale.ROOT));
-    var rule = new Rule(grade, all ? Variable.MEASURED : List.of(variable(step)), step.span(), 0);
+    var rule =
+        new Rule(grade, all ? Variable.MEASURED : variable(step).withExtremes(), step.span(), 0);
     return add(
         step,
         oracle,
@@ -92,7 +93,7 @@ final class RuleOperations {
 
   private static Operation.@Nullable Action adjust(
       Step step, Oracle oracle, Rule.Kind kind, double amount, String unit) {
-    var rule = new Rule(kind, List.of(variable(step)), step.span(), amount);
+    var rule = new Rule(kind, variable(step).withExtremes(), step.span(), amount);
     String option = kind.name().toLowerCase(Locale.ROOT);
     return add(
         step,

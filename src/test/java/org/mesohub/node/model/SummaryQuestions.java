@@ -6,71 +6,98 @@ import static org.mesohub.node.model.oracle.Variable.SPEED;
 import static org.mesohub.node.model.oracle.Variable.TEMPERATURE;
 
 import io.vertx.core.json.JsonObject;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.mesohub.node.model.oracle.Description;
-import org.mesohub.node.model.oracle.Formulas;
 import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.Station;
+import org.mesohub.node.model.oracle.StationDay;
 import org.mesohub.node.model.oracle.Variable;
+import org.mesohub.node.model.oracle.World;
 
-/** Indices, reports and the overview. */
+/** The products that read the daily summary. Each must show the same {@link StationDay}. */
 final class SummaryQuestions {
   private static final Span TODAY = new Span(Span.NOW - Span.SLOTS_PER_DAY, Span.NOW);
 
   /** The days of the first month. */
   private static final Span MAY = new Span(0, 2 * Span.SLOTS_PER_DAY);
 
-  private static final Pattern REPORT_DAY =
-      Pattern.compile("<th scope=\"row\">(\\d+)</th><td>([^<]*)</td><td>([^<]*)</td>");
+  private static final List<String> ELEMENTS = List.of("TX", "TN", "TM", "HDD", "RR");
   private static final List<Variable> CURRENT = List.of(TEMPERATURE, HUMIDITY, SPEED);
-
-  /** A report shows tenths of a degree. */
-  private static final double ROUNDING = 0.051;
 
   private SummaryQuestions() {}
 
-  /** A day has indices once it is over, and extremes if it has six samples. */
+  /** A day has indices once it is over. */
   static void indices(Inquiry inquiry) {
-    for (Station station : inquiry.stations()) {
-      expectExtremes(inquiry, station, new Span(0, TODAY.from()), 6);
-      for (int day = 0; day < TODAY.from(); day += Span.SLOTS_PER_DAY) {
-        StatisticsQuestions.expectRain(
-            inquiry.expected(),
-            station.id() + " " + Span.date(day) + " RR",
-            station,
-            new Span(day, day + Span.SLOTS_PER_DAY));
-      }
-    }
+    expectDays(inquiry, new Span(0, TODAY.from()));
     String url =
-        "/indices.csv?index=TX,TN,RR&every=day&zone=UTC&min-coverage=0"
+        "/indices.csv?index=TX,TN,TM,HDD=HDD18C,RR&every=day&zone=UTC"
             + inquiry.filter().parameters();
     for (Map<String, String> line : inquiry.client().table(url)) {
-      inquiry
-          .actual()
-          .putColumns(Ids.of(line) + " " + line.get("period"), line, List.of("TX", "TN", "RR"));
+      inquiry.actual().putColumns(Ids.of(line) + " " + line.get("period"), line, ELEMENTS);
     }
   }
 
-  /** A report needs 80 % of a day. It must also succeed in the zone that the position implies. */
+  /** The rows of the Data page's daily download, with the degree days of both temperatures. */
+  static void download(Inquiry inquiry) {
+    expectDays(inquiry, new Span(0, Span.NOW));
+    String url =
+        "/stats.csv?var=daily_temperature,precipitation,air_temperature&stat=min,max,mean,sum,hdd&base=18C&every=day&zone=UTC&units=metric"
+            + inquiry.filter().parameters();
+    for (Map<String, String> line : inquiry.client().table(url)) {
+      String name = Ids.of(line) + " " + line.get("period") + " ";
+      Map<String, String> columns =
+          switch (line.get("variable")) {
+            case "daily_temperature" ->
+                Map.of("TX", "max", "TN", "min", "TM", "mean", "HDD", "hdd");
+            case "precipitation" -> Map.of("RR", "sum");
+            default -> Map.of("hdd", "hdd");
+          };
+      columns.forEach((element, column) -> inquiry.actual().put(name + element, line.get(column)));
+    }
+    forEachDay(
+        inquiry,
+        new Span(0, Span.NOW),
+        (name, station, first) -> {
+          StationDay day = StationDay.of(station, first);
+          if (day.values(TEMPERATURE).count() > 0) {
+            inquiry.expected().put(name + "hdd", day.heatingDegrees());
+          }
+        });
+  }
+
+  /**
+   * A report marks incomplete highs. A forwarded one must also succeed in the zone that the
+   * position implies.
+   */
   static void reports(Inquiry inquiry) {
+    expectDays(inquiry, MAY);
+    forEachDay(
+        inquiry,
+        MAY,
+        (name, station, first) -> {
+          if (StationDay.of(station, first).isComplete(Variable.HIGH)) {
+            inquiry.expected().put(name + "complete", true);
+          }
+        });
     for (Station station : inquiry.stations()) {
-      expectExtremes(inquiry, station, MAY, 7);
-      String url = "/report.html?month=2024-05&station=" + station.ids().get(0);
-      String local = inquiry.client().get(url);
-      String page = inquiry.client().get(url + "&zone=UTC").replace('−', '-');
-      if (local.isEmpty() && !page.isEmpty()) {
+      String url = "/report.json?month=2024-05&station=" + station.ids().get(0);
+      List<JsonObject> days = inquiry.client().objects(url + "&zone=UTC", "parts");
+      if (inquiry.client().cluster().equals(World.PEER)
+          && inquiry.client().get(url).isEmpty()
+          && !days.isEmpty()) {
         inquiry.actual().put(station.id() + " local report", "not found");
       }
-      Matcher day = REPORT_DAY.matcher(page);
-      while (page.contains(">Temperature (") && day.find()) {
-        String name = station.id() + " 2024-05-" + day.group(1);
-        inquiry.actual().put(name + " TX", day.group(2).replace("M", ""));
-        inquiry.actual().put(name + " TN", day.group(3).replace("M", ""));
+      for (JsonObject day : days) {
+        String name = station.id() + " " + day.getString("label") + " ";
+        for (String element : ELEMENTS) {
+          JsonObject figure = day.getJsonObject("figures").getJsonObject(element, new JsonObject());
+          inquiry.actual().put(name + element, figure.getValue("value"));
+          if (element.equals("TX") && !figure.getBoolean("is_incomplete", true)) {
+            inquiry.actual().put(name + "complete", true);
+          }
+        }
       }
     }
   }
@@ -133,23 +160,46 @@ final class SummaryQuestions {
         }
       }
     }
-    List<Row> today = Formulas.byDate(station.rows(), TEMPERATURE).get(Span.date(TODAY.from()));
-    if (today != null) {
-      expected.put(id + " today_min", Formulas.summary(today, TEMPERATURE).getMin());
-      expected.put(id + " today_max", Formulas.summary(today, TEMPERATURE).getMax());
-    }
+    StationDay today = StationDay.of(station, TODAY.from());
+    expectExtreme(expected, id + " today_min", today, Variable.LOW);
+    expectExtreme(expected, id + " today_max", today, Variable.HIGH);
     StatisticsQuestions.expectRain(expected, id + " today_rain", station, TODAY);
   }
 
-  private static void expectExtremes(Inquiry inquiry, Station station, Span days, int samplesMin) {
-    Formulas.byDate(station.rows(), TEMPERATURE)
-        .forEach(
-            (date, rows) -> {
-              if (days.contains(rows.get(0).slot()) && rows.size() >= samplesMin) {
-                DoubleSummaryStatistics day = Formulas.summary(rows, TEMPERATURE);
-                inquiry.expected().put(station.id() + " " + date + " TX", day.getMax(), ROUNDING);
-                inquiry.expected().put(station.id() + " " + date + " TN", day.getMin(), ROUNDING);
-              }
-            });
+  private interface DayVisitor {
+    void visit(String name, Station station, int firstSlot);
+  }
+
+  private static void forEachDay(Inquiry inquiry, Span days, DayVisitor visitor) {
+    for (Station station : inquiry.stations()) {
+      for (int first = days.from(); first < days.to(); first += Span.SLOTS_PER_DAY) {
+        visitor.visit(station.id() + " " + Span.date(first) + " ", station, first);
+      }
+    }
+  }
+
+  private static void expectDays(Inquiry inquiry, Span days) {
+    Facts expected = inquiry.expected();
+    forEachDay(
+        inquiry,
+        days,
+        (name, station, first) -> {
+          StationDay day = StationDay.of(station, first);
+          expectExtreme(expected, name + "TX", day, Variable.HIGH);
+          expectExtreme(expected, name + "TN", day, Variable.LOW);
+          expected.put(name + "TM", day.mean());
+          expected.put(name + "HDD", day.heatingDegrees());
+          StatisticsQuestions.expectRain(
+              expected, name + "RR", station, new Span(first, first + Span.SLOTS_PER_DAY));
+        });
+  }
+
+  /** A lone sample gives no extreme if the estimated reporting interval is a day. */
+  private static void expectExtreme(
+      Facts expected, String name, StationDay day, Variable reported) {
+    expected.put(name, day.extreme(reported));
+    if (!day.isComplete(reported) && day.values(TEMPERATURE).count() == 1) {
+      expected.allowAbsence(name);
+    }
   }
 }

@@ -61,13 +61,13 @@ class MapIT {
       }
       """;
 
-  private static final String LEGEND_OF_TWO =
+  private static final String LEGEND_OF_FOUR =
       """
       ({ legend }) => legend({
-        variable: 'today_max', unit: 'Cel', time: '2021-02-03T12:00Z', station: ['A', 'B'], value: [21.6, 4],
+        variable: 'today_max', unit: 'Cel', time: '2021-02-03T12:00Z', station: ['A', 'B', 'C', 'D'], value: [21.6, 4, 9, -30],
         columns: [{ variable: 'today_max', level: '', interval: 0 }],
-        reports: [{ state: 'suspect', zone: 'UTC' }, { state: 'ok', zone: 'Europe/Madrid' }],
-      }, [1, 1], { fixed: true, ticks: [0, 30], colours: ['red'], index: () => 0, freezing: 0 }).map((part) => part.textContent).join('|')
+        reports: [{ state: 'suspect', zone: 'UTC' }, { state: 'ok', zone: 'Europe/Madrid' }, { state: 'ok' }, { state: 'maintenance' }],
+      }, [1, 1, 1, 1], { fixed: true, ticks: [0, 30], colours: ['red'], index: () => 0, freezing: 0 }).map((part) => part.textContent).join('|')
       """;
 
   @RegisterExtension static final Chromium CHROMIUM = new Chromium();
@@ -197,9 +197,13 @@ class MapIT {
                   """))
           .isEqualTo("−0.4 −0.04 0 0 10 −2.3 1013.3 0.0001 0.2 T 0.004 0.012 100");
       assertThat(inModule(browser, "scale.js", TEMPERATURE_FAULTS)).isEmpty();
-      assertThat(inModule(browser, "legend.js", LEGEND_OF_TWO))
-          .contains("Highest 21.6 A (suspect)", "1 suspect", "midnight; 1 since 00:00 UTC")
-          .doesNotContain("B (suspect)");
+      assertThat(inModule(browser, "legend.js", LEGEND_OF_FOUR))
+          .contains(
+              "Highest 9 C",
+              "Lowest 4 B",
+              "are not ranked",
+              "1 suspect",
+              "midnight; 1 since 00:00 UTC");
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.NamedCsvRecord;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -212,7 +214,7 @@ class OfficialValuesIT {
 
   /** The total is that of the Python package refet. The nights have stray values of radiation. */
   @Test
-  void seropedicaHasAnEvapotranspirationForEveryDay() throws IOException {
+  void seropedicaHasAnEvapotranspirationAndOneHighForEveryDay() throws IOException {
     Path archive = SharedData.file("inmet/rio_de_janeiro_2021_2022.tar.xz");
     try (var in = new TarArchiveInputStream(new XZInputStream(Files.newInputStream(archive)))) {
       for (var entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
@@ -225,6 +227,33 @@ class OfficialValuesIT {
     NamedCsvRecord year = indices("network=inmet&index=ETos&from=2021&to=2022").get(0);
     assertThat(number(year, "ETos")).isCloseTo(1356.41, within(0.02));
     assertThat(number(year, "coverage")).isEqualTo(1);
+
+    List<Double> highs =
+        new JsonObject(http.get("/report.json?station=inmet/A601&month=2022-11").expect(200).text())
+            .getJsonArray("parts").stream()
+                .map(
+                    day ->
+                        ((JsonObject) day)
+                            .getJsonObject("figures")
+                            .getJsonObject("TX")
+                            .getDouble("value"))
+                .toList();
+    assertThat(highs).hasSize(30).contains(34.2).filteredOn(high -> high >= 30).hasSize(13);
+    assertThat(downloadedHighs("day")).isEqualTo(highs);
+    assertThat(downloadedHighs("month")).containsExactly(34.2);
+  }
+
+  /** From the workbook that the Data page offers for November 2022. */
+  private static List<Double> downloadedHighs(String every) throws IOException {
+    String url =
+        "/stats.xlsx?station=inmet/A601&var=daily_temperature&from=2022-11-01&to=2022-12-01&zone=station,solar,UTC&units=metric&qc=remove&empty=true&every="
+            + every;
+    try (var book =
+        new ReadableWorkbook(new ByteArrayInputStream(http.get(url).expect(200).bytes()))) {
+      var rows = book.getFirstSheet().read();
+      int max = rows.get(0).stream().map(cell -> cell.getText()).toList().indexOf("max");
+      return rows.stream().skip(1).map(row -> row.getCell(max).asNumber().doubleValue()).toList();
+    }
   }
 
   /** REF-ET has another clear-sky radiation, and fills in the wind of 22 April. */

@@ -102,7 +102,8 @@ class OverviewOracleIT {
     var csv =
         new StringBuilder("network,station,time,air_temperature[Cel],air_temperature[Cel]/1200s,")
             .append(String.join(",", GAUGES))
-            .append('\n');
+            .append(
+                ",air_temperature_maximum[Cel]/1200s,air_temperature_minimum[Cel]/1200s,air_temperature_minimum[Cel]/43200s,air_temperature[Cel]@9\n");
     for (long time = from; time <= to; time += STEP) {
       for (int station = 0; station < STATIONS; station++) {
         csv.append(row(station, time));
@@ -123,10 +124,21 @@ class OverviewOracleIT {
     if ((kind == 2 && time % 3_600 != 0) || random.nextInt(25) == 0) {
       return "";
     }
-    var cells = new String[2 + GAUGES.size()];
+    var cells = new String[6 + GAUGES.size()];
     Arrays.fill(cells, "");
     if (random.nextInt(10) != 0) {
       cells[station % 2] = random.nextInt(40) == 0 ? "500" : "" + (random.nextInt(300) - 50) / 10.0;
+    }
+    int extra = 2 + GAUGES.size();
+    if (station % 3 == 0) {
+      cells[extra] = "" + random.nextInt(300) / 10.0;
+      cells[extra + 1] = "" + (random.nextInt(300) - 100) / 10.0;
+    }
+    if (station % 3 == 1 && time % 43_200 == 21_600) {
+      cells[extra + 2] = "" + -random.nextInt(100) / 10.0;
+    }
+    if (station % 4 == 2) {
+      cells[extra + 3] = "" + (random.nextInt(400) - 100) / 10.0;
     }
     cells[2 + kind] = String.format(Locale.ROOT, "%.1f", kind >= 4 ? counters[station] : amount);
     return "n,S%d,%s,%s\n".formatted(station, Instant.ofEpochSecond(time), String.join(",", cells));
@@ -137,7 +149,7 @@ class OverviewOracleIT {
     var curator = new Curator(node, station);
     Instant from = Instant.ofEpochSecond(seconds.get() - STEP * random.nextInt(12));
     Instant to = from.plusSeconds(STEP * (1 + random.nextInt(12)));
-    String variable = random.nextBoolean() ? "air_temperature" : "precipitation";
+    String variable = random.nextBoolean() ? "air_temperature@#0" : "precipitation";
     switch (random.nextInt(7)) {
       case 0 -> curator.flag(variable, from, to, Grade.BAD);
       case 1 -> curator.adjust(variable, from, to, ValueAdjustment.newBuilder().setGain("1.5"));
@@ -188,7 +200,7 @@ class OverviewOracleIT {
     var today = new HashMap<String, JsonObject>();
     for (JsonObject row :
         lines(
-            "/stats.ndjson?var=air_temperature,precipitation&stat=min,max,sum&zone=station,UTC&units=metric")) {
+            "/stats.ndjson?var=daily_temperature,precipitation&stat=min,max,sum&zone=station,UTC&units=metric")) {
       if (!row.getInstant("start").isAfter(now) && row.getInstant("end").isAfter(now)) {
         today.putIfAbsent(row.getString("station") + row.getString("variable").charAt(0), row);
       }
@@ -205,7 +217,7 @@ class OverviewOracleIT {
     assertThat(stations).hasSize(STATIONS);
     for (JsonObject row : stations) {
       String id = row.getString("station");
-      JsonObject degrees = today.getOrDefault(id + "a", new JsonObject());
+      JsonObject degrees = today.getOrDefault(id + "d", new JsonObject());
       String what = when + ", " + row;
       assertNumber(what, row.getDouble("today_min"), degrees.getDouble("min"));
       assertNumber(what, row.getDouble("today_max"), degrees.getDouble("max"));

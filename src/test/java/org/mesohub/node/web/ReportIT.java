@@ -25,6 +25,7 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -295,6 +296,72 @@ class ReportIT {
     assertThat(rain(days.getJsonObject(3)).getMap())
         .containsEntry("value", 0.0)
         .containsEntry("has_trace", false);
+  }
+
+  /**
+   * Hourly reports of four Junes. In 2023 the 14th lacks two hours and has the only gust; in 2021
+   * it lacks as many.
+   */
+  private static void putStorm() {
+    var csv =
+        new StringBuilder(
+            "network,station,time,wind_speed[m/s],wind_speed_of_gust[m/s]," + RAIN + "/3600s\n");
+    int noon = 13 * 24 + 12;
+    Map.of(2020, 40, 2021, 0, 2022, 20, 2023, 60)
+        .forEach(
+            (year, amount) -> {
+              for (int hour = 1; hour <= 30 * 24; hour++) {
+                if (year % 2 == 0 || hour < noon + 2 || hour > noon + 3) {
+                  csv.append(
+                      "uni,STORM,%s,%d,%s,%d\n"
+                          .formatted(
+                              Instant.parse(year + "-06-01T00:00:00Z").plusSeconds(3_600L * hour),
+                              2 + hour % 3,
+                              year == 2023 && hour == noon ? "21" : "",
+                              hour == noon || hour == noon + 1 ? amount : hour == 5 ? 10 : 0));
+                }
+              }
+            });
+    cli.ok("put -", csv.toString());
+  }
+
+  @Test
+  void whatADayWithAGapMeasuredCountsAndIsMarkedButMakesNoDryRecord() throws IOException {
+    putStorm();
+    String june = "station=STORM&month=2023-06";
+
+    Map<String, List<String>> rows = rows(html(june));
+    assertThat(rows.get("14")).startsWith("120.0*").contains("21.0");
+    assertThat(rows.get("Month")).startsWith("130.0*").contains("21.0*");
+    assertThat(rows.get("Precipitation ≥ 20 mm")).containsExactly("1*");
+    assertThat(rows.get("Precipitation (mm)"))
+        .containsExactly("130.0*", "", "highest of 3*", "130.0*", "2023", "50.0", "2022");
+    assertThat(rows(html("station=STORM&month=2021-06")).get("Precipitation (mm)"))
+        .as("no rank")
+        .startsWith("10.0*", "", "");
+
+    String command = "report -s STORM --month 2023-06 -f ";
+    assertThat(cli.ok(command + "table")).contains("130.0*", "120.0*");
+    var json = new JsonObject(cli.ok(command + "json"));
+    assertThat(rain(json.getJsonObject("period")).getMap())
+        .containsEntry("value", 130.0)
+        .containsEntry("days_with_data", 29)
+        .containsEntry("is_incomplete", true);
+    assertThat(List.of(12, 13))
+        .map(day -> rain(json.getJsonArray("parts").getJsonObject(day)).getBoolean("is_incomplete"))
+        .containsExactly(false, true);
+
+    var bytes = new ByteArrayInputStream(http.get("/report.xlsx?" + june, OPS).expect(200).bytes());
+    try (var book = new ReadableWorkbook(bytes, new ReadingOptions(true, false))) {
+      assertThat(book.getFirstSheet().read())
+          .filteredOn(row -> row.getCellText(0).equals("Month"))
+          .singleElement()
+          .satisfies(
+              row -> {
+                assertThat(row.getCell(1).asNumber()).isEqualByComparingTo("130");
+                assertThat(row.getCell(1).getDataFormatString()).endsWith("*");
+              });
+    }
   }
 
   @Test

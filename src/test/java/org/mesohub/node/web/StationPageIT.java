@@ -192,6 +192,41 @@ class StationPageIT {
   }
 
   @Test
+  void theTableTheClimateAndTheDownloadHaveTheReportedHighAndAFlagMayStayOpen() throws Exception {
+    var rows =
+        new StringBuilder(
+            "network,station,time,air_temperature[Cel],air_temperature_maximum[Cel]/3600s\n");
+    for (int hour = 0; hour <= 96; hour++) {
+      rows.append(
+          "uni,PEAK,%s,16.8,%s\n"
+              .formatted(
+                  Instant.parse("2021-06-01T00:00:00Z").plusSeconds(3_600L * hour),
+                  hour == 38 ? 17.9 : 16.8));
+    }
+    node.put(rows.toString().getBytes(UTF_8));
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open(url("/#/station?station=uni/PEAK&from=2021-06-01&to=2021-07-10&tab=table"));
+      browser.awaitText(PAGE + " .values", "2021-06-02 16.8 16.8 17.9");
+      browser.click(PAGE + " .tabs [value=climate]");
+      browser.awaitText(PAGE, "Highest 17.9 °C");
+
+      browser.open(url("/#/data?station=uni/PEAK&from=2021-06-02&to=2021-06-02&every=day"));
+      browser.awaitText(
+          "#download-result", "var=daily_temperature&", "unreviewed finding", "frozen");
+
+      browser.open(url("/#/station?station=uni/PEAK&from=2021-06-04&to=2021-06-04"));
+      browser.awaitText(PAGE, "Reported extremes");
+      browser.click(PAGE + " .plot .select");
+      browser.click(".period .open-end");
+      browser.awaitText(".extent", "From 2021-06-04 00:00 on", "Later reports are included");
+      browser.click(".period [value=flag]");
+      save(browser, "logger hangs");
+      browser.awaitText("#history", "From 2021-06-04 00:00 on");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
   void anOffsetIsADifferenceInTheDisplayedUnit() throws Exception {
     try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open(url("/#/station?station=uni/ROOF&from=2021-07-01T06:00&to=2021-07-01T08:00"));

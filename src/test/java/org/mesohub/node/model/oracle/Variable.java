@@ -6,6 +6,8 @@ import java.util.List;
 /** The columns of the model, in the units in which every interface returns them. */
 public enum Variable {
   TEMPERATURE("air_temperature", "air_temperature[Cel]"),
+  HIGH("air_temperature_maximum", "air_temperature_maximum[Cel]/43200s"),
+  LOW("air_temperature_minimum", "air_temperature_minimum[Cel]/43200s"),
   HUMIDITY("relative_humidity", "RELH"),
   PRESSURE("surface_air_pressure", "surface_air_pressure[Pa]"),
   SPEED("wind_speed", "wind_speed[m/s]"),
@@ -26,5 +28,10 @@ public enum Variable {
   Variable(String id, String label) {
     this.id = id;
     this.label = label;
+  }
+
+  /** The columns that a rule for this variable covers. */
+  public List<Variable> withExtremes() {
+    return this == TEMPERATURE ? List.of(this, HIGH, LOW) : List.of(this);
   }
 }
