@@ -23,14 +23,18 @@ import org.mesohub.node.model.oracle.Variable;
 
 /** Rows through ERDDAP, EDR, the 2018 contract and the pages. */
 final class TableQuestions {
+  /** Not asked for, because a table has their columns only while some row has a value. */
+  private static final List<Variable> EXTREMES = List.of(Variable.HIGH, Variable.LOW);
+
   private static final List<String> MEASURED =
-      Variable.MEASURED.stream().map(one -> one.id).toList();
+      Variable.MEASURED.stream().filter(one -> !EXTREMES.contains(one)).map(one -> one.id).toList();
 
   private TableQuestions() {}
 
   static void erddap(Inquiry inquiry) {
     for (Row row : inquiry.rows()) {
       var cells = new HashMap<>(row.values());
+      EXTREMES.forEach(cells::remove);
       cells.putAll(row.place() == null ? Map.of() : row.place().cells());
       inquiry.expected().putAll(row.name(), cells);
     }
@@ -53,6 +57,7 @@ final class TableQuestions {
       for (Row row : filter.rows(station, station::placeOrSite)) {
         Place place = station.placeOrSite(row);
         var cells = new HashMap<>(row.values());
+        EXTREMES.forEach(cells::remove);
         cells.putAll(place == null ? Map.of() : place.cells());
         cells.remove(ELEVATION);
         inquiry.expected().putAll(row.name(), cells);
