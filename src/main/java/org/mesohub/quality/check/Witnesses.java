@@ -53,7 +53,9 @@ final class Witnesses {
     if (isDrySummit(series, departure)) {
       return true;
     }
-    if (Math.abs(size) > (shower || lasts ? LARGEST : ORDINARY)) {
+    // The last hour before a front departs from the next hour only.
+    boolean isSteady = Math.abs(series.at(hour) - series.at(hour - 1)) < Math.abs(departure) / 2;
+    if (Math.abs(size) > (shower || lasts || isSteady ? LARGEST : ORDINARY)) {
       return false;
     }
     String variable = series.quantity.variable();
