@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# bench/checks.sh skill FOLDER: finds seeded errors in INMET's temperatures; FOLDER has stations.csv and a .tar.xz with a folder for
-#   each year. Writes bench/out/checks-skill.md. Environment: YEARS ("2021 2022"), DRAWS (4).
+# bench/checks.sh skill FOLDER: counts events and finds seeded errors in INMET's hourly files; FOLDER, or a .tar.xz in it, has a
+#   folder for each year. Writes bench/out/checks-skill.md. Environment: YEARS ("2021 2022"), DRAWS (4).
 # bench/checks.sh day [MINUTES]: times the check of the last day of many stations that report every MINUTES (60), in a 1 GB heap.
 #   Writes bench/out/checks-day.md. Environment: STATIONS (20000), DAYS (30; 6 below an hour).
 # Needs curl and a JDK. JAR: another jar of the product.
@@ -12,13 +12,17 @@ jar=${JAR:-$PWD/target/mesohub.jar}
 [ -f "$jar" ] || mvn -q -Pfast package -DskipTests
 rm -rf "$work"
 mkdir -p "$work"
-javac -J-XX:TieredStopAtLevel=1 -proc:none -cp "$jar" -d "$work" bench/CheckSkill.java bench/CheckLoad.java bench/FreePort.java
+javac -J-XX:TieredStopAtLevel=1 -proc:none -cp "$jar" -d "$work" bench/{CheckSkill,InmetYear,EvidentFaults,CheckLoad,FreePort}.java
 
 skill() {
-  tar -xf "$1"/*.tar.xz -C "$work"
+  local years=$1 archives=("$1"/*.tar.xz)
+  if [ -f "${archives[0]}" ]; then
+    tar -xf "${archives[0]}" -C "$work"
+    years=$work
+  fi
   for year in ${YEARS:-2021 2022}; do
     printf '\n%s\n\n' "$year"
-    java -cp "$jar:$work" CheckSkill "$1/stations.csv" "$work/$year" "${DRAWS:-4}"
+    java -cp "$jar:$work" CheckSkill "$years/$year" "${DRAWS:-4}"
   done
 }
 

@@ -153,6 +153,6 @@ record Limits(Step step, Persistence persistence, double climateMargin, @Nullabl
 
   private static Limits pressure(Spatial spatial) {
     return new Limits(
-        new Step(150, 1_350, true), new Persistence(15, 8, 24, NONE, NONE, NONE), 4_000, spatial);
+        new Step(150, 1_350, true), new Persistence(15, 12, 24, NONE, NONE, NONE), 4_000, spatial);
   }
 }

@@ -69,7 +69,7 @@ record ReadPlan(
     var checked = new LinkedHashSet<CheckedSite>();
     var needed = new LinkedHashSet<CheckedSite>();
     // A gauge has a slot for every day, however short its record.
-    long gaugeDays = (range.toMicros() - range.fromMicros()) / Day.MICROS;
+    long gaugeDays = (context.toMicros() - context.fromMicros()) / Day.MICROS;
     double hours = 0;
     for (CheckedSite site : inBands(selected)) {
       if (hours > budget.groupHoursMax()) {

@@ -176,7 +176,7 @@ final class SeriesReport {
           new FailureRun(series.site.station(), cells.column, check, cause, neighbours, true, time);
     }
     span.add(time, cells.shown(row), cells.toShown(expected));
-    if (check == Check.RANGE || check == Check.SPIKE || check == Check.NEIGHBOURS) {
+    if (check == Check.SPIKE || check == Check.NEIGHBOURS) {
       series.extremes.reject(time, cells.value(row), expected);
     }
     return true;

@@ -2,6 +2,7 @@ package org.mesohub.quality.check;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -190,13 +191,23 @@ final class TemporalChecks {
             frozen.stream()
                 .filter(kind -> kind.stream().anyMatch(other -> coincide(one, other)))
                 .count();
-    return kinds.applyAsLong(run) > 0
-        ? List.of(run)
-        : frozen.stream()
+    if (kinds.applyAsLong(run) > 0) {
+      return List.of(run);
+    }
+    var parts = new ArrayList<Run>();
+    for (Run part :
+        frozen.stream()
             .flatMap(List::stream)
-            .filter(
-                part -> run.from <= part.from && part.to <= run.to && kinds.applyAsLong(part) > 1)
-            .toList();
+            .sorted(Comparator.comparingDouble(Run::hours))
+            .toList()) {
+      if (run.from <= part.from
+          && part.to <= run.to
+          && kinds.applyAsLong(part) > 1
+          && parts.stream().noneMatch(other -> coincide(part, other))) {
+        parts.add(part);
+      }
+    }
+    return parts;
   }
 
   private static boolean isVane(CheckedSeries series) {
