@@ -24,7 +24,7 @@ def check_asos(path):
     rows.index = pd.to_datetime(rows.valid, utc=True)
     rows["day"] = rows.index.tz_convert("America/Denver").strftime("%Y-%m-%d")
     query = "station=VOHY&to=2015&zone=America/Denver&"
-    got = stats(query + "var=tmpf&stat=min,max,mean,count,std,median,p10,cdd,max_time", "period")
+    got = stats(query + "var=tmpf&stat=min,max,mean,count,std,median,p10,cdd,max_time&min-coverage=0", "period")
     days = rows.dropna(subset="tmpf").groupby("day").tmpf
     assert list(got.index) == list(days.groups)
     for name in ("min", "max", "mean", "count", "std", "median"):

@@ -126,7 +126,7 @@ public final class ReportCommand extends ClientCommand {
     var response = ReportResponse.newBuilder();
     int exitCode;
     try (NodeClient client = connection.connect(console)) {
-      read(client, request, response);
+      read(client, response);
     } catch (CallException e) {
       throw explained(e);
     } finally {
@@ -149,7 +149,7 @@ public final class ReportCommand extends ClientCommand {
     return exitCode;
   }
 
-  private void read(NodeClient client, ReportRequest request, ReportResponse.Builder response) {
+  private void read(NodeClient client, ReportResponse.Builder response) {
     try (var messages = ResponseReader.open(client, ReportServiceGrpcClient.Report, message())) {
       for (ReportResponse next = messages.next(); next != null; next = messages.next()) {
         response.mergeFrom(next);
@@ -158,14 +158,9 @@ public final class ReportCommand extends ClientCommand {
       if (!e.status().equals("UNIMPLEMENTED")) {
         throw e;
       }
-      var legacy = new LegacyReportRead(client, scope.value());
-      try {
-        response.setReport(ReportCodec.write(legacy.report(request)));
-      } catch (InvalidQueryException | ReportRequest.NoDataException refused) {
-        throw new CliException(ExitCode.REFUSED, "--" + refused.getMessage());
-      } finally {
-        response.addAllPeers(legacy.peers());
-      }
+      throw new CliException(
+          ExitCode.REFUSED,
+          "the node's release has no daily summary, which reports need; upgrade the node, or use the command of its release");
     }
   }
 
