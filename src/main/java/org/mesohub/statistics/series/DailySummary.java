@@ -296,8 +296,9 @@ final class DailySummary {
       long cadence =
           requestedCadence > 0
               ? requestedCadence
-              : Math.max(
+              : ReportTimes.cadence(
                   sources.get(source).interval,
+                  periods.recordedInterval(tally.last),
                   gaps.cadence(DayTally.gaps(around(source)).cadence()));
       double coverage =
           ValueSeries.coverage(periods, range, tally.first, tally.last, gaps, cadence);

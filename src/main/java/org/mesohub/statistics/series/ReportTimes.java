@@ -117,7 +117,10 @@ final class ReportTimes {
       return requested;
     }
     usual = usual == 0 ? ofSeries.cadence() : usual;
-    long estimated = gaps.cadence(usual);
+    return cadence(interval, recorded, gaps.cadence(usual));
+  }
+
+  static long cadence(long interval, long recorded, long estimated) {
     return Math.max(interval, recorded > 0 && estimated < 23 * Micros.HOUR ? recorded : estimated);
   }
 

@@ -174,7 +174,10 @@ class OfficialValuesIT {
             .filter(day -> number(day.getValue(), "max") == number(ghcn.get(day.getKey()), "TMAX"))
             .filter(day -> number(day.getValue(), "min") == number(ghcn.get(day.getKey()), "TMIN"))
             .count();
-    assertThat(extremes).hasSize(398); // the days whose report has the group
+    assertThat(extremes).hasSize(425);
+    assertThat(extremes.values())
+        .filteredOn(day -> day.getField("basis").contains("_1d"))
+        .hasSize(398);
     assertThat(100 * equal).isGreaterThanOrEqualTo(95L * extremes.size());
   }
 
