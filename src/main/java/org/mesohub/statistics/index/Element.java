@@ -29,7 +29,8 @@ import org.mesohub.statistics.series.Digits;
  *
  * @param unit of its values; empty if it is not known
  * @param englishUnit in which {@code units=english} shows them
- * @param needs each is a list of variables, one of which a station must have
+ * @param needs each is a list of variables or elements of the daily summary, one of which a station
+ *     must have
  * @param measures the statistics of those variables that it reads
  */
 record Element(
