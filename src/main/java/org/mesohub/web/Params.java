@@ -177,7 +177,7 @@ public final class Params {
   }
 
   /** The number of a commit; 0, the latest, when it is not given. */
-  @Internal
+  @Internal(shared = true)
   public long commit(String name) {
     if (!get(name).matches("[0-9]{0,18}")) {
       throw new InvalidQueryException(

@@ -128,9 +128,12 @@ public final class CheckRoutes {
           var lines = Stream.of(result.failures(), result.warnings(), result.notices());
           ResponseMetadata.addNotices(lines.flatMap(List::stream).toList(), trailers, attributes);
           CheckTable table = layout.apply(result);
+          // As text, an unknown number is empty and not NaN.
+          String number = format.has(OutputFormat.Trait.UNTYPED) ? "" : ":number";
           return encoder.finish(
               new TypedTable(format, RowStyle.DEFAULT)
-                  .write(table.heading(), table.rows(), guard, attributes));
+                  .write(
+                      table.heading().replace(":number", number), table.rows(), guard, attributes));
         };
     var done = new CompletableFuture<Void>();
     var body =

@@ -297,6 +297,8 @@ class CheckIT {
 
     Run spans = ok("check -s F");
     assertThat(spans.rows).hasSize(3).allMatch(row -> row.endsWith(",1," + text));
+    assertThat(http.get("/check.csv?station=F&by=span").text().lines().skip(1))
+        .isEqualTo(spans.rows);
     assertThat(spans.err).contains("1 finding at 1 station");
     assertThat(ok("check -s F --format table").rows).singleElement().asString().contains(text);
     assertThat(http.get("/check.csv?station=F").expect(200).text().lines().skip(1))

@@ -25,8 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.FakeNode;
-import org.mesohub.proto.v1.PeerOutcome;
-import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryHeader;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Reject;
@@ -121,13 +119,9 @@ class TroubleIT {
   }
 
   @Test
-  void aCheckTellsThatRowsMayBeMissing() {
-    var lab = PeerOutcome.newBuilder().setCluster("lab").setState(PeerOutcome.State.TIMEOUT);
-    node.answer =
-        List.of(
-            HEADER, QueryResponse.newBuilder().setEnd(QueryEnd.newBuilder().addPeers(lab)).build());
-    assertThat(run("check", "--from", "2018-03-16")).isEqualTo(ExitCode.PARTIAL);
-    assertThat(said()).contains("INCOMPLETE: lab timeout");
+  void aCheckNeedsANodeThatRunsIt() {
+    assertThat(run("check", "--from", "2018-03-16")).isEqualTo(ExitCode.REFUSED);
+    assertThat(said()).contains("upgrade the node");
   }
 
   @Test
