@@ -126,7 +126,7 @@ class CheckIT {
         .singleElement()
         .asString()
         .startsWith("own,S1,TMPF,offset,2024-05-10T00:00:00Z,2024-05-10T23:00:00Z,24,")
-        .contains("other/S2", "on average 14.");
+        .contains("other/S2", ",73.39,,59.04,", "on average 8.0 °C");
     assertThat(run.err).contains("1 finding at 1 station in 24 rows: offset 1");
     assertThat(ok("check -s S0").rows).isEmpty();
     assertThat(ok("check -s S2 -v precipitation").err)
@@ -149,7 +149,7 @@ class CheckIT {
     List<String> found = ok(check).rows;
     assertThat(found).hasSize(2);
     assertThat(found.get(0))
-        .contains("S2,", "dry_gauge,2024-05-03T00:00:00Z,2024-05-04T00:00:00Z,1,0.0,,40.0,");
+        .contains("S2,", "dry_gauge,2024-05-03T00:00:00Z,2024-05-11T00:00:00Z,8,0.0,,40.0,");
     assertThat(ok(check + " --flag --dry-run").err).contains("would flag 2 spans as bad");
     String suspect = withdrawal(ok(check + " --flag --as suspect"), "2");
     assertThat(ok(check + " --flag --as suspect").err).contains("nothing new to flag");
