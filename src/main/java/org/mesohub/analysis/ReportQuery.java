@@ -96,7 +96,7 @@ public final class ReportQuery {
   }
 
   /** The one listed station that has rows; throws as {@link ReportRequest#only} does. */
-  public static ReportStation station(ReportRequest request, List<StationInfo> listed) {
+  private static ReportStation station(ReportRequest request, List<StationInfo> listed) {
     return request.only(
         listed.stream().filter(one -> one.rows() > 0).map(ReportQuery::site).toList(),
         !listed.isEmpty());
