@@ -169,15 +169,26 @@ class OfficialValuesIT {
     assertThat(exact).isGreaterThanOrEqualTo(402);
 
     Map<String, NamedCsvRecord> extremes = stats(days + "daily_temperature");
+    assertThat(extremes).hasSize(425);
+    // Without the group of 24 hours, an extreme on the wrong date would exceed the official one.
+    for (NamedCsvRecord day : List.copyOf(extremes.values())) {
+      if (!day.getField("basis").contains("_1d")) {
+        String date = day.getField("period");
+        assertThat(number(ghcn.get(date), "TMAX") - number(day, "max"))
+            .as(date)
+            .isBetween(-0.5, 2.0);
+        assertThat(number(day, "min") - number(ghcn.get(date), "TMIN"))
+            .as(date)
+            .isBetween(-0.5, 2.0);
+        extremes.remove(date);
+      }
+    }
     long equal =
         extremes.entrySet().stream()
             .filter(day -> number(day.getValue(), "max") == number(ghcn.get(day.getKey()), "TMAX"))
             .filter(day -> number(day.getValue(), "min") == number(ghcn.get(day.getKey()), "TMIN"))
             .count();
-    assertThat(extremes).hasSize(425);
-    assertThat(extremes.values())
-        .filteredOn(day -> day.getField("basis").contains("_1d"))
-        .hasSize(398);
+    assertThat(extremes).hasSize(398); // the days whose report has the group
     assertThat(100 * equal).isGreaterThanOrEqualTo(95L * extremes.size());
   }
 
