@@ -170,13 +170,16 @@ class OfficialValuesIT {
 
     Map<String, NamedCsvRecord> extremes = stats(days + "daily_temperature");
     assertThat(extremes).hasSize(425);
-    // Without the group of 24 hours, an extreme on the wrong date would exceed the official one.
+    // Without the group of 24 hours, an extreme on the wrong date would exceed both the official
+    // one and the samples.
+    Map<String, NamedCsvRecord> samples = stats(days + "air_temperature");
     var beyond = new ArrayList<String>();
     for (NamedCsvRecord day : List.copyOf(extremes.values())) {
       if (!day.getField("basis").contains("_1d")) {
         String date = day.getField("period");
-        if (number(day, "max") > number(ghcn.get(date), "TMAX") + 0.5
-            || number(day, "min") < number(ghcn.get(date), "TMIN") - 0.5) {
+        double high = Math.max(number(ghcn.get(date), "TMAX"), number(samples.get(date), "max"));
+        double low = Math.min(number(ghcn.get(date), "TMIN"), number(samples.get(date), "min"));
+        if (number(day, "max") > high || number(day, "min") < low) {
           beyond.add(date);
         }
         extremes.remove(date);
