@@ -26,7 +26,6 @@ final class DailyExtremes {
   private double maxima;
 
   DailyExtremes(Periods periods, Units.Conversion conversion, Single single) {
-
     this.periods = periods;
     this.conversion = conversion;
     this.single = single;
@@ -60,7 +59,6 @@ final class DailyExtremes {
     dayEnd = Long.MIN_VALUE;
     double low = conversion.apply(min);
     double high = conversion.apply(max);
-
     days++;
     if (!Double.isNaN(low) && (several || single.minimum)) {
       minimumDays++;
@@ -75,12 +73,10 @@ final class DailyExtremes {
   /** At the end of the period. */
   double value(Measure measure) {
     endDay();
-
     return switch (measure) {
       case MEAN_MIN -> minima / minimumDays;
       case MEAN_MAX -> maxima / maximumDays;
       case DAYS -> days;
-
       default -> throw new IllegalArgumentException(measure.name());
     };
   }
@@ -88,11 +84,9 @@ final class DailyExtremes {
   void clear() {
     dayEnd = Long.MIN_VALUE;
     reports = 0;
-
     days = 0;
     minimumDays = 0;
     maximumDays = 0;
-
     minima = 0;
     maxima = 0;
   }

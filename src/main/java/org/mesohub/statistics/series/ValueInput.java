@@ -64,7 +64,6 @@ final class ValueInput implements SeriesInput {
     Column own = cells.column();
     this.reported = new ReportedExtremes(request, subject, own, header);
     this.holdsMeans = ReportedExtremes.holdsMeans(own);
-
     this.companions =
         QuantityCells.of(
                 header,
@@ -176,7 +175,6 @@ final class ValueInput implements SeriesInput {
     if (stored == null && subject.kind() == Subject.Kind.DIRECTION && hasCalm(from, to)) {
       stored = cells.column().unit();
     }
-
     if (stored == null && holdsMeans) {
       stored = reported.unit(from, to);
     }

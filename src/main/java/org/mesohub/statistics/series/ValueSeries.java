@@ -89,7 +89,6 @@ final class ValueSeries implements Series {
       }
     }
     this.accumulators = own.toArray(Accumulator[]::new);
-
     boolean summarized = input.holdsMeans || (dated && !input.reported.isEmpty());
     this.summaries = summarized ? new SummaryExtremes() : null;
     this.exceedsPeriods = interval / 3 * 2 > periods.usualMicros();
@@ -138,7 +137,6 @@ final class ValueSeries implements Series {
     int start = firstAt(time, from, end, periods.range().fromMicros());
     addMargin(time, cells, from, start);
     if (kind != Subject.Kind.DIRECTION && summaries == null) {
-
       readSamples(time, cells, start, end);
     }
     for (int row = start, next; row < end; row = next) {
@@ -298,7 +296,6 @@ final class ValueSeries implements Series {
     }
     values[statistics.size()] = present / (double) times.count();
     log.append(new Summary(period, times.first(), times.last(), derived, times.drain(), values));
-
     if (summaries != null) {
       summaries.clear();
     }
