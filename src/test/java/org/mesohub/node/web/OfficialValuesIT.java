@@ -185,8 +185,8 @@ class OfficialValuesIT {
         extremes.remove(date);
       }
     }
-    // The report of 18:51 has a maximum of 40 °F since 12:51, and the official one is 39.
-    assertThat(beyond).containsExactly("2019-12-04");
+    // Their afternoon or evening has a maximum of six hours that is 1 °F above the official one.
+    assertThat(beyond).containsExactly("2019-12-04", "2020-10-28");
     long equal =
         extremes.entrySet().stream()
             .filter(day -> number(day.getValue(), "max") == number(ghcn.get(day.getKey()), "TMAX"))
