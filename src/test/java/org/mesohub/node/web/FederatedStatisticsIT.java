@@ -60,6 +60,7 @@ class FederatedStatisticsIT {
     put(near, "e", "TMPF", "E1");
     near.put(rows("secret", "TMPF", 0, "A1"));
     edit(near, "station set a/A1 --time-zone Asia/Kolkata --elevation 900");
+    edit(near, "station set a/A3 --attribute interval=30min");
     edit(near, "adjust -s a/A2 -v TMPF --gain 1.5 --from 2001-01-10 --reason drift");
     edit(far, "flag -s d/D1 -v P01I --from 2001-01-05 --to 2001-01-09 --as bad --reason ice");
     // Rows of later years, which no other test reads.
@@ -272,5 +273,11 @@ class FederatedStatisticsIT {
   @Test
   void aVariableThatNoClusterHasIsRejected() {
     assertThat(csv(here, "station=A1&var=window")).contains("window").doesNotStartWith("network,");
+  }
+
+  @Test
+  void aPeersRecordedIntervalDecidesCoverage() {
+    assertThat(isComputedByPeers(DAILY)).isTrue();
+    assertThat(csv(here, DAILY + "&min-coverage=0.6")).contains("a,A1").doesNotContain("a,A3");
   }
 }
