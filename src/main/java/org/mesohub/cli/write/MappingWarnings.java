@@ -7,7 +7,6 @@ import org.mesohub.config.Nearest;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.MappedVariables;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 
@@ -41,11 +40,7 @@ final class MappingWarnings {
                       .map(name -> "; the nearest name is " + name)
                       .orElse("")));
     }
-    return Units.convertible(column.unit(), variable.unit())
-        ? Stream.empty()
-        : Stream.of(
-            "the unit '%s' of %s is unknown, so its values are not converted; a known unit is '%s'"
-                .formatted(column.unit(), variable.id(), variable.unit()));
+    return Stream.empty();
   }
 
   /** Most names that nobody knows are right, and like none that is known. */
