@@ -313,8 +313,8 @@ public final class NumberField implements FieldReader {
     String usual = VariableDictionary.variable(column.variable()).map(Variable::unit).orElse("");
     if (!usual.isEmpty() && !Units.convertible(column.unit(), usual)) {
       context.warn(
-          "column '%s': the unit '%s' cannot be converted to %s, so totals, indices and checks ignore it: map it to a known unit, with 'scale' if needed"
-              .formatted(heading, column.unit(), usual));
+          "column '%s': the unit '%s' of %s is unknown and cannot be converted to %s, so totals, indices and checks ignore it: map it to a known unit, with 'scale' if needed"
+              .formatted(heading, column.unit(), column.variable(), usual));
     }
     warn(codes, "impossible, and taken for a missing-value code");
     warn(

@@ -8,6 +8,7 @@ import org.mesohub.Internal;
  * A histogram of the times between consecutive values, from which their reporting interval is
  * estimated. Not thread-safe.
  */
+@Internal(shared = true)
 public final class Gaps {
   /** Occurrences from which a gap is regular, as in a day of three-hourly reports. */
   private static final int REGULAR = 7;
@@ -31,7 +32,6 @@ public final class Gaps {
   }
 
   /** The reporting interval of some ascending times; 0 for fewer than two. */
-  @Internal(shared = true)
   public static long intervalOf(long[] times) {
     var gaps = new Gaps();
     for (int i = 1; i < times.length; i++) {
@@ -85,7 +85,6 @@ public final class Gaps {
    * @param countMin occurrences of a gap up to {@code gapMax}, without which the result is {@code
    *     otherwise}
    */
-  @Internal
   public long estimate(long countMin, long gapMax, long otherwise) {
     long mode = mode(countMin, gapMax, 0);
     if (mode == 0) {

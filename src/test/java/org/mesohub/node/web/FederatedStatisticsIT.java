@@ -277,7 +277,7 @@ class FederatedStatisticsIT {
 
   @Test
   void aPeersRecordedIntervalDecidesCoverage() {
-    assertThat(isComputedByPeers(DAILY)).isTrue();
+    assertThat(isComputedByPeers("network=a&" + DAILY)).isTrue();
     assertThat(csv(here, DAILY + "&min-coverage=0.6")).contains("a,A1").doesNotContain("a,A3");
   }
 }

@@ -295,6 +295,6 @@ class UnclearTableTest {
     assertThat(local("time,wind_speed[Bft]@3", "2023-01-02 10:00,1").read().warnings)
         .singleElement()
         .asString()
-        .contains("'Bft' cannot be converted to m/s");
+        .contains("'Bft' of wind_speed is unknown and cannot be converted to m/s");
   }
 }
