@@ -122,6 +122,7 @@ class ArchitectureTest {
           "query.grid",
           "statistics.index",
           "statistics.precipitation",
+          "statistics.time",
           "web.statistics",
           "recovery.offline",
           "upkeep.damage",

@@ -10,17 +10,14 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 
-/**
- * Warns about unknown variables and units in a column mapping, which are accepted but may be
- * misspelled.
- */
+/** Warns about unknown variables in a column mapping, which are accepted but may be misspelled. */
 final class MappingWarnings {
   /** Who errs more often means another name. */
   private static final int LETTERS_PER_MISTAKE = 4;
 
   private MappingWarnings() {}
 
-  /** A line for each name and unit that nobody knows; none for a mapping that the node refuses. */
+  /** A line for each unknown name; none for a mapping that the node refuses. */
   static List<String> of(String mapping) {
     try {
       return MappedVariables.of(mapping).stream().flatMap(MappingWarnings::of).distinct().toList();
