@@ -7,17 +7,21 @@ import org.mesohub.config.Nearest;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.MappedVariables;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 
-/** Warns about unknown variables in a column mapping, which are accepted but may be misspelled. */
+/**
+ * Warns about unknown variables and units in a column mapping, which are accepted but may be
+ * misspelled.
+ */
 final class MappingWarnings {
   /** Who errs more often means another name. */
   private static final int LETTERS_PER_MISTAKE = 4;
 
   private MappingWarnings() {}
 
-  /** A line for each unknown name; none for a mapping that the node refuses. */
+  /** A line for each unknown name and unit; none for a mapping that the node refuses. */
   static List<String> of(String mapping) {
     try {
       return MappedVariables.of(mapping).stream().flatMap(MappingWarnings::of).distinct().toList();
@@ -37,7 +41,11 @@ final class MappingWarnings {
                       .map(name -> "; the nearest name is " + name)
                       .orElse("")));
     }
-    return Stream.empty();
+    return Units.convertible(column.unit(), variable.unit())
+        ? Stream.empty()
+        : Stream.of(
+            "the unit '%s' of %s is unknown, so its values are not converted; a known unit is '%s'"
+                .formatted(column.unit(), variable.id(), variable.unit()));
   }
 
   /** Most names that nobody knows are right, and like none that is known. */
