@@ -98,6 +98,9 @@ final class BlindSpots {
     if (rule.condition() != null) {
       Reading reading = facts.readings().get(station.station());
       return reading != null
+          && (rule.lasting().isZero()
+              || reading.follows()
+              || reading.timeMicros() >= station.lastRowMicros())
           && Judge.isCurrent(facts.now() - station.lastRowMicros(), station)
           && State.of(facts.now() - reading.timeMicros(), reading.step(), false) != State.SILENT;
     }
@@ -115,7 +118,9 @@ final class BlindSpots {
     return switch (rule.when()) {
       case AlertSettings.SILENT -> "their rows ended so long ago that they count as archives";
       case AlertSettings.SUSPECT -> "they are silent, or not checked yet";
-      default -> "they have no current value of this variable in a comparable unit";
+      default ->
+          "they have no current value of this variable in a comparable unit"
+              + (rule.lasting().isZero() ? "" : ", or report it too rarely for the key 'for'");
     };
   }
 

@@ -27,6 +27,7 @@ final class Readings {
    * A station's value.
    *
    * @param step the time that is expected between its values; 0 if unknown
+   * @param follows whether it follows another value without a silence between them
    * @param holds whether it meets the condition
    * @param marginal whether it would, were the threshold moved by the margin
    * @param sinceMicros the first of the consecutive values, without a silence between them, that
@@ -38,6 +39,7 @@ final class Readings {
   record Reading(
       long timeMicros,
       long step,
+      boolean follows,
       boolean holds,
       boolean marginal,
       long sinceMicros,
@@ -45,7 +47,8 @@ final class Readings {
       Value value,
       @Nullable Reading turn) {
     Reading with(Value shown, @Nullable Reading next) {
-      return new Reading(timeMicros, step, holds, marginal, sinceMicros, heldMicros, shown, next);
+      return new Reading(
+          timeMicros, step, follows, holds, marginal, sinceMicros, heldMicros, shown, next);
     }
   }
 
@@ -99,8 +102,9 @@ final class Readings {
 
   /** Takes rows. Those of one station must arrive in time order. */
   Consumer<ObservationBatch> rows(List<Column> columns) {
-    var exact = new ConditionProbe(condition, columns);
-    ConditionProbe wide = widened == null ? null : new ConditionProbe(widened, columns);
+    boolean assumed = position.rule().assumesUnit();
+    var exact = ConditionProbe.of(condition, columns, assumed);
+    ConditionProbe wide = widened == null ? null : ConditionProbe.of(widened, columns, assumed);
     return batch -> add(batch, exact, wide == null ? null : wide.matches(batch));
   }
 
@@ -169,15 +173,12 @@ final class Readings {
     }
 
     void add(long time, long step, boolean holds, boolean marginal, Supplier<Value> value) {
-      long since =
-          last != null
-                  && last.holds() == holds
-                  && State.of(time - last.timeMicros(), step, false) != State.SILENT
-              ? last.sinceMicros()
-              : time;
+      boolean follows =
+          last != null && State.of(time - last.timeMicros(), step, false) != State.SILENT;
+      long since = last != null && follows && last.holds() == holds ? last.sinceMicros() : time;
       long held = holds ? time : last == null ? Long.MIN_VALUE : last.heldMicros();
       Reading turn = last == null ? null : last.turn();
-      last = new Reading(time, step, holds, marginal, since, held, UNSET, turn);
+      last = new Reading(time, step, follows, holds, marginal, since, held, UNSET, turn);
       lastValue = value;
       if (turn == null
           ? Judge.turns(position.rule(), last, firing)

@@ -134,7 +134,8 @@ final class RuleMachine {
           .forEach(key -> ended.put(key, ended(key, 0, "the rule was changed")));
       return announce(rule, ledger, false, ended, facts.now());
     }
-    candidates = candidates(rule, ledger.firingStations(), facts);
+    var suspects = new ReportedSuspects(ledger, facts.currentId());
+    candidates = candidates(rule, ledger.firingStations(), suspects, facts);
     if (rule.condition() != null) {
       progress = progress.after(facts, ledger.firing().keySet());
     }
@@ -148,6 +149,12 @@ final class RuleMachine {
       }
     }
     reported.values().removeIf(time -> time == 0); // an alert that ended without a value
+    if (rule.when().equals(AlertSettings.SUSPECT) && !reported.isEmpty()) {
+      facts.stations().stream()
+          .filter(one -> reported.containsKey(one.station()))
+          .forEach(suspects::add);
+      return ledger.withProgress(suspects.toProto());
+    }
     boolean stores =
         ledger.sequence() != stored.sequence()
             || Math.abs(facts.now() - stored.progress().getTimeUs()) >= CHECKPOINT;
@@ -185,7 +192,7 @@ final class RuleMachine {
   }
 
   private Map<StationKey, Candidate> candidates(
-      Rule rule, Map<StationKey, Long> firing, Facts facts) {
+      Rule rule, Map<StationKey, Long> firing, ReportedSuspects suspects, Facts facts) {
     var next = new HashMap<StationKey, Candidate>();
     var gone = new HashSet<>(firing.keySet());
     for (Health station : facts.stations()) {
@@ -200,8 +207,10 @@ final class RuleMachine {
       }
       Judge.Outage outage =
           station.cluster().isEmpty() ? facts.outage() : peers.last(station.cluster(), facts.now());
+      boolean again = rule.when().equals(AlertSettings.SUSPECT) && suspects.hasFurther(station);
       Change change =
-          judge.judge(rule, station, facts.readings().get(key), since, facts.now(), outage);
+          judge.judge(
+              rule, station, facts.readings().get(key), again ? null : since, facts.now(), outage);
       Candidate before = candidates.get(key);
       if (station.inMaintenance(facts.now()) && (change == null ? since == null : change.fires())) {
         continue;

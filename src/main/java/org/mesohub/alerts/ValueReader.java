@@ -56,7 +56,7 @@ final class ValueReader {
 
   /**
    * Of a larger group all stations are read, which is cheaper than a list of them. Totals are read
-   * in such slices instead, which bounds their memory.
+   * in slices of about as many station-days instead, which bounds their memory.
    */
   private static final int NAMED_MAX = 1_000;
 
@@ -194,7 +194,7 @@ final class ValueReader {
     int count = 0;
     for (StationKey key : new TreeSet<>(keys)) {
       Health station = Objects.requireNonNull(covered.get(key));
-      int slice = rule.window().isZero() ? 0 : count++ / NAMED_MAX;
+      long slice = rule.window().isZero() ? 0 : count++ * (1 + rule.window().toDays()) / NAMED_MAX;
       groups
           .computeIfAbsent(
               List.of(station.cluster(), variable(station), slice), absent -> new ArrayList<>())

@@ -26,10 +26,15 @@ import org.mesohub.statistics.Subject;
  * @param text as written, with the unit that applies
  * @param condition null for a test of the station's state
  * @param window the time over which an amount is totalled; zero to test single values
+ * @param assumesUnit whether the unit was assumed, and so does not apply to a user's own column
  * @param warnings what was assumed, and what is probably a mistake
  */
 record AlertCondition(
-    String text, @Nullable Condition condition, Duration window, List<String> warnings) {
+    String text,
+    @Nullable Condition condition,
+    Duration window,
+    boolean assumesUnit,
+    List<String> warnings) {
   static final Set<Condition.Op> INEQUALITIES =
       Set.of(Condition.Op.LT, Condition.Op.LE, Condition.Op.GT, Condition.Op.GE);
 
@@ -40,7 +45,7 @@ record AlertCondition(
   private static final Map<String, String> EVERYDAY_UNITS = Map.of("K", "Cel", "Pa", "hPa");
 
   static AlertCondition ofState(String text) {
-    return new AlertCondition(text, null, Duration.ZERO, List.of());
+    return new AlertCondition(text, null, Duration.ZERO, false, List.of());
   }
 
   /** Throws {@link InvalidQueryException}. */
@@ -61,9 +66,11 @@ record AlertCondition(
     ConditionProbe.check(condition);
     Duration window = windowed ? window(suffix.group(1), condition, column) : Duration.ZERO;
     var warnings = new ArrayList<String>();
+    boolean assumes = false;
     if (column != null && condition.unit().isEmpty()) {
       String meant = EVERYDAY_UNITS.get(column.unit());
-      if (meant != null && !quoted && isImpossible(condition, column)) {
+      if (meant != null && isImpossible(condition, column)) {
+        assumes = true;
         condition = new Condition(condition.variable(), condition.op(), condition.values(), meant);
         warnings.add(
             "'%s' is impossible in %s, and is read as %s; to confirm that, write \"%1$s %s\""
@@ -76,7 +83,8 @@ record AlertCondition(
     } else if (!quoted && condition.unit().isEmpty()) {
       warnings.add("without a unit it tests voltages, levels and warning bits alike; add V or %");
     }
-    return new AlertCondition(windowed ? text + suffix.group() : text, condition, window, warnings);
+    return new AlertCondition(
+        windowed ? text + suffix.group() : text, condition, window, assumes, warnings);
   }
 
   private static Duration window(String text, Condition condition, @Nullable Column column) {

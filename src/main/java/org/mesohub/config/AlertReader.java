@@ -118,6 +118,7 @@ final class AlertReader {
             test.text(),
             test.condition(),
             test.window(),
+            test.assumesUnit(),
             test.warnings(),
             item.value("for", Duration.ZERO, SPAN),
             item.value("resolveAfter", Duration.ofHours(1), SPAN),

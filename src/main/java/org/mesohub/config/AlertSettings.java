@@ -58,6 +58,7 @@ public record AlertSettings(
    *
    * @param when {@link #SILENT}, {@link #SUSPECT}, or the text of {@code condition} with its unit
    * @param window the time over which the condition totals an amount; zero for single values
+   * @param assumesUnit whether the unit was assumed, and so does not apply to a user's own column
    * @param warnings what was assumed about {@code when}, and what is probably a mistake in it
    * @param lasting the key {@code for}; zero if it is absent
    * @param resolveAfter how long a condition must be false, if only within the margin
@@ -72,6 +73,7 @@ public record AlertSettings(
       String when,
       @Nullable Condition condition,
       Duration window,
+      boolean assumesUnit,
       List<String> warnings,
       Duration lasting,
       Duration resolveAfter,

@@ -48,4 +48,9 @@ public record Health(
     return State.of(
         inMaintenance(nowMicros), unreadable, nowMicros - lastMicros, intervalMicros, findings);
   }
+
+  /** The variables that cause the events among its findings. */
+  public List<String> suspectVariables() {
+    return OpenFindings.eventsOf(findings).stream().map(one -> one.variables().get(0)).toList();
+  }
 }

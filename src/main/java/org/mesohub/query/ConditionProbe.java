@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -25,14 +26,35 @@ public final class ConditionProbe {
   private final Condition condition;
   private final RowPredicate predicate;
   private final int[] tested;
+  private final String shownUnit;
+
+  /** Tests the rows that have a value in an own column, if an assumed unit does not apply to it. */
+  private @Nullable ConditionProbe own;
 
   /**
    * Throws {@link InvalidQueryException}.
    *
    * @param columns of the result
+   * @param assumesUnit whether a user's own column is tested in its stored unit instead of the
+   *     condition's
    */
-  public ConditionProbe(Condition condition, List<Column> columns) {
+  public static ConditionProbe of(Condition condition, List<Column> columns, boolean assumesUnit) {
+    String name = condition.variable();
+    boolean mayBeOwn = assumesUnit && !column(condition).orElseThrow().variable().equals(name);
+    List<Column> named =
+        columns.stream().filter(one -> mayBeOwn && one.variable().equals(name)).toList();
+    List<Column> others = columns.stream().filter(one -> !named.contains(one)).toList();
+    var probe = new ConditionProbe(condition, columns, others, unit(condition));
+    if (!named.isEmpty()) {
+      var bare = new Condition(name, condition.op(), condition.values(), "");
+      probe.own = new ConditionProbe(bare, columns, named, "");
+    }
+    return probe;
+  }
+
+  private ConditionProbe(Condition condition, List<Column> all, List<Column> columns, String unit) {
     this.condition = condition;
+    this.shownUnit = unit;
     // A station with another kind of unit has no value to test, and must not fail the others.
     List<Column> comparable =
         columns.stream()
@@ -44,7 +66,7 @@ public final class ConditionProbe {
             Selection.ALL.filteredBy(null, List.of(condition)),
             comparable.isEmpty() ? columns : comparable,
             InsideStations.NONE);
-    this.tested = predicate.columns().stream().mapToInt(columns::indexOf).toArray();
+    this.tested = predicate.columns().stream().mapToInt(all::indexOf).toArray();
   }
 
   /** Throws {@link InvalidQueryException} if a condition's unit or operator cannot apply. */
@@ -83,7 +105,14 @@ public final class ConditionProbe {
 
   /** For each row, whether it meets the condition. */
   public boolean[] matches(ObservationBatch batch) {
-    return predicate.matches(BatchHits.cells(batch), batch.rows());
+    boolean[] matches = predicate.matches(BatchHits.cells(batch), batch.rows());
+    if (own != null) {
+      boolean[] ofOwn = own.matches(batch);
+      for (int row = 0; row < batch.rows(); row++) {
+        matches[row] = own.hasValue(batch, row) ? ofOwn[row] : matches[row];
+      }
+    }
+    return matches;
   }
 
   /** Whether a row has a value to test. */
@@ -93,7 +122,7 @@ public final class ConditionProbe {
         return true;
       }
     }
-    return false;
+    return own != null && own.hasValue(batch, row);
   }
 
   /**
@@ -101,8 +130,11 @@ public final class ConditionProbe {
    * the lowest for {@code <} and {@code <=}, and otherwise the highest.
    */
   public Value value(ObservationBatch batch, int row) {
+    if (own != null && own.hasValue(batch, row)) {
+      return own.value(batch, row);
+    }
     int sign = condition.op() == Condition.Op.LT || condition.op() == Condition.Op.LE ? -1 : 1;
-    String unit = unit(condition);
+    String unit = shownUnit;
     BigDecimal extreme = null;
     for (int column : tested) {
       ColumnVector cells = batch.columns().get(column);

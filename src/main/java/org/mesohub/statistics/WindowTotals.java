@@ -42,7 +42,11 @@ public final class WindowTotals {
   @Internal(shared = true)
   public record Total(long end, long step, double least, double most, boolean complete) {}
 
-  private record Station(AmountSeries series, List<Amount> reports) {}
+  /**
+   * @param reports those that are recent enough to end a window
+   * @param counts the number of all reports, by kind
+   */
+  private record Station(AmountSeries series, List<Amount> reports, Map<Integer, Integer> counts) {}
 
   private static final double COVERAGE_MIN = StatisticsRequest.coverageForNormals("", true);
 
@@ -104,7 +108,15 @@ public final class WindowTotals {
     var periods =
         timing.in(StationZones.recordedOrUtc(key, zone), timing.zone().fallsBack(zone, Double.NaN));
     var reports = new ArrayList<Amount>();
-    return new Station(new AmountSeries(input, periods, store, reports::add), reports);
+    var counts = new HashMap<Integer, Integer>();
+    Consumer<Amount> reported =
+        report -> {
+          counts.merge(report.kind(), 1, Integer::sum);
+          if (report.end() - window >= request.selection().range().fromMicros()) {
+            reports.add(report);
+          }
+        };
+    return new Station(new AmountSeries(input, periods, store, reported), reports, counts);
   }
 
   /**
@@ -124,6 +136,9 @@ public final class WindowTotals {
       amounts.put(one.end(), one);
       kinds.add(one.kind());
     }
+    if (!amounts.isEmpty() && lastMayRepeat(amounts, station)) {
+      amounts.pollLastEntry(); // its report counts below, with its whole interval
+    }
     var totals = new TreeMap<Long, Total>();
     for (Amount last : amounts.values()) {
       if (endsWindow(last)) {
@@ -140,6 +155,20 @@ public final class WindowTotals {
       }
     }
     return totals.values();
+  }
+
+  /**
+   * Whether the last amount may be a rolling total that was cut to follow the one before. Unlike
+   * special reports, rolling totals far outnumber their amounts.
+   */
+  private static boolean lastMayRepeat(NavigableMap<Long, Amount> amounts, Station station) {
+    Amount last = amounts.lastEntry().getValue();
+    long used = amounts.values().stream().filter(one -> one.kind() == last.kind()).count();
+    return last.isWet()
+        && station.counts.getOrDefault(last.kind(), 0) > used * 3 / 2
+        && station.reports.stream()
+            .filter(one -> one.kind() == last.kind() && one.end() == last.end())
+            .anyMatch(one -> one.start() + one.length() / 24 < last.start());
   }
 
   private boolean endsWindow(Amount last) {

@@ -25,8 +25,13 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.overview.Health;
+import org.mesohub.overview.OpenFindings;
 import org.mesohub.proto.internal.v1.AlertMessage;
 import org.mesohub.proto.internal.v1.AlertStation;
+import org.mesohub.quality.check.Check;
+import org.mesohub.quality.check.Event;
+import org.mesohub.quality.check.Finding;
+import org.mesohub.query.ConditionProbe;
 
 class RuleMachineTest {
   private static final long SECOND = 1_000_000;
@@ -591,5 +596,58 @@ class RuleMachineTest {
       world.restart();
       assertThat(world.drain()).isEmpty();
     }
+  }
+
+  @Test
+  void an_assumed_unit_does_not_apply_to_an_own_column() {
+    Rule rule = Rules.of("when: temperature < 2");
+    for (String unit : List.of("", "[degF]")) {
+      Column own = Column.decimal("temperature", 0, unit);
+      var cells = new ColumnVector.Decimals(own, 2, new byte[] {1, 1}, new long[] {10, 30});
+      var rows =
+          new ObservationBatch(
+              2, List.of(new StationKey("n", "A")), new int[2], new long[] {1, 2}, List.of(cells));
+      var probe = ConditionProbe.of(rule.condition(), List.of(own), rule.assumesUnit());
+      assertThat(probe.matches(rows)).containsExactly(true, false);
+      assertThat(probe.value(rows, 0)).isEqualTo(new ConditionProbe.Value("1.0", unit));
+    }
+  }
+
+  @Test
+  void an_earlier_event_of_another_sensor_is_reported_once() {
+    var world = new World("when: suspect");
+    world.put("A", 0, 0);
+    world.noticed = START - HOUR;
+    var events = new ArrayList<Event>();
+    world.findings.put("A", new OpenFindings(List.of(), events));
+    for (Column column : List.of(CELSIUS, Column.decimal("wind_speed", 0, "m/s"))) {
+      var finding =
+          new Finding(
+              new StationKey("n", "A"),
+              column,
+              Check.STEP,
+              0,
+              START,
+              1,
+              0,
+              0,
+              Double.NaN,
+              List.of(),
+              "",
+              null);
+      events.add(new Event(List.of(finding), true, "stuck"));
+      assertThat(world.drain()).containsExactly("firing A");
+      world.restart();
+      assertThat(world.drain()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_variable_that_is_too_rare_to_last_gets_a_warning() {
+    var world = new World(FROST + ", for: 3h");
+    world.put("A", 185 * MINUTE, -50);
+    world.put("A", 5 * MINUTE, -50);
+    world.put("A", 0, null);
+    assertThat(world.evaluation().warnings()).anyMatch(one -> one.contains("too rarely"));
   }
 }

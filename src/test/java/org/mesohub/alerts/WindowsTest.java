@@ -164,4 +164,13 @@ class WindowsTest {
     assertThat(read("rain >= 1 in in 24h", 560, List.of(increments)).holds()).isTrue();
     assertThat(read("rain > 1 in in 24h", 560, List.of(increments)).holds()).isFalse();
   }
+
+  @Test
+  void a_rolling_total_does_not_repeat_the_hour_before() {
+    Arrays.fill(rain, 10);
+    var rolling = List.of(fixed(12, 1));
+    assertThat(read("rain > 0 in 1h", 601, rolling).value().text()).isEqualTo("12.0");
+    assertThat(read("rain > 0 in 3h", 601, rolling).value().text()).isEqualTo("36.0");
+    assertThat(read("rain > 10 in 30m", 602, rolling)).isNull();
+  }
 }

@@ -15,6 +15,9 @@ final class RoutineMinute {
   private static final double FREQUENT = 0.6;
   private static final int CERTAIN = 4;
 
+  /** Regular METARs in an hour. */
+  private static final int AIRPORT_REPORTS_MAX = 3;
+
   /** The bits of the minutes 51 to 59. */
   private static final long BEFORE_THE_HOUR = (1L << 60) - (1L << 51);
 
@@ -55,7 +58,9 @@ final class RoutineMinute {
         minute = candidate;
       }
     }
-    restarts = 3 * fewest <= falls || (single && fewest == 1);
+    // A total that restarts falls after a wet hour, if it is reported often enough.
+    boolean rolls = falls == 0 && Long.bitCount(candidates) > AIRPORT_REPORTS_MAX;
+    restarts = !rolls && (3 * fewest <= falls || (single && fewest == 1));
     minute = restarts ? minute : last(candidates);
   }
 
