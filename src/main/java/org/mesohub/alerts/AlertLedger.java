@@ -28,18 +28,12 @@ record AlertLedger(
     SortedMap<StationKey, Long> firing,
     List<AlertMessage> outbox,
     AlertProgress progress) {
-  static final AlertLedger EMPTY = new AlertLedger("", 0, Collections.emptySortedMap(), List.of());
+  static final AlertLedger EMPTY =
+      new AlertLedger(
+          "", 0, Collections.emptySortedMap(), List.of(), AlertProgress.getDefaultInstance());
 
   /** Stations that one message lists. */
   static final int LISTED_MAX = 5_000;
-
-  AlertLedger(
-      String subject,
-      long sequence,
-      SortedMap<StationKey, Long> firing,
-      List<AlertMessage> outbox) {
-    this(subject, sequence, firing, outbox, AlertProgress.getDefaultInstance());
-  }
 
   /** A copy of {@link #firing} without the peers. */
   Map<StationKey, Long> firingStations() {

@@ -121,7 +121,7 @@ public final class AlertService implements Alerts {
   public AlertService(Parts parts, AlertSettings settings) {
     CatalogueLog catalogue = parts.catalogue();
     this.parts = parts;
-    this.ruleSet = new RuleSet(settings, RuleSet.KIND.in(catalogue.state().registers()));
+    this.ruleSet = new RuleSet(settings, Settings.ALERT_RULES.in(catalogue.state().registers()));
     this.context = parts.vertx().getOrCreateContext();
     this.time = new Timeline(parts.clockMicros(), System::nanoTime, this::lastCommitBefore);
     this.store = new LedgerStore(() -> catalogue.state().registers(), catalogue::propose);
@@ -183,7 +183,8 @@ public final class AlertService implements Alerts {
         forget(name); // a former rule of this name may have covered other networks
       }
     }
-    new Settings(parts.catalogue(), parts.featureLevel()).update(RuleSet.KIND, name, old -> next);
+    new Settings(parts.catalogue(), parts.featureLevel())
+        .update(Settings.ALERT_RULES, name, old -> next);
     readRules(parts.catalogue().state().registers());
     if (!names().contains(name)) {
       forget(name);
@@ -198,7 +199,7 @@ public final class AlertService implements Alerts {
   }
 
   private void readRules(Registers registers) {
-    Map<String, AlertDefinition> stored = RuleSet.KIND.in(registers);
+    Map<String, AlertDefinition> stored = Settings.ALERT_RULES.in(registers);
     if (!stored.equals(ruleSet.stored)) {
       ruleSet = new RuleSet(ruleSet.configured, stored);
       publish();

@@ -19,8 +19,8 @@ import org.mesohub.proto.internal.v1.AlertStation;
 
 /**
  * Schedules deliveries: one at a time and in order for each destination, with exponential back-off.
- * Later messages pass one that was refused, and supersede what it says about their stations. Pure;
- * all times are microseconds.
+ * Later messages pass one that was refused or keeps causing a server error, and supersede what it
+ * says about their stations. Pure; all times are microseconds.
  */
 final class Outbox {
   static final int MESSAGES_MAX = 200;
@@ -30,6 +30,7 @@ final class Outbox {
   static final long REPEAT_PAUSE = SECONDS.toMicros(30);
 
   private static final String REPEAT = "repeat/";
+  private static final long PASSING_PAUSE = MINUTES.toMicros(60);
   private static final int STATIONS_MAX = 4 * AlertLedger.LISTED_MAX;
   private static final long BACK_OFF_MIN = SECONDS.toMicros(2);
   private static final long BACK_OFF_MAX = MINUTES.toMicros(1);
@@ -48,6 +49,10 @@ final class Outbox {
     static Result of(String failure) {
       return new Result(failure, false, 0);
     }
+
+    boolean isServerError() {
+      return failure.startsWith("HTTP status 5");
+    }
   }
 
   private record Outcome(AlertMessage message, String failure) {}
@@ -60,7 +65,19 @@ final class Outbox {
   /** Outcomes that may not be stored yet; their destinations wait for that. */
   private final Map<Destination, Outcome> outcomes = new HashMap<>();
 
-  /** The ends of pauses: of a {@link Destination#server}, or of a destination and a message id. */
+  /** A message that caused a server error, and so passes no other for a while. */
+  private record Failed(Destination to, String id) {}
+
+  /**
+   * The destinations whose later messages are tried during the back-off, until one fails. This
+   * directly follows a failure of the oldest, so the order survives an outage.
+   */
+  private final Set<Destination> passing = new HashSet<>();
+
+  /**
+   * The ends of pauses: of a {@link Destination#server}, a {@link Failed}, or a destination and a
+   * message id.
+   */
   private final Map<Object, Long> pauses = new HashMap<>();
 
   /** By rule, the entries that repeats use, as Alertmanager keeps only the last text. */
@@ -81,6 +98,7 @@ final class Outbox {
           }
         });
     inFlight.addAll(oldest.keySet());
+    passing.retainAll(inFlight);
     var attempts = new LinkedHashMap<List<?>, Attempt>();
     oldest.forEach(
         (to, message) ->
@@ -94,7 +112,7 @@ final class Outbox {
 
   private boolean isReady(Destination to, long elapsed) {
     BackOff backOff = backOffs.get(to);
-    return (backOff == null || backOff.until() <= elapsed)
+    return (backOff == null || backOff.until() <= elapsed || passing.contains(to))
         && !pauses.containsKey(to.server())
         && !outcomes.containsKey(to)
         && !inFlight.contains(to);
@@ -103,7 +121,8 @@ final class Outbox {
   private @Nullable AlertMessage next(Rule rule, AlertLedger ledger, Destination to) {
     var entries = lastEntries.computeIfAbsent(rule.name(), name -> new HashMap<>());
     for (AlertMessage message : pending(ledger, to)) {
-      if (!pauses.containsKey(List.of(to, message.getId()))) {
+      boolean passed = passing.contains(to) && pauses.containsKey(new Failed(to, message.getId()));
+      if (!passed && !pauses.containsKey(List.of(to, message.getId()))) {
         AlertMessage current = current(message, to);
         current.getStationsList().forEach(one -> entries.put(key(one), one));
         return current;
@@ -147,10 +166,22 @@ final class Outbox {
     if (repeat || result.refused()) {
       pauses.put(List.of(to, message.getId()), elapsed + (repeat ? REPEAT_PAUSE : REFUSED_PAUSE));
     }
+    if (result.isServerError()) {
+      pauses.put(new Failed(to, message.getId()), elapsed + PASSING_PAUSE);
+    }
+    if (passing.contains(to)) {
+      if (!failure.isEmpty()) {
+        passing.remove(to);
+      }
+      return;
+    }
     BackOff before = backOffs.remove(to);
     if (!failure.isEmpty() && (repeat || !result.refused())) {
       long length = before == null ? BACK_OFF_MIN : Math.min(BACK_OFF_MAX, 2 * before.length());
       backOffs.put(to, new BackOff(length, elapsed + length, failure));
+      if (result.isServerError() && length == BACK_OFF_MAX) {
+        passing.add(to);
+      }
     }
   }
 

@@ -19,12 +19,9 @@ import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.proto.v1.AlertDefinition;
-import org.mesohub.settings.Settings;
 
 /** The configured and the stored rules together, and who may change them. Immutable and pure. */
 final class RuleSet {
-  static final Settings.Kind<AlertDefinition> KIND =
-      new Settings.Kind<>("alert", AlertDefinition.parser());
 
   static final int STORED_MAX = 100;
   static final int PER_CURATOR_MAX = 20;

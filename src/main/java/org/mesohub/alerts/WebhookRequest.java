@@ -73,10 +73,12 @@ record WebhookRequest(Map<String, String> headers, String body) {
       }
       blocks.add(JsonObject.of("type", "RichTextBlock", "inlines", JsonArray.of(run)));
     }
+    var content =
+        JsonObject.of("type", "AdaptiveCard", "version", "1.2", "body", blocks)
+            .put("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
     var card =
-        JsonObject.of("contentType", "application/vnd.microsoft.card.adaptive")
-            .put(
-                "content", JsonObject.of("type", "AdaptiveCard", "version", "1.2", "body", blocks));
+        JsonObject.of("contentType", "application/vnd.microsoft.card.adaptive", "content", content)
+            .putNull("contentUrl");
     return json(JsonObject.of("type", "message", "attachments", JsonArray.of(card)));
   }
 

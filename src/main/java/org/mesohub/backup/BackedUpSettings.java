@@ -14,14 +14,15 @@ import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Registers;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.settings.Partner;
+import org.mesohub.settings.Settings;
 import org.mesohub.settings.StoredAccess;
 
 /**
  * The fate of each kind of setting in a backup. A kind that is not listed here is left out: tokens,
- * alert rules (which hold secrets), the cluster's key and its name. In a restore, the target's own
- * value of a setting prevails.
+ * the cluster's key and its name. In a restore, the target's own value of a setting prevails.
  */
 final class BackedUpSettings {
   /** By prefix of the registers: what a backup holds of a value; empty for nothing. */
@@ -36,7 +37,9 @@ final class BackedUpSettings {
           StoredAccess.TOKEN_HOLDER,
           UnaryOperator.identity(),
           Partner.KIND.register(""),
-          BackedUpSettings::partnerName);
+          BackedUpSettings::partnerName,
+          Settings.ALERT_RULES.register(""),
+          BackedUpSettings::ruleWithoutDestinations);
 
   private BackedUpSettings() {}
 
@@ -49,6 +52,16 @@ final class BackedUpSettings {
           : PartnerSetting.newBuilder().setCluster(partner.getCluster()).build().toByteString();
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("the register of a partner is damaged", e);
+    }
+  }
+
+  /** A URL is a secret, and a recipient may have been removed since. */
+  private static ByteString ruleWithoutDestinations(ByteString value) {
+    try {
+      var rule = AlertDefinition.newBuilder().mergeFrom(value);
+      return rule.clearWebhook().clearBody().clearMail().build().toByteString();
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("the register of an alert rule is damaged", e);
     }
   }
 

@@ -22,10 +22,14 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Optimistic;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.v1.AlertDefinition;
 
 /** Changes the settings in the replicated log. Thread-safe. */
 @Internal(shared = true)
 public final class Settings {
+  public static final Kind<AlertDefinition> ALERT_RULES =
+      new Kind<>("alert", AlertDefinition.parser());
+
   private final CatalogueLog catalogue;
   private final IntSupplier featureLevel;
 

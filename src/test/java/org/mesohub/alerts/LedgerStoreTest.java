@@ -38,7 +38,7 @@ class LedgerStoreTest {
           new StationKey("net" + random.nextInt(50), Integer.toString(random.nextInt(1 << 25), 36)),
           (1_700_000_000L + random.nextInt(3_600)) * 1_000_000);
     }
-    return new AlertLedger("silent", 1, firing, List.of());
+    return new AlertLedger("silent", 1, firing, List.of(), AlertLedger.EMPTY.progress());
   }
 
   @Test
@@ -47,7 +47,8 @@ class LedgerStoreTest {
     AlertLedger large = firing(20_000, 0);
     var unstored = new ArrayList<Boolean>();
     for (int rule = 0; !unstored.contains(true); rule++) {
-      store.save("r" + rule, new AlertLedger("silent", rule, large.firing(), List.of()));
+      store.save(
+          "r" + rule, new AlertLedger("silent", rule, large.firing(), List.of(), large.progress()));
       unstored.add(store.isUnstored("r" + rule));
     }
     String last = "r" + (unstored.size() - 1);

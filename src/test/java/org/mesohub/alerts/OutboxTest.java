@@ -161,4 +161,24 @@ class OutboxTest {
     rule = Rules.of("when: silent");
     assertThat(round(new Outbox(), 0, ok)).isEmpty();
   }
+
+  @Test
+  void later_messages_pass_a_lasting_server_error_and_an_outage_keeps_the_order() {
+    var error = Result.of("HTTP status 500");
+    var ok = Result.of("");
+    rule = Rules.of("when: silent");
+    ledger = AlertLedger.EMPTY;
+    List.of("A", "B", "C", "D").forEach(station -> add("firing", station));
+    for (int second = 0; second <= 300; second += 60) {
+      assertThat(round(outbox, second * SECOND, error)).isEqualTo("firing A:cold");
+    }
+    assertThat(round(outbox, 300 * SECOND, ok)).isEqualTo("firing B:cold");
+    assertThat(round(outbox, 300 * SECOND, error)).isEqualTo("firing C:cold");
+    assertThat(round(outbox, 359 * SECOND, ok)).isEmpty();
+    assertThat(round(outbox, 360 * SECOND, error)).isEqualTo("firing A:cold");
+    assertThat(round(outbox, 360 * SECOND, error)).isEqualTo("firing D:cold");
+    for (String station : List.of("A", "C", "D")) {
+      assertThat(round(outbox, 420 * SECOND, ok)).isEqualTo("firing " + station + ":cold");
+    }
+  }
 }

@@ -72,4 +72,11 @@ class RuleSetTest {
     assertThatThrownBy(() -> full.admit(editor, rule("b"), states))
         .hasMessageContaining("remove one");
   }
+
+  @Test
+  void a_restored_rule_is_reported_until_it_has_a_destination() {
+    var restored = Map.of("a", rule("a").toBuilder().clearNotify().build());
+    assertThat(new RuleSet(CONFIGURED, restored).inactive.get(0).problems().get(0))
+        .contains("set again", "no destination");
+  }
 }

@@ -46,4 +46,19 @@ public interface Authenticator {
             address(ProxyHeaders.host(request), request.headers()),
             Refusal.of(failure));
   }
+
+  /** As {@link #admit}, for the call at a path. For alert rules, admin includes curate. */
+  @Internal
+  default Principal admitCall(String path, MultiMap headers, @Nullable Right right) {
+    if (right == Right.CURATE && path.startsWith("/mesohub.v1.AlertService/")) {
+      try {
+        return admit(headers, Right.ADMIN);
+      } catch (ApiException e) {
+        if (e.reason() != ApiException.Reason.FORBIDDEN) {
+          throw e;
+        }
+      }
+    }
+    return admit(headers, right);
+  }
 }

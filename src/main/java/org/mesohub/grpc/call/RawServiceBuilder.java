@@ -105,9 +105,10 @@ public final class RawServiceBuilder {
         authenticator.address(
             from == null ? "" : String.valueOf(from.hostAddress()), request.headers());
     Caller caller = new Caller(address, Call.deadlineNanos(request.timeout()));
+    String fullName = name.fullyQualifiedName() + "/" + method;
     RuntimeException refusal = null;
     try {
-      principal = authenticator.admit(request.headers(), right);
+      principal = authenticator.admitCall("/" + fullName, request.headers(), right);
       caller = authenticator.enter(principal, address, caller.deadlineNanos());
     } catch (RuntimeException e) {
       refusal = e;
@@ -118,7 +119,7 @@ public final class RawServiceBuilder {
               GrpcStatus.UNIMPLEMENTED,
               "grpc-encoding " + request.encoding() + " is not supported: use identity or gzip");
     }
-    String fullName = name.fullyQualifiedName() + "/" + method;
+
     var audit =
         new CallAudit(
             authenticator.refusals(),

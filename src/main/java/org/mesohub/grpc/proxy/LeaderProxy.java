@@ -117,7 +117,8 @@ public final class LeaderProxy {
 
   private void proxy(HttpServerRequest request, LeaderMethod call, @Nullable String memberId) {
     try {
-      Principal principal = authenticator.admit(request.headers(), call.right());
+      Principal principal =
+          authenticator.admitCall(String.valueOf(request.path()), request.headers(), call.right());
       Member target = memberId == null ? null : member(memberId);
       if (waiting >= WAITING_MAX && !client.isLeaderAlive()) {
         throw ApiException.unavailable(

@@ -417,12 +417,17 @@ class AlertsIT {
               tokens:
               - {principal: ops, token: ops-token, rights: [admin, read, put, curate]}
               - {principal: all, token: all-token, rights: [read, curate]}
+              - {principal: root, token: root-token, rights: [admin]}
+              - {principal: guest, token: guest-token, rights: [read]}
               - {principal: farm, token: farm-token, rights: [read, curate], networks: [farm]}
             """)) {
       Client ops = client(node.port(), "ops-token");
       Client all = client(node.port(), "all-token");
       Client farm = client(node.port(), "farm-token");
-      ops.ok("alerts outage --set silent --for 2h --webhook " + hook.url());
+      String outage = "alerts outage --set silent --for 2h --webhook " + hook.url();
+      assertThat(client(node.port(), "guest-token").refused(outage, ""))
+          .contains("right to curate");
+      client(node.port(), "root-token").ok(outage);
       assertThat(ops.ok("alerts hidden --set silent --network uni --mail a@example.org"))
           .contains("warning: alert hidden: there is no mail server");
       String frost = "alerts frost --set TMPF<32 ";
