@@ -4,7 +4,6 @@ import java.util.List;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Wording;
 
 /** Collects consecutive values that failed in the same way into a {@link Finding}. */
 final class FailureRun {
@@ -80,12 +79,12 @@ final class FailureRun {
   }
 
   private String evidence() {
-    String own = Wording.value(column, value);
+    String own = Finding.valueText(column, value);
     if (cause instanceof Fault fault && check == Check.PERSISTENCE) {
       return own + " unchanged for " + Math.round(fault.amount()) + " hours";
     }
     String side = value > expected ? " above " : " below ";
-    String difference = Wording.difference(column, Math.abs(value - expected)) + side;
+    String difference = Finding.differenceText(column, Math.abs(value - expected)) + side;
     return switch (check) {
       case OFFSET -> "on average " + difference + "its usual relation to its neighbours";
       case LEVEL -> "on average " + difference + "the level of its neighbours";
@@ -95,7 +94,7 @@ final class FailureRun {
                   own,
                   difference,
                   cause instanceof Fault ? "the reports before and after it" : cause,
-                  Wording.value(column, expected));
+                  Finding.valueText(column, expected));
     };
   }
 }

@@ -38,7 +38,6 @@ final class Gauges {
       new Target(TOTAL.variable(), null, Target.ANY, Target.ANY);
   static final List<String> VARIABLES = ANY_GAUGE.variables();
 
-  private static final double RADIUS_KM = 150;
   private static final int NEIGHBOURS_MAX = 5;
   private static final double COVERAGE_MIN = 0.8;
 
@@ -61,9 +60,7 @@ final class Gauges {
   /**
    * The sum of {@link Around#wetness} that a gauge must miss if no single rain proves it blocked.
    */
-  private static final double WETNESS_MIN = 5;
-
-  private static final double WETNESS_PER_KM = 0.03;
+  private static final double WETNESS_MIN = 4.5;
 
   /**
    * Millimetres in a day that are reported unless a neighbour has a third as much. Twice this is
@@ -74,16 +71,11 @@ final class Gauges {
   /**
    * The nearest neighbours with a total on a day; the amounts ascend.
    *
-   * @param kilometres the distance of the second nearest
    * @param wetness their mean of ln(1 + mm), weighted by nearness, times the share that had rain.
    *     Many wet days thus count for more than one storm, which may miss a gauge.
    */
   @SuppressWarnings("ArrayRecordComponent")
-  private record Around(
-      List<CheckedSite> sites, double[] amounts, double kilometres, double wetness) {
-    double limit() {
-      return AMOUNT_MIN + AMOUNT_PER_KM * kilometres;
-    }
+  private record Around(List<CheckedSite> sites, double[] amounts, double limit, double wetness) {
 
     double median() {
       return Sample.median(amounts);
@@ -143,7 +135,7 @@ final class Gauges {
       SortedMap<Integer, TimeRange> own = sensors.getOrDefault(site, new TreeMap<>());
       float[] daily = totals.get(site);
       if (daily != null) {
-        List<CheckedSite> near = index.near(site, Background.NEIGHBOURS_MAX, RADIUS_KM);
+        List<CheckedSite> near = index.near(site, Background.NEIGHBOURS_MAX, Background.RADIUS_KM);
         new Gauge(site, daily, own, near).check();
       } else if (!own.isEmpty()) {
         // Its reports give no totals, as rates do not.
@@ -275,7 +267,7 @@ final class Gauges {
       return new Around(
           used,
           used.stream().mapToDouble(other -> total(other, day)).sorted().toArray(),
-          site.kilometresTo(used.get(1)),
+          AMOUNT_MIN + AMOUNT_PER_KM * site.kilometresTo(used.get(1)),
           sum / weights * wet / used.size());
     }
 
@@ -317,8 +309,7 @@ final class Gauges {
       Around first = at(missed.get(0));
       if (missed.stream().filter(this::missesRain).mapToDouble(day -> at(day).median()).sum()
               >= first.limit()
-          || (wet.stream().mapToDouble(day -> at(day).wetness).sum()
-                  >= WETNESS_MIN + WETNESS_PER_KM * first.kilometres
+          || (wet.stream().mapToDouble(day -> at(day).wetness).sum() >= WETNESS_MIN
               && missed.stream().mapToDouble(day -> at(day).median()).sum() >= AMOUNT_MIN)) {
         // A gauge that has measured no rain since is still blocked.
         int last = spell.contains(days - 1) ? days - 1 : missed.get(missed.size() - 1);

@@ -187,7 +187,7 @@ final class SeriesReport {
     String evidence =
         "changed by %s within %s min; %s"
             .formatted(
-                Wording.difference(cells.column, cells.shown(row) - before),
+                Finding.differenceText(cells.column, cells.shown(row) - before),
                 Math.max(1, Math.round((time - lastTime) / 60e6)),
                 failed && lastFailed
                     ? "both values fail other checks"
