@@ -126,7 +126,7 @@ class CheckIT {
         .singleElement()
         .asString()
         .startsWith("own,S1,TMPF,offset,2024-05-10T00:00:00Z,2024-05-10T23:00:00Z,24,")
-        .contains("other/S2", ",73.39,,59.04,", "on average 8.0 °C");
+        .contains("other/S2", ",73.39,,59.04,", "on average 14.", "°F above");
     assertThat(run.err).contains("1 finding at 1 station in 24 rows: offset 1");
     assertThat(ok("check -s S0").rows).isEmpty();
     assertThat(ok("check -s S2 -v precipitation").err)
