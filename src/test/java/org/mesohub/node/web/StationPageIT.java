@@ -11,6 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.RecoveryRig;
 
 /** The page of a station in a browser: selections, marks, history and sharing. */
 @Tag("long")
@@ -214,6 +216,9 @@ class StationPageIT {
       browser.awaitText(
           "#download-result", "var=daily_temperature&", "unreviewed finding", "frozen");
 
+      assertThat(node.page("/report.html?station=PEAK&month=2021-06"))
+          .contains("nobody has reviewed", "<dt>Unreviewed", "frozen");
+
       browser.open(url("/#/station?station=uni/PEAK&from=2021-06-04&to=2021-06-04"));
       browser.awaitText(PAGE, "Reported extremes");
       browser.click(PAGE + " .plot .select");
@@ -222,6 +227,21 @@ class StationPageIT {
       browser.click(".period [value=flag]");
       save(browser, "logger hangs");
       browser.awaitText("#history", "From 2021-06-04 00:00 on");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void maintenanceShowsWithItsEnd() throws Exception {
+    node.put("network,station,time,TMPF\nuni,MAST,2021-06-01T01:00Z,50\n".getBytes(UTF_8));
+    LocalDate end = LocalDate.now(ZoneOffset.UTC).plusDays(3);
+    RecoveryRig.run(node, "station", "maintain", "uni/MAST", "--to", end + "T12:00Z").succeeded();
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open(url("/#/stations?state=maintenance"));
+      browser.awaitText("#stations-table", "MAST", "Maintenance", "until " + end + " 12:00 UTC");
+      browser.click("#stations-table th a");
+      browser.awaitText(PAGE + " .status", "In maintenance until " + end + " 12:00");
+      browser.awaitText("#history", "Maintenance", "to " + end);
       assertThat(browser.complaints()).isEmpty();
     }
   }
