@@ -16,7 +16,7 @@ public final class DegreeDays {
 
   /**
    * With a cap, the modified method limits both extremes to the range from base to cap, or the mean
-   * of a day without extremes.
+   * if that is not halfway between two extremes.
    *
    * @param cap NaN for none
    */
@@ -24,7 +24,7 @@ public final class DegreeDays {
     if (Double.isNaN(cap)) {
       return Math.max(0, mean - base);
     }
-    return Double.isNaN(low + high)
+    return Double.isNaN(low + mean + high) || Math.abs((low + high) / 2 - mean) > 1e-3
         ? clamped(base, cap, mean) - base
         : (clamped(base, cap, low) + clamped(base, cap, high)) / 2 - base;
   }

@@ -186,6 +186,9 @@ public final class StatisticsRequest {
         has(Measure::isDaily) && every.unit() == Every.Unit.SECONDS,
         "every: " + Measure.list(Measure::isDaily) + " need whole days; use day or longer");
     refuse(
+        readsDays() && every.unit() == Every.Unit.SECONDS && every.count() < 86_400,
+        "every: the daily summary needs whole days; use day or longer, or the plain variable");
+    refuse(
         has(Subject.Kind.AMOUNT) && !selection.where().isEmpty(),
         "where: totals need consecutive reports; remove the condition and filter the result");
     refuse(

@@ -197,4 +197,30 @@ class DailySummaryTest {
       assertThat(data.lines(single)).containsExactly(whole.get(day++));
     }
   }
+
+  @Test
+  void sixHourlySamplesGiveMarkedDegreeDays() {
+    hours(SAMPLE, hour -> hour % 6 != 0 ? null : hour % 24 == 12 ? "20" : "4");
+    for (String query :
+        List.of("var=air_temperature&stat=hdd,gdd&base=14&cap=30", "index=HDD14C,GDD14C-30C")) {
+      assertThat(data.lines(query + MARCH)).containsExactly("2020-03 [62.0, 93.0] 1.0");
+      assertThat(row(query + MARCH).basis()).contains("sparse_samples");
+    }
+  }
+
+  @Test
+  void degreeDaysThatLackADayAreMarked() {
+    hours(SAMPLE, hour -> hour / 24 == 9 ? null : "5");
+    for (String variable : List.of("air_temperature", "daily_temperature")) {
+      String query = "var=" + variable + "&stat=hdd&base=10" + MARCH;
+      assertThat(data.lines(query)).containsExactly("2020-03 [150.0] 0.9677");
+      assertThat(row(query).basis()).contains("incomplete");
+    }
+  }
+
+  @Test
+  void runningMaximaDoNotCarryYesterdaysHeat() {
+    data.add(HIGH + "86400s", "2T06:00=30 2T12:00=12 2T18:00=12 3T00:00=14");
+    assertThat(row("index=TX&zone=Asia/Shanghai" + SECOND).values()).containsExactly(12);
+  }
 }

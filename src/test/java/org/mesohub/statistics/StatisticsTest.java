@@ -198,6 +198,7 @@ class StatisticsTest {
       var=TMPF&every=1M | 3months
       var=TMPF&every=999999y | not a period
       var=TMPF&every=hour&stat=hdd | day or longer
+      var=air_temperature.max&every=hour | needs whole days
       var=TMPF&every=week&normals | recur each year
       var=TMPF&min-coverage=80 | 0.8 or 80%
       var=TMPF&day-starts=24:00 | 07:00

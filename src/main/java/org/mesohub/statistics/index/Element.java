@@ -191,8 +191,8 @@ record Element(
         EXTREMES,
         days -> {
           Daily means = TM.of(days);
-          Daily lows = TN.of(days);
-          Daily highs = TX.of(days);
+          Daily lows = TN.of(days).measured();
+          Daily highs = TX.of(days).measured();
           var result = new Daily(days.span());
           for (int day = result.span.from(); day < result.span.to(); day++) {
             double mean = in.apply(means.get(day));

@@ -25,6 +25,10 @@ final class DailySummary {
   /** Of sources that cover this share of a day, the preferred one is used. */
   private static final double AMPLE = 0.8;
 
+  /** The bit of {@link Value#sources} for a midrange of samples too sparse for the extremes. */
+  static final long SPARSE = 1L << 63;
+
+  private static final int SPARSE_SAMPLES_MIN = 3;
   private static final int COLDEST_HOUR = 5;
   private static final int WARMEST_HOUR = 14;
   private static final int TALLY_BYTES = 700;
@@ -224,9 +228,17 @@ final class DailySummary {
      */
     Value midrange(Value low, Value high) {
       double coverage = Math.min(low.coverage, high.coverage);
+      long used = low.sources | high.sources;
       for (int source : coverage < AMPLE ? nearest(0) : List.<Integer>of()) {
         if (ofDate(source, 0).isKnown()) {
           return ofDate(source, 0);
+        }
+        // Sparse samples miss both extremes, and the two errors largely cancel.
+        DayTally samples = timed[source];
+        double spanned = ofTimes(source, 0).coverage;
+        if (samples != null && samples.count >= SPARSE_SAMPLES_MIN && spanned >= AMPLE) {
+          coverage = spanned;
+          used |= SPARSE;
         }
       }
       DayTally shared =
@@ -234,8 +246,7 @@ final class DailySummary {
               ? timed[Long.numberOfTrailingZeros(low.sources)]
               : null;
       return low.isKnown() && high.isKnown() && (shared == null || shared.count > 1)
-          ? new Value(
-              (low.number + high.number) / 2, high.time, coverage, low.sources | high.sources)
+          ? new Value((low.number + high.number) / 2, high.time, coverage, used)
           : Value.NONE;
     }
 
@@ -321,6 +332,13 @@ final class DailySummary {
       for (LocalDay day : window) {
         for (Report report : day.reports) {
           if (report.source == source && range.contains(occurrence(report, sign))) {
+            if (sources.get(source).isDaily() && best.isKnown()) {
+              // Of running extremes of 24 hours, the one that overlaps the day most counts.
+              if (Math.abs(report.end - range.toMicros()) >= Math.abs(end - range.toMicros())) {
+                return best;
+              }
+              best = Value.NONE;
+            }
             covered += report.end - Math.max(end, report.start);
             end = report.end;
             boolean isWhole =

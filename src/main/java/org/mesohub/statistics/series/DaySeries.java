@@ -4,7 +4,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Trace;

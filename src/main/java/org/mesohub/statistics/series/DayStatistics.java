@@ -122,6 +122,7 @@ final class DayStatistics {
     private TimeRange bounds = new TimeRange(Long.MAX_VALUE, Long.MAX_VALUE);
     private long sources;
     private double covered;
+    private long daysMicros;
     private boolean isIncomplete;
     private boolean isDerived;
 
@@ -131,27 +132,17 @@ final class DayStatistics {
 
     void add(Summary day) {
       double[] own = day.values();
+      double lowest = conversion.apply(own[LOW]);
+      double highest = conversion.apply(own[HIGH]);
       double least = complete(own, LOW);
       double greatest = complete(own, HIGH);
       double mean = complete(own, MEAN);
       boolean isPair = input.daily.hasBothExtremes();
       String element = input.daily.element();
-      low =
-          low.with(
-              new Value(
-                  isPair || element.equals("min") ? conversion.apply(own[LOW]) : least,
-                  day.first(),
-                  0,
-                  0),
-              -1);
-      high =
-          high.with(
-              new Value(
-                  isPair || element.equals("max") ? conversion.apply(own[HIGH]) : greatest,
-                  day.last(),
-                  0,
-                  0),
-              1);
+      double min = isPair || element.equals("min") ? lowest : least;
+      double max = isPair || element.equals("max") ? highest : greatest;
+      low = low.with(new Value(min, day.first(), 0, 0), -1);
+      high = high.with(new Value(max, day.last(), 0, 0), 1);
       for (int i = 0; i < sums.length; i++) {
         double term =
             switch (statistics.get(i).measure()) {
@@ -160,7 +151,7 @@ final class DayStatistics {
               case MEAN_MAX -> greatest;
               case HDD -> DegreeDays.below(heatingBase, mean);
               case CDD -> DegreeDays.above(heatingBase, Double.NaN, least, mean, greatest);
-              case GDD -> DegreeDays.above(growingBase, cap, least, mean, greatest);
+              case GDD -> DegreeDays.above(growingBase, cap, lowest, mean, highest);
               case COUNT, DAYS -> 1;
               default -> Double.NaN;
             };
@@ -175,6 +166,7 @@ final class DayStatistics {
           (double) Micros.length(day.period())
               * (needsMean ? ofMean : (own[LOW + 1] + own[HIGH + 1]) / 2);
       isIncomplete |= Double.isNaN(input.plain == null ? least + greatest : mean);
+      daysMicros += Micros.length(day.period());
       isDerived |= day.derived();
       sources |= day.timing()[0];
       first = Math.min(first, Math.min(day.first(), day.last()));
@@ -209,10 +201,16 @@ final class DayStatistics {
       };
     }
 
+    private boolean lacksDays(TimeRange closed) {
+      return covered > 0
+          && daysMicros + Micros.DAY / 2 < periods.elapsed(closed, bounds.toMicros(), 0);
+    }
+
     PeriodResult result() {
       var values = new double[sums.length];
       Arrays.setAll(values, i -> Digits.round(value(i)));
       TimeRange closed = periods.closed(period, bounds.fromMicros(), bounds.toMicros());
+      isIncomplete |= input.request.has(Measure::isDegreeDays) && lacksDays(closed);
       String basis = bases.computeIfAbsent(sources, input::names);
       return new PeriodResult(
           closed,
@@ -222,6 +220,7 @@ final class DayStatistics {
     }
 
     PeriodResult addedTo(PeriodResult plain) {
+      isIncomplete |= lacksDays(plain.period());
       double[] values = plain.values();
       Arrays.setAll(
           values,
@@ -234,7 +233,8 @@ final class DayStatistics {
     }
 
     private String marked(String basis) {
-      return isIncomplete ? (basis + " incomplete").strip() : basis;
+      String sparse = (sources & DailySummary.SPARSE) == 0 ? "" : " sparse_samples";
+      return (basis + sparse + (isIncomplete ? " incomplete" : "")).strip();
     }
   }
 }
