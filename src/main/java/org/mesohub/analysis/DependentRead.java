@@ -34,6 +34,19 @@ record DependentRead(
     @Nullable Function<List<Column>, Derivation> derivation)
     implements PreparedRead {
 
+  private static final String NO_INTERVALS =
+      " did not list its stations, so coverage ignores their attribute 'interval'; try again";
+
+  /** For a failed list that was needed only for recorded intervals: the result gets a warning. */
+  static PeerOutcome withoutIntervals(PeerOutcome peer) {
+    return new PeerOutcome(peer.cluster(), PeerOutcome.State.OK, 0, "")
+        .withWarning("cluster " + peer.cluster() + NO_INTERVALS);
+  }
+
+  private static boolean hasFailed(PeerOutcome list) {
+    return list.isIncomplete() || list.warning().endsWith(NO_INTERVALS);
+  }
+
   static String hash(Stream<?> parts) {
     MessageDigest digest = Sha256.newDigest();
     parts.forEach(part -> digest.update((part + "\n").getBytes(StandardCharsets.UTF_8)));
@@ -48,7 +61,7 @@ record DependentRead(
   @Override
   public @Nullable AnswerName name() {
     AnswerName name = rows.name();
-    return name == null || listPeers.stream().anyMatch(PeerOutcome::isIncomplete)
+    return name == null || listPeers.stream().anyMatch(DependentRead::hasFailed)
         ? null
         : new AnswerName(name.text() + " " + variant, name.lasting(), name.deadlineNanos());
   }
@@ -105,9 +118,17 @@ record DependentRead(
     public List<PeerOutcome> peers() {
       var peers = new LinkedHashMap<String, PeerOutcome>();
       delegate.peers().forEach(peer -> peers.put(peer.cluster(), peer));
-      listPeers.stream()
-          .filter(PeerOutcome::isIncomplete)
-          .forEach(peer -> peers.put(peer.cluster(), peer));
+      for (PeerOutcome list : listPeers) {
+        PeerOutcome read = peers.get(list.cluster());
+        if (list.isIncomplete()) {
+          peers.put(list.cluster(), list);
+        } else if (hasFailed(list)
+            && read != null
+            && !read.isIncomplete()
+            && read.copyMicros() == 0) {
+          peers.put(list.cluster(), read.withWarning(list.warning()));
+        }
+      }
       return List.copyOf(peers.values());
     }
   }

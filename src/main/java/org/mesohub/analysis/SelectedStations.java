@@ -29,8 +29,13 @@ final class SelectedStations {
    * @param asOfCommit the rows and records of this commit count; 0 for the latest
    */
   static Future<Listed<Entry>> of(NodeApi node, Selection selection, long asOfCommit) {
-    var named =
-        new Selection(TimeRange.ALL, selection.stations(), selection.networks(), null, List.of());
+    return of(node, selection, asOfCommit, TimeRange.ALL);
+  }
+
+  /** Asks only the peers that may have rows in a range. */
+  static Future<Listed<Entry>> of(
+      NodeApi node, Selection selection, long asOfCommit, TimeRange range) {
+    var named = new Selection(range, selection.stations(), selection.networks(), null, List.of());
     BoundingBox box = selection.bbox();
     return (asOfCommit == 0
             ? node.listStations(named)

@@ -3,12 +3,15 @@ package org.mesohub.analysis;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.Reach;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
@@ -63,7 +66,7 @@ public record StatisticsPlan(
   static Future<StatisticsPlan> of(NodeApi node, StatisticsRequest request, Selection rows) {
     if (!request.needsStations()) {
       return withIntervals(node, request, rows)
-          .map(facts -> new StatisticsPlan(node, request, Listed.own(facts)));
+          .map(listed -> new StatisticsPlan(node, request, listed));
     }
     return SelectedStations.of(node, rows, request.query().asOfCommit())
         .map(
@@ -79,37 +82,53 @@ public record StatisticsPlan(
   }
 
   /**
-   * The stations with a recorded interval. Listing is costly, so a lone cluster asks its records
-   * first.
+   * The stations with a recorded interval. Listing is costly, so it is done only if a peer may have
+   * rows in the range, or if a local record has an interval.
    */
-  private static Future<List<StationFacts>> withIntervals(
+  private static Future<Listed<StationFacts>> withIntervals(
       NodeApi node, StatisticsRequest request, Selection rows) {
     long commit = request.query().asOfCommit();
-    var records = new StationEdits.Filter(rows, Set.of(), false, commit, network -> true);
-    return node.peerVersions(false)
+    TimeRange range = request.query().selection().range();
+    Function<NodeApi, Future<Listed<SelectedStations.Entry>>> list =
+        view ->
+            SelectedStations.of(view, rows, commit, range)
+                // The read of the rows reports damage within the range.
+                .recover(e -> SelectedStations.of(view.skippingDamage(), rows, commit, range));
+    return (commit == 0 ? node.asksPeers(rows.withRange(range)) : Future.succeededFuture(false))
         .compose(
-            peers ->
-                peers.isEmpty()
-                    ? node.edits()
-                        .histories(records)
-                        .map(
-                            all ->
-                                all.values().stream().anyMatch(one -> !one.intervals().isEmpty()))
-                    : Future.succeededFuture(true))
-        .compose(
-            any ->
-                any
-                    ? SelectedStations.of(node, rows, commit).map(Listed::items)
-                    : Future.succeededFuture(List.<SelectedStations.Entry>of()))
+            asks ->
+                asks
+                    ? list.apply(node)
+                    : hasIntervals(node, rows, commit)
+                        .compose(
+                            any ->
+                                any
+                                    ? list.apply(node.reaching(Reach.LOCAL))
+                                    : Future.succeededFuture(
+                                        Listed.<SelectedStations.Entry>own(List.of()))))
         .map(
             all ->
-                all.stream()
-                    .filter(
-                        one -> one.info().rows() > 0 && !one.info().history().intervals().isEmpty())
-                    .map(one -> facts(request, one))
-                    .toList())
-        // Damage outside the range must not fail the request, which then estimates the intervals.
-        .otherwise(List.of());
+                new Listed<>(
+                    all.items().stream()
+                        .filter(
+                            one ->
+                                one.info().rows() > 0
+                                    && !one.info().history().intervals().isEmpty())
+                        .map(one -> facts(request, one))
+                        .toList(),
+                    all.peers().stream()
+                        .filter(PeerOutcome::isIncomplete)
+                        .map(DependentRead::withoutIntervals)
+                        .toList()));
+  }
+
+  /** False for a node without station records. */
+  private static Future<Boolean> hasIntervals(NodeApi node, Selection rows, long commit) {
+    return node.edits()
+        .histories(new StationEdits.Filter(rows, Set.of(), false, commit, network -> true))
+        .map(all -> all.values().stream().anyMatch(one -> !one.intervals().isEmpty()))
+        .recover(
+            e -> StoredNames.isInvalid(e) ? Future.succeededFuture(false) : Future.failedFuture(e));
   }
 
   private static StationFacts facts(StatisticsRequest request, SelectedStations.Entry entry) {

@@ -281,6 +281,9 @@ final class ManagedMember implements AutoCloseable {
         cluster.shared = cluster.shared.toBuilder().setChangedMs(next.getChangedMs()).build();
       }
 
+      if (awaited != null && !problem.isEmpty()) {
+        supervisor.reload(source); // the change was taken back, so its credentials are too
+      }
       problem = "";
       rejected = "";
       awaited = null;

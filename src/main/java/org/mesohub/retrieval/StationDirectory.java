@@ -31,6 +31,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.ChunkStations;
@@ -215,7 +216,8 @@ public final class StationDirectory {
    * Stations selected, ascending; blocks. Of a selection the stations, networks and bounding box
    * count. For all of them the same list until something changes.
    */
-  public List<StationInfo> list(CatalogueState state, Selection selection) {
+  public List<StationInfo> list(CatalogueState state, Selection requested) {
+    Selection selection = requested.withRange(TimeRange.ALL); // all ranges share the cached lists
     if (!selection.stations().isEmpty()) {
       return read(state, state.commit(), selection);
     }

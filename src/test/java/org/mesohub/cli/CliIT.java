@@ -81,7 +81,12 @@ class CliIT {
             folder.resolve("roof.txt"),
             "station : ROOF\ntime = t\nair_temperatur[Cel] = a\nwind_gust[km/h] = b\n"
                 + "wind_speed[kmph/h] : 1\nmetar : CAVOK\nWTHR : 1\n");
-    node.putAnswer = PutResponse.newBuilder().setStored(1).build();
+    node.putAnswer =
+        PutResponse.newBuilder()
+            .setStored(1)
+            .addWarnings(
+                "column 'b': the unit 'kmph/h' of wind_speed is unknown and cannot be converted")
+            .build();
 
     assertThat(run("put", "--dry-run", "--mapping", mapping.toString(), table.toString())).isZero();
 

@@ -169,4 +169,13 @@ class CoverageTest {
     assertThat(data.lines("var=precipitation&stat=sum&zone=" + zone))
         .containsExactly("2020-03-02 [5.0] 1.0");
   }
+
+  @Test
+  void drySynopsDoNotEraseTheRestOfARollingTotal() {
+    dryReports("10999", hour -> hour % 6 == 0 && hour != 66);
+    data.add(RAIN + "/21600s", "3T18:00=8")
+        .add(RAIN + "/86400s", "3T18:00=8")
+        .add(RAIN + "/86400s", "4T00:00=20");
+    assertThat(data.run(TOTALS)).map(row -> row.values()[0]).containsExactly(20.0, 0.0);
+  }
 }

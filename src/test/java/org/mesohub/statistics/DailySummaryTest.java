@@ -223,4 +223,10 @@ class DailySummaryTest {
     data.add(HIGH + "86400s", "2T06:00=30 2T12:00=12 2T18:00=12 3T00:00=14");
     assertThat(row("index=TX&zone=Asia/Shanghai" + SECOND).values()).containsExactly(12);
   }
+
+  @Test
+  void aMinimumReadAtAnyMinuteOfTheMorningHasThatDate() {
+    data.add(LOW + "86400s", "2T07:10=-3 3T08:55=5");
+    assertThat(row("index=TN&zone=UTC" + SECOND).values()).containsExactly(-3);
+  }
 }

@@ -394,7 +394,11 @@ public final class PutCommand extends ClientCommand {
   private PutResponse withNewNotes(PutResponse done) {
     return json
         ? done
-        : done.toBuilder().clearNotes().addAllNotes(printed.unseen(done.getNotesList())).build();
+        : options
+            .withoutDoubts(done)
+            .clearNotes()
+            .addAllNotes(printed.unseen(done.getNotesList()))
+            .build();
   }
 
   private PutResponse download(

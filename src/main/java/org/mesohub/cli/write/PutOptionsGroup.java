@@ -15,12 +15,15 @@ import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.config.Units;
 import org.mesohub.proto.v1.PutHeader;
+import org.mesohub.proto.v1.PutResponse;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The options of a put, shared by all files of one invocation. */
 final class PutOptionsGroup {
+  private List<String> doubts = List.of();
+
   @Option(
       names = "--source",
       paramLabel = "NAME",
@@ -153,10 +156,22 @@ final class PutOptionsGroup {
                         + ": expected a duration such as 30s, 10m, 1h or 1d"));
   }
 
+  /** Omits the node's warnings that repeat those of {@link #tellDoubts}. */
+  PutResponse.Builder withoutDoubts(PutResponse done) {
+    List<String> causes = doubts.stream().map(one -> one.replaceFirst(", so .*", "")).toList();
+    return done.toBuilder()
+        .clearWarnings()
+        .addAllWarnings(
+            done.getWarningsList().stream()
+                .filter(one -> causes.stream().noneMatch(one::contains))
+                .toList());
+  }
+
   /** Tells what of the mapping may be misspelled. */
   void tellDoubts(Console console) {
     if (mapping != null) {
-      MappingWarnings.of(text(mapping)).forEach(note -> console.message(mapping + ": " + note));
+      doubts = MappingWarnings.of(text(mapping));
+      doubts.forEach(note -> console.message(mapping + ": " + note));
     }
   }
 

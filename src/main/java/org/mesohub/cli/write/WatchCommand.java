@@ -366,7 +366,11 @@ public final class WatchCommand extends ClientCommand {
     }
     withoutPosition += done.getWithoutPosition();
     PutReport.print(
-        console, file.path().toString(), done.toBuilder().clearNotes().build(), false, false);
+        console,
+        file.path().toString(),
+        options.withoutDoubts(done).clearNotes().build(),
+        false,
+        false);
     if (done.getRejected() + done.getRejectedCells() == 0) {
       return "";
     }

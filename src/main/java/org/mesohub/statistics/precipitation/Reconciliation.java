@@ -131,7 +131,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
         while (next != null && instant(next) < over.end()) {
           inside.add(take());
         }
-        if (over.millimetres() > 0 && inside.stream().noneMatch(Amount::isWet)) {
+        if (inside.stream().anyMatch(this::isImplied) && isUnexplained(over, inside)) {
           inside.removeIf(this::isImplied); // a reported amount prevails
         }
         lay(over, inside).forEach(this::emit);
@@ -140,6 +140,19 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
       }
     }
     return ready.poll();
+  }
+
+  /**
+   * Whether a report has rain that the amounts inside it, their rounding and gaps do not explain.
+   */
+  private static boolean isUnexplained(Amount over, List<Amount> inside) {
+    long wet = inside.stream().filter(Amount::isWet).count();
+    double excess = over.measured() - inside.stream().mapToDouble(Amount::measured).sum();
+    return wet == 0
+        ? over.millimetres() > 0
+        : excess > 0.5 * (double) wet // SYNOP amounts are in whole millimetres
+            && gaps(inside.get(0).start(), inside.get(inside.size() - 1).end(), inside).stream()
+                .allMatch(gap -> Micros.length(gap) <= EARLY);
   }
 
   private boolean isImplied(Amount amount) {

@@ -82,12 +82,13 @@ final class DaySeries implements Series {
   }
 
   /**
-   * Summaries and METAR's groups of a calendar day come minutes before a full hour. Where the
-   * station's zone is unknown, so is its morning, and both extremes in one row keep one date.
+   * Summaries come in a day's last minute, and METAR's pair of extremes minutes before a full hour.
+   * Where the station's zone is unknown, so is its morning, and both extremes in one row keep one
+   * date.
    */
   private boolean endsOwnDay(long time, int row) {
-    return Math.floorMod(time, 15 * Micros.MINUTE) >= 6 * Micros.MINUTE
-        || (!periods.isZoneStated()
+    return Math.floorMod(time, 15 * Micros.MINUTE) >= 14 * Micros.MINUTE
+        || ((!periods.isZoneStated() || Math.floorMod(time, Micros.HOUR) > 50 * Micros.MINUTE)
             && input.maxima.stream().anyMatch(one -> one.unitOfFirst(row, row + 1) != null));
   }
 
