@@ -39,8 +39,9 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
   public void found(Finding finding) {
     if (++spans > SPANS_MAX) {
       throw InvalidQueryException.tooLarge(
-          "more than " + SPANS_MAX + " spans; select fewer days or stations");
+          "more than " + SPANS_MAX + " spans; " + CheckQuery.TOO_LARGE);
     }
+    charge();
     findings.computeIfAbsent(finding.station(), absent -> new ArrayList<>()).add(finding);
   }
 
@@ -52,6 +53,10 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
   @Override
   public void tested(StationKey station, long rows) {
     tested.merge(station, rows, Long::sum);
+    charge();
+  }
+
+  private void charge() {
     hold.accept(SPAN_BYTES * (spans + unchecked.size() / 4));
   }
 

@@ -37,8 +37,14 @@ import org.mesohub.statistics.Workspace;
  */
 @Internal(shared = true)
 public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros) {
-  /** Like the heap, the threads are shared by the nodes of a process. */
+  /** The advice in the message that refuses a check as too large. */
+  public static final String TOO_LARGE = "select fewer days or stations";
+
+  // Like the heap, the threads are shared by the nodes of a process. A full check has no time
+  // limit, so those of anonymous readers must not use the threads of other callers or of reports.
   private static final Turns THREADS = new Turns(8, "checks are in progress");
+  private static final Turns ANONYMOUS = new Turns(2, "checks without a token are in progress");
+  private static final Turns BRIEF = new Turns(8, "checks for reports are in progress");
 
   /**
    * The outcome of a check.
@@ -94,16 +100,17 @@ public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros)
   public Future<Result> start(
       NodeApi node, Caller caller, Supplier<Workspace> workspaces, CompletableFuture<?> done) {
     Context context = Vertx.currentContext();
+    Turns threads = brief ? BRIEF : caller.scope().publicOnly() ? ANONYMOUS : THREADS;
     Executor thread = work -> Threads.daemon("mesohub-check", work).start();
     Supplier<Result> run =
         () -> {
           try (var source = new CheckSource(context, node, workspaces, nowMicros, done)) {
             return new CheckRun(this, source).run(caller.scope().publicOnly());
           } finally {
-            THREADS.leave(caller);
+            threads.leave(caller);
           }
         };
-    return THREADS
+    return threads
         .enter(caller, () -> !done.isDone())
         .compose(
             entered ->

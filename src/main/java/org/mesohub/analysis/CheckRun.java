@@ -30,6 +30,7 @@ import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.FailedRead;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.quality.check.Reviews;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
@@ -201,7 +202,8 @@ final class CheckRun {
   }
 
   private static boolean concernsStations(RuntimeException e) {
-    return e instanceof ApiException api && Isolation.concernsStations(api);
+    return (e instanceof ApiException api && Isolation.concernsStations(api))
+        || (e instanceof InvalidQueryException invalid && !invalid.isTooLarge());
   }
 
   private List<Event> events(Map<StationKey, List<Finding>> found, List<Edit> flags) {

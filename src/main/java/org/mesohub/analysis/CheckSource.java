@@ -196,7 +196,7 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
   private static void hold(HeapPool.Reservation memory, long bytes) {
     if (bytes > HeapPool.PROCESS.requestBytesMax()) {
       throw InvalidQueryException.tooLarge(
-          HeapPool.PROCESS.exceededBy("this check", "select fewer days, stations or variables"));
+          HeapPool.PROCESS.exceededBy("this check", CheckQuery.TOO_LARGE));
     }
     if (!memory.growTo(bytes)) {
       throw ApiException.overloaded(

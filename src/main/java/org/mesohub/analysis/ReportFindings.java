@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,8 +41,11 @@ record ReportFindings(List<String> events, List<String> notices) {
   private static final long SECONDS_MAX = 15;
 
   /** Checks that are running or have succeeded, by all that they depend on. */
-  private static final Map<String, Future<ReportFindings>> RECENT =
-      Caffeine.newBuilder().maximumSize(256).<String, Future<ReportFindings>>build().asMap();
+  private static final Map<String, CompletionStage<ReportFindings>> RECENT =
+      Caffeine.newBuilder()
+          .maximumSize(256)
+          .<String, CompletionStage<ReportFindings>>build()
+          .asMap();
 
   /**
    * Never fails. Peers are read only for a station of theirs.
@@ -54,9 +58,11 @@ record ReportFindings(List<String> events, List<String> notices) {
     NodeApi local = node.reaching(Reach.LOCAL);
     Function<String, Future<ReportFindings>> shared =
         key -> {
-          var check = RECENT.computeIfAbsent(key, absent -> check(local, rows, caller, workspaces));
-          check.onFailure(e -> RECENT.remove(key, check));
-          return Future.fromCompletionStage(check.toCompletionStage(), context);
+          var check =
+              RECENT.computeIfAbsent(
+                  key, absent -> check(local, rows, caller, workspaces).toCompletionStage());
+          return Future.fromCompletionStage(check, context)
+              .onFailure(e -> RECENT.remove(key, check));
         };
     return node.asksPeers(rows)
         .compose(

@@ -65,17 +65,17 @@ public final class Wording {
     return variable.id().equals(PlainNames.SUNSHINE) ? "h" : UNITS.getOrDefault(unit, unit);
   }
 
-  /** A value of a column in metric units: {@code 992.3 hPa} for 99230 Pa. */
+  /** A value of a column: {@code 992.3 hPa} for 99230 Pa. */
   public static String value(Column column, double value) {
-    String unit = metricUnit(column);
+    String unit = shownUnit(column);
     return Trace.is(column, value)
         ? "a trace"
         : rounded(Units.convert(value, column.unit(), unit), unit);
   }
 
-  /** A difference between values of a column in metric units: {@code 10.0 °C} for 18 °F. */
+  /** A difference between values of a column: {@code 3.6 hPa} for 360 Pa. */
   public static String difference(Column column, double difference) {
-    String unit = metricUnit(column);
+    String unit = shownUnit(column);
     Units.Conversion conversion = Units.conversion(column.unit(), unit);
     return rounded(conversion.apply(difference) - conversion.apply(0), unit);
   }
@@ -89,10 +89,11 @@ public final class Wording {
         + UnitSymbols.of(unit).replace("m2", "m²");
   }
 
-  private static String metricUnit(Column column) {
+  /** Any unit but the dictionary's is the reader's choice. */
+  private static String shownUnit(Column column) {
     return VariableDictionary.variable(column.variable())
+        .filter(variable -> variable.unit().equals(column.unit()))
         .map(variable -> unit(variable, UnitSystem.METRIC))
-        .filter(unit -> Units.convertible(column.unit(), unit))
         .orElse(column.unit());
   }
 

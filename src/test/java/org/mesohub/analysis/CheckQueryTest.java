@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -24,15 +25,7 @@ class CheckQueryTest {
     Vertx vertx = Vertx.vertx();
     try {
       var calls = new Semaphore(0);
-      var silent =
-          (NodeApi)
-              Proxy.newProxyInstance(
-                  NodeApi.class.getClassLoader(),
-                  new Class<?>[] {NodeApi.class},
-                  (self, method, arguments) -> {
-                    calls.release();
-                    return Promise.promise().future();
-                  });
+      NodeApi silent = silent(calls);
       var query = new CheckQuery(Query.of(Selection.ALL), ZoneOffset.UTC, false, 0);
       for (int i = 0; i < 20; i++) {
         var done = new CompletableFuture<Void>();
@@ -51,5 +44,38 @@ class CheckQueryTest {
     } finally {
       vertx.close().await();
     }
+  }
+
+  @Test
+  void anonymousChecksLeaveThreadsForOtherCallers() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    var done = new CompletableFuture<Void>();
+    try {
+      var calls = new Semaphore(0);
+      var query = new CheckQuery(Query.of(Selection.ALL), ZoneOffset.UTC, false, 0);
+      vertx.runOnContext(
+          turn -> {
+            for (int i = 0; i < 8; i++) {
+              Caller guest = new Caller("guest" + i, Long.MAX_VALUE).within(NetworkScope.PUBLIC);
+              query.start(silent(new Semaphore(0)), guest, HeapWorkspace::new, done);
+            }
+            query.start(silent(calls), Caller.ANYBODY, HeapWorkspace::new, done);
+          });
+      assertThat(calls.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+    } finally {
+      done.complete(null);
+      vertx.close().await();
+    }
+  }
+
+  private static NodeApi silent(Semaphore calls) {
+    return (NodeApi)
+        Proxy.newProxyInstance(
+            NodeApi.class.getClassLoader(),
+            new Class<?>[] {NodeApi.class},
+            (self, method, arguments) -> {
+              calls.release();
+              return Promise.promise().future();
+            });
   }
 }

@@ -12,10 +12,10 @@ class WordingTest {
       delimiter = '|',
       textBlock =
           """
-    air_temperature[K] | 271.15 | temperature | -2.0 °C
+    TMPF | 28.4 | temperature | 28.4 °F
     air_temperature[Cel] | -0.01 | temperature | 0.0 °C
     surface_air_pressure[Pa] | 99230 | station pressure | 992.3 hPa
-    P24I | 2.504 | rain | 63.6 mm
+    P24I | 2.504 | rain | 2.50 in
     P24I | 0.0001 | rain | a trace
     DRCT | 270 | wind direction | 270°
     surface_downwelling_shortwave_flux_in_air[W/m2]#1 | 812.4 | solar radiation, sensor 2 | 812 W/m²
@@ -31,6 +31,6 @@ class WordingTest {
   @Test
   void difference_ofTemperatures_hasNoOffset() {
     assertThat(Wording.difference(Column.decimal("air_temperature", 0, "[degF]"), 18))
-        .isEqualTo("10.0 °C");
+        .isEqualTo("18.0 °F");
   }
 }

@@ -35,7 +35,7 @@ public final class FilterOptions {
       split = ",",
       description =
           "Variables, by source name (TMPF) or dictionary id (default: all). stats requires them,"
-              + " and also takes wind and daily_temperature.")
+              + " and also takes wind, daily_temperature, and a day's ID.max, .min or .mean.")
   public List<String> variables = new ArrayList<>();
 
   @Option(

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.CheckQuery;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.PeerOutcomeText;
@@ -121,6 +122,9 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
       result.getFailuresList().forEach(line -> console.message("INCOMPLETE: " + line));
       int code = PeerOutcomeText.tell(console, end.getPeersList(), output.quiet);
       return result.getFailuresCount() == 0 ? code : ExitCode.PARTIAL;
+    } catch (CallException e) {
+      String message = String.valueOf(e.getMessage());
+      throw message.contains(CheckQuery.TOO_LARGE) ? CliException.usage(message) : e;
     }
   }
 

@@ -2,6 +2,7 @@ package org.mesohub.http.statistics;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.mesohub.web.Params;
 import org.mesohub.web.overview.OverviewWriter;
 import org.mesohub.web.statistics.CheckTable;
 import org.mesohub.web.statistics.StatisticsParams;
+import org.mesohub.web.table.JsonTableWriter;
 import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.TypedTable;
 
@@ -127,6 +129,9 @@ public final class CheckRoutes {
           var attributes = ResponseMetadata.attributes(result.sources(), result.peers());
           var lines = Stream.of(result.failures(), result.warnings(), result.notices());
           ResponseMetadata.addNotices(lines.flatMap(List::stream).toList(), trailers, attributes);
+          if (format == OutputFormat.json) {
+            attributes.put(JsonTableWriter.SUMMARY, summary(result).encode());
+          }
           CheckTable table = layout.apply(result);
           // As text, an unknown number is empty and not NaN.
           String number = format.has(OutputFormat.Trait.UNTYPED) ? "" : ":number";
@@ -165,5 +170,14 @@ public final class CheckRoutes {
               }
               return result;
             });
+  }
+
+  /** Few clients read trailers, and without them an empty table looks like a pass. */
+  private static JsonObject summary(CheckQuery.Result result) {
+    return JsonObject.of("unchecked", result.unchecked().size())
+        .put("notices", result.notices())
+        .put("warnings", result.warnings())
+        .put("failures", result.failures())
+        .put("peers", ResponseMetadata.peers(result.peers()));
   }
 }

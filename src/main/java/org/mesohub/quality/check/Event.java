@@ -16,7 +16,7 @@ import org.mesohub.observation.TimeRange;
  *
  * @param findings the first one explains the others
  * @param ongoing whether it lasts until the station's last report
- * @param text a sentence in everyday words, metric units and the station's local time
+ * @param text a sentence in everyday words, the units of the findings and the station's local time
  */
 @Internal(shared = true)
 public record Event(List<Finding> findings, boolean ongoing, String text) {
@@ -58,7 +58,7 @@ public record Event(List<Finding> findings, boolean ongoing, String text) {
             one.next(),
             Double.NaN,
             List.of(),
-            "compared with nearby stations",
+            Finding.WITHHELD,
             one.wrong());
   }
 

@@ -1,9 +1,12 @@
 package org.mesohub.quality.check;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Wording;
 
 /** Collects consecutive values that failed in the same way into a {@link Finding}. */
 final class FailureRun {
@@ -17,7 +20,9 @@ final class FailureRun {
   /** What its values have in common: a {@link Fault}, or the text that names their limit. */
   private final Object cause;
 
-  private final List<StationKey> neighbours;
+  /** Of all its values. They decide who may read the evidence. */
+  final Set<StationKey> neighbours;
+
   private final boolean isWrong;
   private final long from;
   private long to;
@@ -37,7 +42,7 @@ final class FailureRun {
     this.column = column;
     this.check = check;
     this.cause = cause;
-    this.neighbours = neighbours;
+    this.neighbours = new LinkedHashSet<>(neighbours);
     this.isWrong = isWrong;
     this.from = from;
   }
@@ -73,18 +78,18 @@ final class FailureRun {
         value,
         Double.NaN,
         expected,
-        neighbours,
+        List.copyOf(neighbours),
         evidence(),
         isWrong ? new TimeRange(from, to + 1) : null);
   }
 
   private String evidence() {
-    String own = Finding.valueText(column, value);
+    String own = Wording.value(column, value);
     if (cause instanceof Fault fault && check == Check.PERSISTENCE) {
       return own + " unchanged for " + Math.round(fault.amount()) + " hours";
     }
     String side = value > expected ? " above " : " below ";
-    String difference = Finding.differenceText(column, Math.abs(value - expected)) + side;
+    String difference = Wording.difference(column, Math.abs(value - expected)) + side;
     return switch (check) {
       case OFFSET -> "on average " + difference + "its usual relation to its neighbours";
       case LEVEL -> "on average " + difference + "the level of its neighbours";
@@ -94,7 +99,7 @@ final class FailureRun {
                   own,
                   difference,
                   cause instanceof Fault ? "the reports before and after it" : cause,
-                  Finding.valueText(column, expected));
+                  Wording.value(column, expected));
     };
   }
 }

@@ -10,7 +10,6 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Wording;
 import org.mesohub.quality.Target;
 import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
@@ -54,7 +53,7 @@ public record Finding(
   /**
    * Replaces evidence from other networks, which a reader of the flag may not be allowed to see.
    */
-  private static final String WITHHELD = "compared with nearby stations";
+  static final String WITHHELD = "compared with nearby stations";
 
   /** The flag of its values, at most suspect if they are only rare; null without {@link #wrong}. */
   public @Nullable Edit flag(Grade grade) {
@@ -108,16 +107,5 @@ public record Finding(
     return edit.reason().startsWith(REASON_PREFIX)
         && Stream.of(Check.values())
             .anyMatch(check -> edit.reason().startsWith(check + ": ", REASON_PREFIX.length()));
-  }
-
-  /** A value for evidence. English units, which UCUM writes in brackets, are not converted. */
-  static String valueText(Column column, double value) {
-    return column.unit().startsWith("[")
-        ? Wording.rounded(value, column.unit())
-        : Wording.value(column, value);
-  }
-
-  static String differenceText(Column column, double by) {
-    return column.unit().startsWith("[") ? valueText(column, by) : Wording.difference(column, by);
   }
 }

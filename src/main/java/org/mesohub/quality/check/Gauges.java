@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -364,6 +365,11 @@ final class Gauges {
                   .filter(day -> around[day] != null)
                   .mapToDouble(day -> at(day).median())
                   .sum();
+      // The neighbours vary by day, and a reader must be allowed to see all that the sum reveals.
+      var compared = new LinkedHashSet<>(neighbours);
+      counted.stream()
+          .filter(day -> !neighbours.isEmpty() && around[day] != null)
+          .forEach(day -> compared.addAll(at(day).sites));
       String evidence =
           neighbours.isEmpty()
               ? ", which is very rare anywhere"
@@ -389,7 +395,7 @@ final class Gauges {
               value,
               Double.NaN,
               expected,
-              neighbours.stream().map(CheckedSite::station).toList(),
+              compared.stream().map(CheckedSite::station).distinct().toList(),
               Wording.value(TOTAL, value) + evidence,
               wrong));
     }

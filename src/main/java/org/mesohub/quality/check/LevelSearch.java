@@ -84,7 +84,8 @@ final class LevelSearch {
               differences.hour(from),
               differences.hour(to),
               amount,
-              CheckedSeries.stations(witnesses)));
+              CheckedSeries.stations(
+                  departures.keySet().stream().map(series.neighbours::get).toList())));
     }
   }
 }

@@ -175,6 +175,7 @@ final class SeriesReport {
       span =
           new FailureRun(series.site.station(), cells.column, check, cause, neighbours, true, time);
     }
+    span.neighbours.addAll(neighbours);
     span.add(time, cells.shown(row), cells.toShown(expected));
     if (check == Check.SPIKE || check == Check.NEIGHBOURS) {
       series.extremes.reject(time, cells.value(row), expected);
@@ -187,7 +188,7 @@ final class SeriesReport {
     String evidence =
         "changed by %s within %s min; %s"
             .formatted(
-                Finding.differenceText(cells.column, cells.shown(row) - before),
+                Wording.difference(cells.column, cells.shown(row) - before),
                 Math.max(1, Math.round((time - lastTime) / 60e6)),
                 failed && lastFailed
                     ? "both values fail other checks"

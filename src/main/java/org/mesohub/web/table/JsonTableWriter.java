@@ -5,11 +5,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 
 /** One JSON object with names, types, units and rows. */
 public final class JsonTableWriter implements TableWriter {
+  /** The note whose value, a JSON object, is written as the member {@code summary}. */
+  @Internal(shared = true)
+  public static final String SUMMARY = "json_summary";
+
   private final List<TableColumn> columns;
   private final boolean units;
   private final JsonRowTemplate lines;
@@ -75,6 +80,7 @@ public final class JsonTableWriter implements TableWriter {
 
   @Override
   public void tail(ByteBuilder out, Map<String, String> notes) {
-    out.append("\n    ]\n  }\n}\n");
+    String summary = notes.containsKey(SUMMARY) ? ",\n  \"summary\": " + notes.get(SUMMARY) : "";
+    out.append("\n    ]\n  }" + summary + "\n}\n");
   }
 }

@@ -373,4 +373,12 @@ class CheckIT {
                 assertThat(one.toString())
                     .contains("2012-03-06T00:00:00Z", "2012-03-06T23:00:00Z"));
   }
+
+  @Test
+  void json_says_what_was_not_checked() {
+    String body = new HttpProbe(node.port()).get("/check.json?station=S7").expect(200).text();
+    JsonObject summary = new JsonObject(body).getJsonObject("summary");
+    assertThat(summary.getInteger("unchecked")).isPositive();
+    assertThat(summary.getJsonArray("notices").encode()).contains("not checked", "no position");
+  }
 }
