@@ -311,6 +311,8 @@ final class Gauges {
       if (missed.stream().filter(this::missesRain).mapToDouble(day -> at(day).median()).sum()
               >= first.limit()
           || (wet.stream().mapToDouble(day -> at(day).wetness).sum() >= WETNESS_MIN
+              // An observer may report a single storm a day off.
+              && (missed.size() > 1 || !isDaily(site))
               && missed.stream().mapToDouble(day -> at(day).median()).sum() >= AMOUNT_MIN)) {
         // A gauge that has measured no rain since is still blocked.
         int last = spell.contains(days - 1) ? days - 1 : missed.get(missed.size() - 1);

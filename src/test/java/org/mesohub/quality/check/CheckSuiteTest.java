@@ -548,4 +548,28 @@ class CheckSuiteTest {
     network.flag(flag(0, 5, 19, Grade.BAD));
     assertThat(spans(network.check())).hasSize(5).containsOnly("S0 persistence 19-19 1");
   }
+
+  @Test
+  void an_observer_who_reports_a_storm_on_the_next_day_has_not_missed_it() {
+    var network = new Network();
+    network.sites.add(
+        new CheckedSite(
+            key(0),
+            TimeRange.ALL,
+            new TimeRange(at(0), at(72)),
+            45,
+            10,
+            0,
+            Set.copyOf(Gauges.VARIABLES),
+            1));
+    IntStream.range(1, 5).forEach(i -> network.place(i, 0, 3));
+    for (int i = 0; i < 5; i++) {
+      for (int day = 0; day < 3; day++) {
+        network.totals.add(
+            new Observations.DailyTotal(
+                key(i), Day.of(at(24 * day)), day == (i == 0 ? 2 : 1) ? 120 : 0, 1));
+      }
+    }
+    assertThat(network.check()).isEmpty();
+  }
 }
