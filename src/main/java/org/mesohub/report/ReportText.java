@@ -182,7 +182,7 @@ final class ReportText {
   }
 
   private String days() {
-    return "Days begin at %s, %s; daily tables keep their own days. A day without enough reports shows what was measured, but has no mean and is not among the days with data.%s%s"
+    return "Days begin at %s, %s; daily tables keep their own days. A day without enough reports shows what was measured, but has no mean and is not among the days with data.%s%s%s"
         .formatted(
             climate.request.dayStarts().isEmpty() ? "00:00" : climate.request.dayStarts(),
             climate.zone,
@@ -191,6 +191,9 @@ final class ReportText {
                 : "",
             climate.has(Figure.MEAN)
                 ? " The mean temperature is that of the maximum and the minimum."
+                : "",
+            whole.basis().contains("sparse_samples")
+                ? " Some days have only sparse samples, which miss the extremes; their means and degree days are estimates."
                 : "");
   }
 

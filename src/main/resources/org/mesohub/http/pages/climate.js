@@ -19,7 +19,9 @@ export async function climate(station, context) {
     statistics(station, context, { var: id, stat: "min,max", normals: "true", from: "", to: "" }),
   ]);
   const days = bySeries(periods).get(id) ?? mainSeries(periods, id);
-  if (!days.length) return [emptyState("No temperatures in this range.")];
+  if (!days.some(({ stat }) => "min" in stat || "max" in stat)) {
+    return [emptyState("No daily highs or lows in this range. Table has monthly values, daily means and single readings.")];
+  }
   const [{ variable, unit }] = days;
   const normals = new Map(allNormals.filter((one) => one.variable === variable && one.stat.years >= YEARS_MIN).map((one) => [one.period, one.stat]));
   const normalOf = (/** @type {Period} */ day) => normals.get(day.period.slice(5));
@@ -60,12 +62,12 @@ function extreme(label, days, name) {
 }
 
 /**
- * The mean departure of (high + low) / 2 from its normal, over the complete days.
+ * The mean departure of (high + low) / 2 from its normal, over the days that have a mean.
  * @type {(days: Period[], normalOf: (day: Period) => Period["stat"] | undefined) => string[]}
  */
 function departure(days, normalOf) {
   const middle = (/** @type {Period["stat"] | undefined} */ stat) => (stat ? (stat.min + stat.max) / 2 : NaN);
-  const values = days.filter(({ basis }) => !basis?.includes("incomplete")).map((day) => middle(day.stat) - middle(normalOf(day))).filter(Number.isFinite);
+  const values = days.filter(({ basis }) => !basis?.includes("incomplete") || basis.includes("sparse_samples")).map((day) => middle(day.stat) - middle(normalOf(day))).filter(Number.isFinite);
   if (!values.length) return ["Departure", "–"];
   const mean = sum(values) / values.length;
   return ["Departure", (mean > 0 ? "+" : "") + quantity(mean, days[0].unit), `over ${values.length} days`];

@@ -5,7 +5,7 @@ import { statisticsUrl, tableUrl } from "./download-url.js";
 import { findingsNotice } from "./download-findings.js";
 import { lookUp, searchBox } from "./search.js";
 import { codeBlock, downloadLink, snippets } from "./snippets.js";
-import { dailyExtremes, isPrecipitation, isSeriesOf, records } from "./statistics.js";
+import { dailyExtremes, isPrecipitation, isSeriesOf, longInterval, records } from "./statistics.js";
 import { UTC, addDays, isDate, localDate } from "./time.js";
 import { chip, emptyState, errorMessage, note, optionList } from "./widgets.js";
 import { VARIABLES, h, variable } from "./words.js";
@@ -25,14 +25,14 @@ const BASES = { summary: "Daily summary, as in reports", samples: "Each column's
 const isOfDays = (every) => !["", "hour"].includes(every);
 
 /**
- * The names under which /stats has the daily summary of a variable.
- * @type {(id: string, stations: Station[]) => string[]}
+ * The names under which /stats has the daily summary of a variable, and its monthly tables.
+ * @type {(variable: Variable, stations: Station[]) => string[]}
  */
-function summaryNames(id, stations) {
-  if (/^air_temperature(_minimum|_maximum)?$/.test(id)) return ["daily_temperature"];
-  const extremes = dailyExtremes(id, stations.flatMap(({ variables }) => variables));
-  if (!extremes.length) return [id];
-  return extremes.length > 1 ? [...extremes, `${id}.mean`] : extremes;
+function summaryNames({ id, columns }, stations) {
+  const names = /^air_temperature(_minimum|_maximum)?$/.test(id) ? ["daily_temperature"] : dailyExtremes(id, stations.flatMap(({ variables }) => variables));
+  if (!names.length) return [id];
+  if (names.length > 1) names.push(`${id}.mean`);
+  return [...names, ...columns.map(longInterval).filter(Boolean).map((suffix) => id + suffix)];
 }
 
 /** @type {(label: string, control: HTMLElement) => HTMLElement} */
@@ -68,7 +68,7 @@ async function describe(keys) {
 function downloadUrl(stations, variables, { from, to, every, zone, units, format, qc, basis }) {
   const end = to && addDays(to, 1);
   if (every) {
-    const names = new Set(variables.flatMap(({ id }) => (isPrecipitation(id) ? "precipitation" : isOfDays(every) && basis === "summary" ? summaryNames(id, stations) : id)));
+    const names = new Set(variables.flatMap((one) => (isPrecipitation(one.id) ? "precipitation" : isOfDays(every) && basis === "summary" ? summaryNames(one, stations) : one.id)));
     return statisticsUrl(format, { station: stations.map(({ key }) => key).join(), var: [...names].join(), from, to: end, every, zone, units, qc, empty: "true" });
   }
   const columns = ["network", "station", "time", ...variables.flatMap((one) => one.columns)];
@@ -97,7 +97,7 @@ function result({ stations, variables, namesakes }, chosen, options, findings) {
         ? "One row per station, variable and period, with its coverage and zone: minimum, maximum and mean, or the total of precipitation. Periods without data are listed too."
         : "One row per report, with a column for each sensor and interval. Dates and times are UTC.",
       isOfDays(every) && (basis === "summary"
-        ? "In daily_temperature, the mean of a day is halfway between its low and its high. A variable that ends in .min, .max or .mean is that figure of each day. Monthly tables have no daily summary."
+        ? "In daily_temperature, the mean of a day is halfway between its low and its high. A variable that ends in .min, .max or .mean is that figure of each day. Monthly tables have their own rows, which end in _30d. For a station with one or two readings a day, choose “Each column's own values”."
         : "Highs and lows of samples can differ from those of reports, which include the extremes that a station records."),
       !every && withRain && "Precipitation reports can overlap, and counters are running totals: choose statistics for totals.",
       format === "xlsx" && "A table of more than 1,048,575 rows is refused.",

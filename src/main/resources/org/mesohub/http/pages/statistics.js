@@ -74,6 +74,7 @@ export function dailyExtremes(id, reported) {
 function withDailyExtremes(periods) {
   const byName = new Map(periods.map(({ period, variable, stat }) => [`${period} ${variable}`, stat]));
   return periods.filter(({ variable }) => !/\.(min|max)/.test(variable)).map((row) => {
+    if (longInterval(row.variable)) return row;
     const [, id, sensor] = /^(.+?)(?:_\d+(?:d|h|min|s))?((?:_m?\d+(?:p\d+)?m)?(?:_\d+)?)$/.exec(row.variable) ?? [];
     const extremes = ["min", "max"].map((name) => [name, byName.get(`${row.period} ${id}.${name}${sensor}`)?.[name]]);
     return { ...row, stat: { ...row.stat, ...Object.fromEntries(extremes.filter(([, value]) => value !== undefined)) } };
@@ -102,6 +103,12 @@ async function request(params, { signal, peers }) {
  * @type {(name: string, id: string) => boolean}
  */
 export const isSeriesOf = (name, id) => name.startsWith(id) && /^(_\d+(d|h|min|s))?(_m?\d+(p\d+)?m)?(_\d+)?$/.test(name.slice(id.length));
+
+/**
+ * The suffix of a series whose values span several days, such as `_30d`. These have no daily summary.
+ * @param {string} name
+ */
+export const longInterval = (name) => /_([2-9]|\d{2,})d(?=_|$)/.exec(name)?.[0];
 
 /** @type {(values: number[]) => number} */
 export const sum = (values) => values.reduce((total, value) => total + value, 0);

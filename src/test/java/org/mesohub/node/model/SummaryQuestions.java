@@ -14,7 +14,6 @@ import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.Station;
 import org.mesohub.node.model.oracle.StationDay;
 import org.mesohub.node.model.oracle.Variable;
-import org.mesohub.node.model.oracle.World;
 
 /** The products that read the daily summary. Each must show the same {@link StationDay}. */
 final class SummaryQuestions {
@@ -62,14 +61,14 @@ final class SummaryQuestions {
         (name, station, first) -> {
           StationDay day = StationDay.of(station, first);
           if (day.values(TEMPERATURE).count() > 0) {
-            inquiry.expected().put(name + "hdd", day.heatingDegrees());
+            expectOfMean(inquiry.expected(), name + "hdd", day, day.heatingDegrees());
           }
         });
   }
 
   /**
-   * A report marks incomplete highs. A forwarded one must also succeed in the zone that the
-   * position implies.
+   * A report marks incomplete highs. Its page must also succeed in the zone that the position
+   * implies.
    */
   static void reports(Inquiry inquiry) {
     expectDays(inquiry, MAY);
@@ -84,9 +83,7 @@ final class SummaryQuestions {
     for (Station station : inquiry.stations()) {
       String url = "/report.json?month=2024-05&station=" + station.ids().get(0);
       List<JsonObject> days = inquiry.client().objects(url + "&zone=UTC", "parts");
-      if (inquiry.client().cluster().equals(World.PEER)
-          && inquiry.client().get(url).isEmpty()
-          && !days.isEmpty()) {
+      if (inquiry.client().get(url.replace(".json", ".html")).isEmpty() && !days.isEmpty()) {
         inquiry.actual().put(station.id() + " local report", "not found");
       }
       for (JsonObject day : days) {
@@ -187,8 +184,8 @@ final class SummaryQuestions {
           StationDay day = StationDay.of(station, first);
           expectExtreme(expected, name + "TX", day, Variable.HIGH);
           expectExtreme(expected, name + "TN", day, Variable.LOW);
-          expected.put(name + "TM", day.mean());
-          expected.put(name + "HDD", day.heatingDegrees());
+          expectOfMean(expected, name + "TM", day, day.mean());
+          expectOfMean(expected, name + "HDD", day, day.heatingDegrees());
           StatisticsQuestions.expectRain(
               expected, name + "RR", station, new Span(first, first + Span.SLOTS_PER_DAY));
         });
@@ -198,7 +195,16 @@ final class SummaryQuestions {
   private static void expectExtreme(
       Facts expected, String name, StationDay day, Variable reported) {
     expected.put(name, day.extreme(reported));
-    if (!day.isComplete(reported) && day.values(TEMPERATURE).count() == 1) {
+    if (!day.isComplete(reported)
+        && day.values(TEMPERATURE).count() == 1
+        && day.gaps().contains(Span.SLOTS_PER_DAY)) {
+      expected.allowAbsence(name);
+    }
+  }
+
+  private static void expectOfMean(Facts expected, String name, StationDay day, double value) {
+    expected.put(name, value);
+    if (!day.hasCompleteExtremes()) {
       expected.allowAbsence(name);
     }
   }

@@ -103,7 +103,7 @@ class OverviewOracleIT {
         new StringBuilder("network,station,time,air_temperature[Cel],air_temperature[Cel]/1200s,")
             .append(String.join(",", GAUGES))
             .append(
-                ",air_temperature_maximum[Cel]/1200s,air_temperature_minimum[Cel]/1200s,air_temperature_minimum[Cel]/43200s,air_temperature[Cel]@9\n");
+                ",air_temperature_maximum[Cel]/1200s,air_temperature_minimum[Cel]/1200s,air_temperature_minimum[Cel]/43200s,air_temperature[Cel]@9,air_temperature_maximum[Cel]/86400s\n");
     for (long time = from; time <= to; time += STEP) {
       for (int station = 0; station < STATIONS; station++) {
         csv.append(row(station, time));
@@ -124,7 +124,7 @@ class OverviewOracleIT {
     if ((kind == 2 && time % 3_600 != 0) || random.nextInt(25) == 0) {
       return "";
     }
-    var cells = new String[6 + GAUGES.size()];
+    var cells = new String[7 + GAUGES.size()];
     Arrays.fill(cells, "");
     if (random.nextInt(10) != 0) {
       cells[station % 2] = random.nextInt(40) == 0 ? "500" : "" + (random.nextInt(300) - 50) / 10.0;
@@ -136,6 +136,9 @@ class OverviewOracleIT {
     }
     if (station % 3 == 1 && time % 43_200 == 21_600) {
       cells[extra + 2] = "" + -random.nextInt(100) / 10.0;
+    }
+    if (station % 6 == 5 && time % 21_600 == 0) {
+      cells[extra + 4] = "" + (30 - time / 21_600 % 7);
     }
     if (station % 4 == 2) {
       cells[extra + 3] = "" + (random.nextInt(400) - 100) / 10.0;

@@ -419,4 +419,18 @@ class ReportIT {
         .map(name -> rows.get(name).get(0))
         .containsExactly("57.1", "41.3", "49.2", "8.01", "5", "13", "10");
   }
+
+  @Test
+  void sixHourlySamplesGiveMarkedExtremesAndANotedMean() {
+    var csv = new StringBuilder("network,station,time,air_temperature[Cel]\n");
+    for (int hour = 0; hour < 30 * 24; hour += 6) {
+      Instant time = Instant.parse("2023-06-01T00:00:00Z").plusSeconds(3_600L * hour);
+      csv.append("uni,SPARSE,%s,%d\n".formatted(time, hour % 24 == 12 ? 20 : 10));
+    }
+    cli.ok("put -", csv.toString());
+
+    String page = html("station=SPARSE&month=2023-06");
+    assertThat(rows(page).get("14")).startsWith("20.0*", "10.0*", "15.0", "3.0");
+    assertThat(page).contains("only sparse samples");
+  }
 }

@@ -283,4 +283,22 @@ class StationPageIT {
       assertThat(browser.complaints()).isEmpty();
     }
   }
+
+  @Test
+  void aMonthlyTableHasItsValuesInTheTableAndTheDefaultDownload() throws Exception {
+    node.put(
+        "network,station,time,air_temperature[Cel]/2592000s\nold,MONTHS,2021-06-30T23:59Z,17.3\n"
+            .getBytes(UTF_8));
+    String selection = "?station=old/MONTHS&from=2021-05-01&to=2021-07-31";
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open(url("/#/station" + selection + "&tab=table"));
+      browser.awaitText(PAGE + " .values", "17.3");
+      browser.click(PAGE + " .tabs [value=climate]");
+      browser.awaitText(PAGE, "No daily highs or lows");
+
+      browser.open(url("/#/data" + selection + "&every=month"));
+      String address = browser.awaitText("#download pre", "MONTHS");
+      assertThat(node.page(address.substring(address.indexOf("/stats")))).contains("17.3");
+    }
+  }
 }
