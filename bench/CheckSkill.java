@@ -35,11 +35,11 @@ public final class CheckSkill {
     hours = year.hours;
   }
 
-  /** By station and hour, the check that would flag a value of a field. */
+  /** By station and hour, the check that would flag a value of a field, or reports a gauge. */
   private Check[][] run(InmetYear.Field field, int from, int to) {
     var reported = new Check[stations][hours + 1];
     for (Finding finding : year.check(List.of(field.column.variable()), from, to)) {
-      if (finding.wrong() != null && InmetYear.Field.of(finding) == field) {
+      if ((finding.wrong() != null || field == RAIN) && InmetYear.Field.of(finding) == field) {
         Arrays.fill(
             reported[year.station(finding)],
             year.hour(finding.fromMicros()),

@@ -143,19 +143,23 @@ public record NetworkView(
             history(one.history()));
   }
 
-  /** Anonymous readers do not learn the authors of notes, who are principals. */
+  /** Anonymous readers learn neither the reasons of notes nor their authors, who are principals. */
   RecordHistory history(RecordHistory history) {
     return scope.publicOnly()
         ? new RecordHistory(
             history.periods(),
-            history.notes().stream().map(NetworkView::withoutAuthor).toList(),
+            history.notes().stream().map(NetworkView::anonymized).toList(),
             history.formerIds())
         : history;
   }
 
-  private static Edit withoutAuthor(Edit note) {
+  private static Edit anonymized(Edit note) {
     Stamp stamp = note.stamp();
-    return note.stamped(
+    return new Edit(
+        note.station(),
+        note.period(),
+        note.change(),
+        "",
         new Stamp(
             stamp.batch(), stamp.cluster(), stamp.commit(), stamp.timeMicros(), "", stamp.source()),
         note.index());

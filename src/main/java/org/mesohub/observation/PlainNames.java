@@ -21,8 +21,13 @@ public final class PlainNames {
   public static final String SINCE_LOCAL_MIDNIGHT = "precipitation_since_local_midnight";
   public static final String SINCE_0000_UTC = "precipitation_since_0000_utc";
   public static final String RADIATION = "surface_downwelling_shortwave_flux_in_air";
+
+  @Internal(shared = true)
   public static final String RADIATION_TOTAL = "integral_wrt_time_of_" + RADIATION;
+
+  @Internal(shared = true)
   public static final String SUNSHINE = "duration_of_sunshine";
+
   public static final String DIRECT_RADIATION = "surface_direct_downwelling_shortwave_flux_in_air";
   public static final String DIFFUSE_RADIATION =
       "surface_diffuse_downwelling_shortwave_flux_in_air";

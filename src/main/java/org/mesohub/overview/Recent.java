@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -53,12 +54,9 @@ public final class Recent {
   /** Takes rows of the station that are later than all before. */
   public void add(UsableRows rows, int from, int to) {
     ObservationBatch batch = rows.batch();
-    long[] added =
-        rows.reports().get(from, to).stream()
-            .mapToLong(row -> batch.timeMicros()[from + row])
-            .toArray();
-    long[] all = Arrays.copyOf(times, times.length + added.length);
-    System.arraycopy(added, 0, all, times.length, added.length);
+    LongStream added =
+        rows.reports().get(from, to).stream().mapToLong(row -> batch.timeMicros()[from + row]);
+    long[] all = LongStream.concat(Arrays.stream(times), added).toArray();
     times = Arrays.copyOfRange(all, Math.max(0, all.length - ROWS), all.length);
     lastRowMicros = batch.timeMicros()[to - 1];
     intervalMicros = -1;

@@ -30,7 +30,7 @@ public enum State {
   /**
    * The state of a station that has reported.
    *
-   * @param ageMicros of its newest row, by the clock
+   * @param ageMicros of its newest report, by the clock
    * @param intervalMicros its usual time between reports; 0 if unknown
    * @param suspect whether it has open findings
    */

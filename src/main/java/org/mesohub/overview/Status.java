@@ -14,7 +14,7 @@ import org.mesohub.station.Edit;
  * @param lastRowMicros of its last row before the horizon; Long.MIN_VALUE for none
  * @param gapMicros its observed interval; 0 if unknown
  * @param flags those in force
- * @param faults phrases that say which of its values are unknown, and why
+ * @param faults phrases that say which of its current values are unknown or unusable, and why
  * @param unreadable whether its last rows cannot be read, so that it may have later ones than
  *     {@code lastMicros}
  * @param changed the version of its last change

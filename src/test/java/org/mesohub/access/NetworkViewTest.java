@@ -21,7 +21,7 @@ class NetworkViewTest {
   private static StationInfo withNote(String network) {
     var key = new StationKey(network, "ROOF");
     Edit note =
-        new Edit(key, TimeRange.ALL, new Change.Note("mowed at " + network), "")
+        new Edit(key, TimeRange.ALL, new Change.Note("mowed at " + network), "gate code")
             .stamped(new Stamp("b", "", 1, 1, "alice", ""), 0);
     return new StationInfo(
         key,
@@ -43,7 +43,7 @@ class NetworkViewTest {
 
     assertThat(anonymous.stations(all).toString())
         .contains("mowed at open")
-        .doesNotContain("closed", "alice");
+        .doesNotContain("closed", "alice", "gate code");
     assertThat(NetworkView.ALL.stations(all)).isSameAs(all);
   }
 }

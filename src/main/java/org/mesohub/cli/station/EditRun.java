@@ -9,6 +9,7 @@ import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.format.ControlCodes;
 import org.mesohub.observation.StationKey;
@@ -95,8 +96,9 @@ record EditRun(Console console, NodeClient client, EditText text, String reason,
    *
    * @param listed in their order. The others that follow an ended one are repeated, so that they
    *     still override it.
+   * @param joins those that confine earlier edits to one id
    */
-  void end(List<Edit> listed, Predicate<Edit> chosen, long timeMicros) {
+  void end(List<Edit> listed, List<Edit> joins, Predicate<Edit> chosen, long timeMicros) {
     var edits = new ArrayList<Edit>();
     var lines = new ArrayList<String>();
     for (Edit old : listed) {
@@ -109,6 +111,11 @@ record EditRun(Console console, NodeClient client, EditText text, String reason,
                 + (period.isEmpty() ? ": withdrawn" : ": ends at " + text.time(timeMicros)));
       }
       if (!edits.isEmpty() && !period.isEmpty()) {
+        if (joins.stream().anyMatch(join -> Edit.ORDER.compare(old, join) < 0)) {
+          throw CliException.refused(
+              "flag %s is older than a join of its station, and could then cover both ids; withdraw it and flag the faulty period"
+                  .formatted(old.id()));
+        }
         edits.add(new Edit(old.station(), period, old.change(), old.reason()));
       }
     }

@@ -46,6 +46,9 @@ public final class FlagCommand extends RuleCommand {
     try (EditRun run = options.connect(console, times.zone())) {
       run.end(
           run.list(key, "flag"),
+          run.list(key, "rename").stream()
+              .filter(edit -> edit.change() instanceof Change.Rename to && to.join() != null)
+              .toList(),
           edit ->
               !EditText.hasEnd(edit.period())
                   && edit.change() instanceof Change.Flag flag

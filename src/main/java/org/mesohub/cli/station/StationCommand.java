@@ -306,6 +306,7 @@ public record StationCommand(Console console) implements Runnable {
                 .filter(note -> note.period().toMicros() > time)
                 .filter(Maintenance::is)
                 .toList(),
+            List.of(),
             any -> true,
             time);
       } else {

@@ -44,6 +44,7 @@ final class BatteryWatch {
   private final double lowIndicator;
   private double previousVolts;
   private double peakVolts;
+  private boolean wasCharged;
   private boolean isLow;
   private long readings;
   private long from;
@@ -64,9 +65,10 @@ final class BatteryWatch {
     // A single wrong reading must not decide the kind.
     peakVolts = Math.max(peakVolts, Math.min(volts, previousVolts));
     previousVolts = volts;
+    wasCharged |= value > 0; // a device without a battery may always report 0 %
     isLow =
         value == lowIndicator
-            || (column.unit().equals("%") && value >= 0 && value < LOW_PERCENT)
+            || (column.unit().equals("%") && wasCharged && value >= 0 && value < LOW_PERCENT)
             || isLow(volts);
     if (isLow) {
       from = readings == 0 ? time : from;

@@ -21,8 +21,6 @@ import org.mesohub.quality.Target;
 
 /** Finds the sensors that are stopped, and the batteries that are low, at the end of a range. */
 final class EquipmentChecks {
-  /** Metres per second. Up to 6 knots, a METAR may call the wind variable and give no direction. */
-  private static final double LIGHT_WIND = 3.1;
 
   private static final double POLAR_LATITUDE = 65;
 
@@ -81,7 +79,7 @@ final class EquipmentChecks {
         own = sensors.computeIfAbsent(batch.stationAt(row), absent -> new LinkedHashMap<>());
         watches = new SensorWatch[columns.size()];
       }
-      boolean lightWind = false;
+      double wind = Double.NaN;
       for (int at = 0; at < columns.size(); at++) {
         if (targets.get(at) != null && columns.get(at).isPresent(row)) {
           Column column = columns.get(at).column();
@@ -90,12 +88,15 @@ final class EquipmentChecks {
             watches[at] = own.computeIfAbsent(targets.get(at), absent -> new SensorWatch(column));
           }
           watches[at].add(time, value);
-          lightWind |= isLightWind(column, value);
+          if (column.variable().equals("wind_speed") && Units.convertible(column.unit(), "m/s")) {
+            double speed = Units.convert(value, column.unit(), "m/s");
+            wind = Double.isNaN(wind) ? speed : Math.min(wind, speed);
+          }
         }
       }
       if (reports.get(row)) {
         for (SensorWatch sensor : own.values()) {
-          sensor.report(time, lightWind);
+          sensor.report(time, wind);
         }
       }
       for (ColumnVector cells : levels) {
@@ -107,12 +108,6 @@ final class EquipmentChecks {
         }
       }
     }
-  }
-
-  private static boolean isLightWind(Column column, double value) {
-    return column.variable().equals("wind_speed")
-        && Units.convertible(column.unit(), "m/s")
-        && Units.convert(value, column.unit(), "m/s") <= LIGHT_WIND;
   }
 
   private Stream<Finding> findings(CheckedSite site) {

@@ -13,22 +13,37 @@ final class ExtremeCheck {
   private static final int MISSING_HOURS_MAX = 2;
   private static final double ROUNDING = 0.3;
 
-  /** The most wrong samples that are remembered. */
-  private static final int WRONG_MAX = 10_000;
+  /** The most samples of each kind that are remembered. */
+  private static final int SAMPLES_MAX = 10_000;
 
   private record Wrong(double value, double expected) {}
 
   private final CheckedSeries samples;
   private final TreeMap<Long, Wrong> wrong = new TreeMap<>();
 
+  /** The sound samples that are far from that of their full hour. */
+  private final TreeMap<Long, Double> peaks = new TreeMap<>();
+
   ExtremeCheck(CheckedSeries samples) {
     this.samples = samples;
+  }
+
+  /** Records a sample that has passed its checks, or is flagged good. */
+  void accept(long time, double value) {
+    if (samples.isHourly()
+        && Math.abs(value - samples.at(CheckedSeries.hourOf(time)))
+            > samples.spatial().isolated() * samples.spatial().scale()) {
+      peaks.put(time, value);
+      if (peaks.size() > SAMPLES_MAX) {
+        peaks.pollFirstEntry();
+      }
+    }
   }
 
   /** Records a sample that is wrong by itself, and not as part of a lasting fault. */
   void reject(long time, double value, double expected) {
     wrong.put(time, new Wrong(value, expected));
-    if (wrong.size() > WRONG_MAX) {
+    if (wrong.size() > SAMPLES_MAX) {
       wrong.pollFirstEntry();
     }
   }
@@ -60,6 +75,9 @@ final class ExtremeCheck {
       missing = Double.isNaN(next) ? missing + 1 : 0;
       longest = Math.max(longest, missing);
       bound = next > bound || Double.isNaN(bound) ? next : bound;
+    }
+    for (double peak : peaks.subMap(from - slack, true, time + slack, true).values()) {
+      bound = Math.max(bound, side * peak);
     }
     for (Wrong one : wrong.subMap(from, true, time, true).values()) {
       double beyond = side * (value - one.value);

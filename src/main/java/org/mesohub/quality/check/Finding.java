@@ -80,8 +80,8 @@ public record Finding(
               .map(StationKey::toString)
               .collect(Collectors.joining(" ", NEIGHBOURS, ""));
     }
-    boolean isOnlyRare =
-        check == Check.CLIMATE || (check == Check.WET_GAUGE && neighbours.isEmpty());
+    // Dry neighbours do not disprove a cloudburst.
+    boolean isOnlyRare = check == Check.CLIMATE || check == Check.WET_GAUGE;
     Grade given = isOnlyRare && grade == Grade.BAD ? Grade.SUSPECT : grade;
     return new Edit(station, wrong, new Change.Flag(target.toString(), given), reason);
   }

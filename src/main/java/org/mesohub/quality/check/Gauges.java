@@ -42,6 +42,9 @@ final class Gauges {
   private static final int NEIGHBOURS_MAX = 5;
   private static final double COVERAGE_MIN = 0.8;
 
+  /** More distant neighbours may have another climate, so their rain flags no dry gauge. */
+  private static final double FLAG_RADIUS_KM = 100;
+
   /** Millimetres: a total below the first is dry, and one from the second on is wet. */
   private static final double DRY = 0.1;
 
@@ -376,9 +379,12 @@ final class Gauges {
           neighbours.isEmpty()
               ? ", which is very rare anywhere"
               : " while its neighbours had " + Wording.value(TOTAL, expected);
+      boolean mayBeClimate =
+          check == Check.DRY_GAUGE
+              && site.kilometresTo(neighbours.get(Background.NEIGHBOURS_MIN - 1)) > FLAG_RADIUS_KM;
       // An amount belongs to the day in which it ends. The time of a daily table's row depends on
       // the zone of its put.
-      TimeRange wrong = isDaily(site) ? null : new TimeRange(from + 1, to + 1);
+      TimeRange wrong = isDaily(site) || mayBeClimate ? null : new TimeRange(from + 1, to + 1);
       // Totals prefer the first of several gauges.
       int sensor =
           sensors.entrySet().stream()

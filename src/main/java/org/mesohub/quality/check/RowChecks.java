@@ -74,6 +74,9 @@ final class RowChecks {
                         ? Double.NaN
                         : samples.extremes.replacement(cells, columns, row, times[row]);
                 failed[i][row] = report.test(cells, row, times[row], replacement);
+                if (!failed[i][row] && !cells.isBad(row)) {
+                  report.series.extremes.accept(times[row], cells.value(row));
+                }
                 if (reported) {
                   counted.set(row);
                 }

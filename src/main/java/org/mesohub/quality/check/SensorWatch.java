@@ -22,6 +22,9 @@ final class SensorWatch {
   /** A sensor with fewer values is not one of the station's usual ones. */
   private static final int VALUES_MIN = 12;
 
+  /** Metres per second. Up to 6 knots, a METAR may call the wind variable and give no direction. */
+  private static final double LIGHT_WIND = 3.1;
+
   private static final int MISSED_MIN = 3;
   private static final long ABSENCE_MIN = 3 * CheckedSeries.HOUR;
 
@@ -32,6 +35,7 @@ final class SensorWatch {
   private long last;
   private double lastValue;
   private long longestAbsence;
+  private boolean lightWind;
 
   // The reports without it since its last value.
   private long missed;
@@ -53,7 +57,8 @@ final class SensorWatch {
         VariableDictionary.variable(name).isPresent()
             ? CONTINUOUS.matcher(name).matches()
             : !column.unit().isEmpty()
-                && !name.matches("(?i).*(lightning|gust|snow|rain|imum).*")
+                && !name.matches(
+                    "(?i).*(lightning|gust|peak|snow|rain|precip|hail|cloud|ceil|skyl|chill|heat_?i|imum).*")
                 && Housekeeping.isMeasurement(column);
     return watched ? Target.ofInstrument(column) : null;
   }
@@ -67,8 +72,9 @@ final class SensorWatch {
     missed = 0;
   }
 
-  /** Takes a report of the station, after its values. */
-  void report(long time, boolean lightWind) {
+  /** Takes a report after its values. Without a wind speed (m/s) in it, the last one holds. */
+  void report(long time, double wind) {
+    lightWind = Double.isNaN(wind) ? lightWind : wind <= LIGHT_WIND;
     if (time > last && !(lightWind && column.variable().equals("wind_from_direction"))) {
       from = missed++ == 0 ? time : from;
       to = time;

@@ -22,7 +22,7 @@ final class SeriesReport {
     long rows;
   }
 
-  private final CheckedSeries series;
+  final CheckedSeries series;
   private final Column column;
   private final CheckSuite.Outcomes outcomes;
   private final Map<Check, Omission> omissions = new EnumMap<>(Check.class);
@@ -69,7 +69,10 @@ final class SeriesReport {
     double change = Math.abs(value - lastValue);
     if (change > step.base()
         && change > step.limit(time - lastTime)
-        && (failed || lastFailed || !Witnesses.explains(series, time, value - lastValue))) {
+        && (failed
+            || lastFailed
+            || change > 2 * step.limit(time - lastTime)
+            || !Witnesses.explains(series, time, value - lastValue))) {
       reportStep(cells, row, time, failed);
     } else if (!series.temporal.hasSteps() && !Double.isNaN(step.base())) {
       omit(Check.STEP, Unchecked.Reason.TOO_FEW_REPORTS, time);

@@ -57,7 +57,8 @@ final class Showers {
       base += (value - base) * Math.min(1, (time - lastTime) / RECENT);
     } else {
       rain = hour == CheckedSeries.hourOf(lastTime) ? rain : 0;
-      rain += isCounter ? Math.max(0, value - base) : value;
+      // Falls count too, or the noise of a weighing gauge would add up to rain.
+      rain = Math.max(0, rain + (isCounter ? value - base : value));
       shows = rain >= RAIN_MIN;
       base = value;
     }

@@ -58,9 +58,12 @@ final class Witnesses {
     if (Math.abs(size) > (shower || lasts || isSteady ? LARGEST : ORDINARY)) {
       return false;
     }
-    String variable = series.quantity.variable();
+    String variable = FindingGroup.instrument(series.quantity.variable());
     CheckedSeries witness = series.sibling(variable.equals(TEMPERATURE) ? HUMIDITY : TEMPERATURE);
-    double share = witness == null ? Double.NaN : share(witness, time, -size, lasts);
+    // Beside a coded report, the humidity is computed from the temperature, and repeats its errors.
+    boolean isComputed =
+        variable.equals(TEMPERATURE) && series.site.variables().contains("raw_report");
+    double share = witness == null || isComputed ? Double.NaN : share(witness, time, -size, lasts);
     return switch (variable) {
       // Rain cools by evaporation, so a hygrometer must show it.
       case TEMPERATURE -> share >= SHARE || (shower && size < 0 && !(share < SHARE / 2));

@@ -290,4 +290,14 @@ class StationCommandsIT {
     ended.undo(" --yes");
     assertThat(ok(overview).out).contains("Flagged bad: temperature");
   }
+
+  @Test
+  void ending_a_flag_does_not_extend_it_to_a_joined_station() {
+    node.put(
+        "network,station,time,TMPF\n7,WORN,2024-01-05T00:00Z,1\n7,SPARE,2024-02-05T00:00Z,2\n"
+            .getBytes(UTF_8));
+    ok("flag SPARE -v temperature --from 2024-01 --as bad --reason worn");
+    ok("station rename WORN SPARE --join");
+    assertThat(run("flag SPARE --end").err).contains("older than a join");
+  }
 }

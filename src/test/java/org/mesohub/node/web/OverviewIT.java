@@ -421,4 +421,13 @@ class OverviewIT {
     assertThat(http.get("/overview.csv?" + parameter, "authorization", OPS).expect(400).text())
         .contains(parameter.startsWith("units") ? "furlong" : parameter.split("=", -1)[0]);
   }
+
+  @Test
+  void extremeRainOfTodayIsSuspectWithoutNeighbours() {
+    put(
+        "network,station,time,lwe_thickness_of_precipitation_amount[mm]/3600s\n"
+            + rows("deluge/A", 0, HOUR, 48, i -> i < 10 ? 69 + i % 2 * 2 : 0));
+    assertThat(column("network=deluge&state=suspect", "findings").toString())
+        .contains("may read too much", "700");
+  }
 }

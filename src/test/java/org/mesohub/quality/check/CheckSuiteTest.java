@@ -478,8 +478,10 @@ class CheckSuiteTest {
             Set.of(MAXIMUM.variable()),
             24));
     for (int hour = 0; hour < 9; hour++) {
-      network.put(0, MAXIMUM, hour * HOUR, hour == 4 ? 14 : hour);
+      network.put(0, MAXIMUM, hour * HOUR, hour);
     }
+    network.put(0, MAXIMUM, 4 * HOUR, 12.8);
+    network.put(0, HOURLY_RAIN, 4 * HOUR, 5); // does not explain heat
     assertThat(spans(network.check())).containsExactly("S0 spike 4-4 1");
   }
 
@@ -500,7 +502,7 @@ class CheckSuiteTest {
   @CsvSource({
     "1, 700, 0, SUSPECT",
     "1, 200, 0, ",
-    "5, 700, 0, BAD",
+    "5, 90, 0, SUSPECT",
     "5, 400, 200, ",
     "5, 1060, 900, SUSPECT"
   })
@@ -571,5 +573,42 @@ class CheckSuiteTest {
       }
     }
     assertThat(network.check()).isEmpty();
+  }
+
+  @Test
+  void distant_rain_reports_a_dry_gauge_but_does_not_flag_it() {
+    var network = new Network();
+    for (int i : List.of(0, 50, 51, 52)) {
+      network.place(i, 0, 2);
+      for (int day = 0; day < 2; day++) {
+        network.totals.add(
+            new Observations.DailyTotal(key(i), Day.of(at(24 * day)), i == 0 ? 0 : 12, 1));
+      }
+    }
+    assertThat(network.check())
+        .extracting(Finding::check, Finding::wrong)
+        .containsExactly(tuple(Check.DRY_GAUGE, null));
+  }
+
+  @Test
+  void samples_between_full_hours_confirm_an_extreme() {
+    var network = alone(1);
+    for (int i = 0; i <= 6; i++) {
+      network.put(0, TEMPERATURE, i * HOUR / 6, 19 - 3 * Math.abs(i - 3));
+    }
+    network.put(0, MAXIMUM, HOUR, 19);
+    assertThat(network.check()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 0", "12, 1"})
+  void neither_a_noisy_gauge_nor_rain_excuses_a_jump(int kelvins, int rainPerMinute) {
+    var network = alone(1);
+    var gauge = Column.decimal("precipitation_gauge_total", 0, "mm");
+    for (int i = 0; i < 120; i++) {
+      network.put(0, TEMPERATURE, i * HOUR / 60, i < 60 ? 20 : 20 - kelvins);
+      network.put(0, gauge, i * HOUR / 60, 40 + i * rainPerMinute + 0.1 * (i % 2));
+    }
+    assertThat(network.check()).extracting(Finding::check).containsExactly(Check.STEP);
   }
 }

@@ -39,6 +39,7 @@ class EquipmentChecksTest {
     "relative_humidity[%], 50, 1, 235, 5, false",
     "globe[Cel], 20, 1, 100, 5, true",
     "rssi[dB], 20, 1, 100, 5, false",
+    "lowest_cloud[m], 900, 1, 100, 5, false",
     "wind_speed_of_gust[m/s], 9, 1, 100, 5, false",
     "wind_from_direction[deg], 90, 1, 100, 0, false",
     "wind_from_direction[deg], 90, 1, 100, 5, true",
@@ -64,6 +65,8 @@ class EquipmentChecksTest {
     "battery_voltage[V], 3.3, 2.3, true",
     "battery_voltage[V], 8, 7, false",
     "battery[%], 90, 9, true",
+    "battery[%], 90, 0, true",
+    "battery[%], 0, 0, false",
     "battery[], 13, 9, false",
     "battery_ok[], 1, 0, true",
     "wh65batt[], 0, 0, false",
@@ -83,5 +86,20 @@ class EquipmentChecksTest {
     assertThat(check("BattV[V]", 5, left -> left > 12 ? 11 : 13)).containsExactly(Check.BATTERY);
     assertThat(check("BattV[V]", 5, left -> left > 30 ? 11 : 13)).isEmpty();
     assertThat(check("BattV[V]", 5, left -> left == 12 ? 11 : 13)).isEmpty();
+  }
+
+  @Test
+  void a_calm_holds_for_the_rows_of_other_sensors() {
+    var network = new Network();
+    network.place(0, 0, 2);
+    for (int hour = 0; hour < 48; hour++) {
+      network.put(
+          0, Column.decimal("wind_speed", 0, "m/s"), hour * Network.HOUR, hour < 40 ? 5 : 0);
+      network.put(0, Column.decimal("globe", 0, "Cel"), hour * Network.HOUR + Network.HOUR / 2, 9);
+      if (hour < 40) {
+        network.put(0, Column.decimal("wind_from_direction", 0, "deg"), hour * Network.HOUR, hour);
+      }
+    }
+    assertThat(network.check()).noneMatch(one -> one.check() == Check.STOPPED);
   }
 }
