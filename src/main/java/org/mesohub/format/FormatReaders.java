@@ -7,6 +7,7 @@ import org.mesohub.format.detect.AdjustedCheck;
 import org.mesohub.format.detect.ContextSkipper;
 import org.mesohub.format.detect.DetectingReader;
 import org.mesohub.format.detect.OptionCheck;
+import org.mesohub.format.detect.OwnNameCheck;
 import org.mesohub.format.source.campbell.LoggerColumns;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
@@ -34,7 +35,9 @@ public final class FormatReaders {
 
   private static FormatReader open(ReaderOptions options, RowSink sink) {
     return new OptionCheck(
-        options, new AdjustedCheck(sink), checked -> new DetectingReader(options, checked));
+        options,
+        new AdjustedCheck(new OwnNameCheck(sink)),
+        checked -> new DetectingReader(options, checked));
   }
 
   /**

@@ -163,12 +163,17 @@ final class ClimateFigures {
     compute(daily).stream()
         .filter(day -> figures.stream().anyMatch(one -> !Double.isNaN(day.value(one))))
         .forEach(day -> record.put(day.label, day));
-    this.recorded =
-        figures.stream().filter(one -> !known(record.values().stream(), one).isEmpty()).toList();
 
     String period = request.period(zone);
     requireOverlap(station, period);
     this.whole = toDate(period, request.basePeriod());
+    this.recorded =
+        figures.stream()
+            .filter(
+                one ->
+                    !known(Stream.concat(Stream.of(whole), record.values().stream()), one)
+                        .isEmpty())
+            .toList();
     this.parts = parts(period);
     this.years =
         compute(request.ofRecord(request.unitOfTime())).stream()
@@ -248,7 +253,7 @@ final class ClimateFigures {
     return figures.stream().anyMatch(one -> whole.completeDays(one) > 0);
   }
 
-  /** Whether any day of the record has a value. */
+  /** Whether the period or any day of the record has a value. */
   boolean has(Figure figure) {
     return recorded.contains(figure);
   }

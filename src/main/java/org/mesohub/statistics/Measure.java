@@ -55,7 +55,16 @@ public enum Measure {
       TimeWeights.Chill::new, only(TEMPERATURE), Pooling.MEAN, Trait.CONSECUTIVE, Trait.TOTAL),
   /** The bounds of the longest run of consecutive reports. */
   RUN_START(except(), Pooling.NONE, Trait.TIME, Trait.OF_TIMES, Trait.CONSECUTIVE),
-  RUN_END(except(), Pooling.NONE, Trait.TIME, Trait.OF_TIMES, Trait.CONSECUTIVE);
+  RUN_END(except(), Pooling.NONE, Trait.TIME, Trait.OF_TIMES, Trait.CONSECUTIVE),
+  /**
+   * The amount that {@link #SUM} leaves out because it is too long for the period, and its time.
+   */
+  @Internal
+  LONG_SUM(only(AMOUNT, UNKNOWN), Pooling.NONE, Trait.LONG, Trait.CONSECUTIVE),
+  @Internal
+  LONG_START(only(AMOUNT, UNKNOWN), Pooling.NONE, Trait.LONG, Trait.TIME, Trait.CONSECUTIVE),
+  @Internal
+  LONG_END(only(AMOUNT, UNKNOWN), Pooling.NONE, Trait.LONG, Trait.TIME, Trait.CONSECUTIVE);
 
   /** How a {@link Pool} combines the values of several stations or periods. */
   enum Pooling {
@@ -82,6 +91,8 @@ public enum Measure {
     CONSECUTIVE,
     OF_MINIMA,
     OF_MAXIMA,
+    /** It describes an amount that is too long for its period. */
+    LONG,
     /** It depends only on when there are values. */
     OF_TIMES
   }

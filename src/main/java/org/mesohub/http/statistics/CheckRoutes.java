@@ -3,7 +3,7 @@ package org.mesohub.http.statistics;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +29,12 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ForwardingBody;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.ResponseMetadata;
-import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
+import org.mesohub.statistics.RequestZone;
 import org.mesohub.web.Params;
 import org.mesohub.web.overview.OverviewWriter;
 import org.mesohub.web.statistics.CheckTable;
@@ -56,7 +56,7 @@ public final class CheckRoutes {
           List.of(Endpoint.get("/check.:format", CheckRoutes::serve)));
 
   private static final String NAMES =
-      "station network bbox from to var units qc raw as-of by unchecked scope partial token formulaguard";
+      "station network bbox from to zone var units qc raw as-of by unchecked scope partial token formulaguard";
 
   private static Params parse(@Nullable String query) {
     Params params = Params.parse(query, Set.of("station", "network", "var"));
@@ -68,7 +68,7 @@ public final class CheckRoutes {
     var query =
         new CheckQuery(
             rows(exchange.params(), exchange.nowMicros()),
-            ZoneOffset.UTC,
+            zone(exchange.params()),
             false,
             exchange.nowMicros());
     OutputFormat format = OutputFormat.parse(exchange.pathParam("format"));
@@ -102,25 +102,28 @@ public final class CheckRoutes {
   }
 
   private static long time(Params params, String name, long nowMicros) {
-    return TimeExpression.micros(params.get(name), nowMicros)
-        .orElseThrow(
-            () -> new InvalidQueryException(name + ": expected " + TimeExpression.EXPECTED));
+    return RequestZone.bound(name, params.get(name), zone(params), nowMicros);
   }
 
-  private static Function<CheckQuery.Result, CheckTable> layout(Params params) {
+  private static ZoneId zone(Params params) {
+    return RequestZone.parse(params.has("zone") ? params.get("zone") : "");
+  }
+
+  private static Function<CheckQuery.Result, CheckTable> layout(Params params, RowStyle style) {
     boolean bySpan = params.choice("by", "event", "span").equals("span");
     if (params.isSet("unchecked")) {
-      return result -> CheckTable.ofUnchecked(result.unchecked(), RowStyle.DEFAULT);
+      return result -> CheckTable.ofUnchecked(result.unchecked(), style);
     }
     return result ->
         bySpan
-            ? CheckTable.ofSpans(result.events(), RowStyle.DEFAULT)
-            : CheckTable.ofEvents(result.events(), RowStyle.DEFAULT);
+            ? CheckTable.ofSpans(result.events(), style)
+            : CheckTable.ofEvents(result.events(), style);
   }
 
   private static BodySource body(
       Exchange exchange, NodeApi node, CheckQuery query, OutputFormat format, BodyEncoder encoder) {
-    var layout = layout(exchange.params());
+    var style = new RowStyle(RowStyle.DEFAULT.headings(), query.zone());
+    var layout = layout(exchange.params(), style);
     FormulaGuard guard = exchange.formulaGuard();
     var trailers = new HashMap<String, String>();
     Function<CheckQuery.Result, Buffer> encode =
@@ -136,7 +139,7 @@ public final class CheckRoutes {
           // As text, an unknown number is empty and not NaN.
           String number = format.has(OutputFormat.Trait.UNTYPED) ? "" : ":number";
           return encoder.finish(
-              new TypedTable(format, RowStyle.DEFAULT)
+              new TypedTable(format, style)
                   .write(
                       table.heading().replace(":number", number), table.rows(), guard, attributes));
         };

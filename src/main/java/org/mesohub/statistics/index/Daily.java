@@ -1,6 +1,9 @@
 package org.mesohub.statistics.index;
 
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +23,16 @@ final class Daily {
   /** 1 if the value of an incomplete day is a lower bound, -1 if an upper one, else 0. */
   int bound;
 
+  /** The incomplete days of which less than half was observed, by position in the span. */
+  final BitSet thinDays = new BitSet();
+
+  /** By the day that decides to which period each belongs. They are in no day's value. */
+  final NavigableMap<Integer, LongAmount> longAmounts = new TreeMap<>();
+
   private @Nullable Daily measured;
+
+  /** An amount that fell at an unknown time within several days. */
+  record LongAmount(double value, Span days, long micros, long marks) {}
 
   Daily(Span span) {
     this.span = span;
@@ -49,6 +61,10 @@ final class Daily {
 
   boolean has(int day) {
     return !Double.isNaN(get(day));
+  }
+
+  boolean isThin(int day) {
+    return day >= span.from() && thinDays.get(day - span.from());
   }
 
   long marks(int day) {

@@ -65,6 +65,15 @@ record Element(
 
   private static final Set<Measure> EXTREMES = Set.of(Measure.MIN, Measure.MAX, Measure.MEAN);
 
+  private static final Set<Measure> TOTALS =
+      Set.of(
+          Measure.SUM,
+          Measure.FIRST_TIME,
+          Measure.LAST_TIME,
+          Measure.LONG_SUM,
+          Measure.LONG_START,
+          Measure.LONG_END);
+
   static final Element TX = temperature("TX", HIGHS.get(0), Measure.MAX);
   static final Element TN = temperature("TN", LOWS.get(0), Measure.MIN);
   static final Element TM = temperature("TM", TEMPERATURE + ".midrange", Measure.MEAN);
@@ -297,7 +306,7 @@ record Element(
         unit,
         englishUnit,
         List.of(isGust ? List.of(subject, WIND) : List.of(subject)),
-        isGust ? EXTREMES : Set.of(measure),
+        isGust ? EXTREMES : measure == Measure.SUM ? TOTALS : Set.of(measure),
         days -> {
           Daily values = days.read(subject, unit, usable, measure);
           return isGust ? withGustlessDays(values, days) : values;

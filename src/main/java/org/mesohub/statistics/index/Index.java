@@ -216,4 +216,11 @@ record Index(
         && value != criterion.threshold()
         && !criterion.holds(value, criterion.threshold());
   }
+
+  /** Whether it adds up all days or all wet days, so that the day of an amount does not matter. */
+  boolean takesLongAmounts() {
+    return (operation == Operation.SUM || operation == Operation.WINDOW)
+        && (criterion == null
+            || (criterion.follows(1) && !criterion.isPercentile() && criterion.threshold() <= 1));
+  }
 }

@@ -3,6 +3,7 @@ package org.mesohub.statistics.index;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -61,7 +62,8 @@ final class IndexSeries {
   }
 
   private boolean takesBounds(Daily complete) {
-    if (complete.measured().missing(complete.span) == complete.missing(complete.span)) {
+    if (complete.measured().longAmounts.isEmpty()
+        && complete.measured().missing(complete.span) == complete.missing(complete.span)) {
       return false;
     }
     if (index.criterion() != null) {
@@ -75,13 +77,18 @@ final class IndexSeries {
 
   /** Whether a day is complete, or adds to the index without being so. */
   boolean uses(int day) {
-    return element().has(day) || (counted.meets(day) && counted.values().get(day) != 0);
+    return element().has(day)
+        || (index.takesLongAmounts() && counted.values().longAmounts.containsKey(day))
+        || (counted.meets(day) && counted.values().get(day) != 0);
   }
 
   /** The basis of the incomplete days that its value of a period is made of. */
   long incompleteMarks(Span period) {
     Span days = operation.reach(counted, period);
-    long marks = 0;
+    long marks =
+        counted.longAmounts(days).stream()
+            .mapToLong(Daily.LongAmount::marks)
+            .reduce(0, (a, b) -> a | b);
     for (int day = days.from(); day < days.to(); day++) {
       marks |= present.has(day) && !element().has(day) ? counted.values().marks(day) : 0;
     }
@@ -100,9 +107,37 @@ final class IndexSeries {
   /** NaN if too many days are missing. */
   double value(Span period) {
     Span days = days(period);
+    List<Daily.LongAmount> amounts = counted.longAmounts(operation.reach(counted, days));
     boolean isKnown =
-        request.missingDays.allow(present, days) && counted.hits().missing(days) < days.length();
+        request.missingDays.allow(observed(days, amounts), days)
+            && (counted.hits().missing(days) < days.length() || !amounts.isEmpty());
     return shown(isKnown ? operation.apply(counted, days) : Double.NaN);
+  }
+
+  /** The days of a period that are not missing. A single day shows whatever was measured. */
+  private Daily observed(Span days, List<Daily.LongAmount> amounts) {
+    if (amounts.isEmpty() && (days.length() == 1 || element().thinDays.isEmpty())) {
+      return present;
+    }
+    var observed = new Daily(days);
+    for (int day = days.from(); day < days.to(); day++) {
+      if (!element().isThin(day) || establishes(day)) {
+        observed.offer(day, present.get(day), 0);
+      }
+    }
+    for (Daily.LongAmount one : amounts) {
+      IntStream.range(
+              Math.max(days.from(), one.days().from()), Math.min(days.to(), one.days().to()))
+          .forEach(day -> observed.offer(day, 1, 0));
+    }
+    return observed;
+  }
+
+  /** Whether an incomplete day decides the criterion, or else has a positive amount. */
+  private boolean establishes(int day) {
+    return index.criterion() != null
+        ? counted.hits().has(day)
+        : index.element().kind() == Element.Kind.AMOUNT && counted.values().get(day) > 0;
   }
 
   private double metric(Span period) {

@@ -1,8 +1,10 @@
 package org.mesohub.statistics.index;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.ToDoubleBiFunction;
+import org.mesohub.statistics.time.Micros;
 
 /** What an index does with the days of a period. A missing day meets no criterion. */
 enum Operation {
@@ -11,7 +13,7 @@ enum Operation {
       Result.PERCENT,
       (in, days) ->
           100 * in.fold(days, 0, Double::sum, in.hits) / (days.length() - in.hits.missing(days))),
-  SUM(Result.VALUE, (in, days) -> in.fold(days, 0, Double::sum, in.values)),
+  SUM(Result.VALUE, (in, days) -> in.fold(days, in.longTotal(days), Double::sum, in.values)),
   MEAN(Result.VALUE, Operation::mean),
   MAX(Result.VALUE, (in, days) -> in.fold(days, Double.NaN, Operation::greater, in.values)),
   MIN(Result.VALUE, (in, days) -> in.fold(days, Double.NaN, Operation::less, in.values)),
@@ -53,6 +55,31 @@ enum Operation {
    * @param isYearly whether the periods are whole years
    */
   record Input(Index index, Daily values, Daily hits, boolean isYearly, boolean isSouthern) {
+    /** The amounts of several days in a total, as in statistics, or wholly in a window. */
+    List<Daily.LongAmount> longAmounts(Span days) {
+      if (values.longAmounts.isEmpty() || days.length() < 2 || !index.takesLongAmounts()) {
+        return List.of();
+      }
+      // A share of a divided report may be dated a day beside the days of the whole.
+      int margin = index.operation() == WINDOW ? 1 : 0;
+      return values.longAmounts.subMap(days.from() - margin, days.to() + margin).values().stream()
+          .filter(
+              one ->
+                  index.operation() == WINDOW
+                      ? one.days().length() <= index.days() && days.contains(one.days())
+                      : one.micros() <= days.length() * Micros.DAY * 3 / 2)
+          .toList();
+    }
+
+    double longTotal(Span days) {
+      Criterion wet = index.criterion();
+      double total = 0;
+      for (Daily.LongAmount one : longAmounts(days)) {
+        total += wet == null || wet.holds(one.value(), wet.threshold()) ? one.value() : 0;
+      }
+      return total;
+    }
+
     boolean meets(int day) {
       return hits.get(day) > 0;
     }
@@ -201,7 +228,7 @@ enum Operation {
     for (int day = days.from() - length + 1; day < days.to(); day++) {
       sum += in.meets(day) ? in.values.get(day) : 0;
       if (day >= days.from()) {
-        greatest = Math.max(greatest, sum);
+        greatest = Math.max(greatest, sum + in.longTotal(new Span(day - length + 1, day + 1)));
         sum -= in.meets(day - length + 1) ? in.values.get(day - length + 1) : 0;
       }
     }

@@ -18,6 +18,10 @@ record Span(int from, int to) {
     return to - from;
   }
 
+  boolean contains(Span other) {
+    return from <= other.from && other.to <= to;
+  }
+
   LocalDate first() {
     return LocalDate.ofEpochDay(from);
   }

@@ -129,10 +129,52 @@ final class StationDays {
           variable,
           unit,
           usable,
-          (track, entry) ->
-              complete.has(track.step(entry)) ? Double.NaN : track.value(entry, position));
+          (track, entry) -> {
+            int day = track.step(entry);
+            if (measure == Measure.SUM) {
+              addLongAmount(complete.measured(), track, entry, unit);
+            }
+            if (!complete.measured().has(day)
+                && isThin(track, entry, measure)
+                && !Double.isNaN(track.value(entry, position))) {
+              complete.thinDays.set(day - first);
+            }
+            return track.value(entry, position);
+          });
     }
     return complete;
+  }
+
+  private double value(InputSeries track, int entry, Measure measure) {
+    int position = request.position(measure);
+    return position < 0 ? Double.NaN : track.value(entry, position);
+  }
+
+  /** Amounts that cross midnight lower a day's coverage, but their time was observed. */
+  private boolean isThin(InputSeries track, int entry, Measure measure) {
+    TimeRange day = range(track.step(entry));
+    double outside =
+        Math.max(0, (double) day.fromMicros() - value(track, entry, Measure.FIRST_TIME))
+            + Math.max(0, value(track, entry, Measure.LAST_TIME) - (double) day.toMicros());
+    double overhang = measure == Measure.SUM ? outside / Micros.DAY : 0;
+    return track.coverage(entry) * (1 + overhang) + overhang < 0.5;
+  }
+
+  private void addLongAmount(Daily into, InputSeries track, int entry, String unit) {
+    double sum = value(track, entry, Measure.LONG_SUM);
+    if (Double.isNaN(sum)) {
+      return;
+    }
+    long start = (long) value(track, entry, Measure.LONG_START);
+    long end = (long) value(track, entry, Measure.LONG_END);
+    // A total of whole days has the dates that its daily readings would have had.
+    boolean isWholeDays = (end - start + Micros.LAG) % Micros.DAY <= 2 * Micros.LAG;
+    long from = isWholeDays ? Micros.anchor(start, start + Micros.DAY) : start + Micros.LAG;
+    long to = isWholeDays ? Micros.anchor(end - Micros.DAY, end) : end - Micros.LAG;
+    double value = unit.isEmpty() ? sum : Units.convert(sum, track.unit, unit);
+    var days = new Span(step(from), step(to) + 1);
+    long marks = marks(track, track.basis(entry));
+    into.longAmounts.put(track.step(entry), new Daily.LongAmount(value, days, end - start, marks));
   }
 
   /** As {@link #fill}, into a new series. */

@@ -123,7 +123,7 @@ public final class AmountSeries implements Series {
   }
 
   private PeriodTotals totals(Consumer<Summary> out) {
-    return new PeriodTotals(kinds.size(), periods, input.request.has(Measure::isRun), out);
+    return new PeriodTotals(kinds.size(), periods, input.request, out);
   }
 
   @Override

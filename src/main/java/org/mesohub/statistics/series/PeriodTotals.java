@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.statistics.Measure;
+import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.time.Micros;
@@ -19,6 +20,7 @@ final class PeriodTotals {
   private final Periods periods;
   private final Consumer<Summary> out;
   private final @Nullable LongestRun run;
+  private final boolean keepsLong;
 
   /** By kind: the millimetres and the time that it contributes. */
   private final double[] wetByKind;
@@ -47,6 +49,9 @@ final class PeriodTotals {
   /** Whether every amount of the period belongs to one day. */
   private boolean daily = true;
 
+  /** The amounts that are too long for the open period, as one; null unless requested. */
+  private @Nullable Amount tooLong;
+
   /** A finished period. Depths are in millimetres, and NaN stands for unknown. */
   record Total(Summary summary) {
     long count() {
@@ -64,7 +69,13 @@ final class PeriodTotals {
 
     /** A statistic of the period, from the positions at which {@link #close} stores it. */
     double value(Measure measure, Units.Conversion conversion) {
+      if (count() == 0 && measure != Measure.COUNT && !measure.is(Measure.Trait.LONG)) {
+        return Double.NaN;
+      }
       return switch (measure) {
+        case LONG_SUM -> Digits.round(conversion.apply(summary.values()[5]));
+        case LONG_START -> summary.values()[6];
+        case LONG_END -> summary.values()[7];
         case SUM -> Digits.round(conversion.apply(millimetres()));
         case TRACE -> summary.values()[1];
         case DAYS -> summary.values()[2];
@@ -90,8 +101,9 @@ final class PeriodTotals {
     }
   }
 
-  PeriodTotals(int kinds, Periods periods, boolean findsRuns, Consumer<Summary> out) {
-    this.run = findsRuns ? new LongestRun() : null;
+  PeriodTotals(int kinds, Periods periods, StatisticsRequest request, Consumer<Summary> out) {
+    this.keepsLong = request.has(one -> one.is(Measure.Trait.LONG));
+    this.run = request.has(Measure::isRun) ? new LongestRun() : null;
     this.periods = periods;
     this.out = out;
     this.wetByKind = new double[kinds];
@@ -140,6 +152,9 @@ final class PeriodTotals {
     TimeRange spread = amount.isWet() ? amount.spread() : null;
     long span = spread == null ? amount.length() : Micros.length(spread);
     if (span > Micros.length(period) / 2 * 3) {
+      if (keepsLong) {
+        addLong(amount, spread == null ? new TimeRange(amount.start(), amount.end()) : spread);
+      }
       return; // nobody knows in which period it fell
     }
     long added = amount.end() - (count == 0 ? amount.start() : Math.max(amount.start(), last));
@@ -165,6 +180,12 @@ final class PeriodTotals {
     }
   }
 
+  private void addLong(Amount amount, TimeRange time) {
+    long start = tooLong == null ? time.fromMicros() : tooLong.start();
+    double sum = amount.measured() + (tooLong == null ? 0 : tooLong.measured());
+    tooLong = new Amount(start, time.toMicros(), sum, amount.kind(), null);
+  }
+
   private static boolean contains(TimeRange period, TimeRange spread) {
     return spread.fromMicros() + EDGE >= period.fromMicros()
         && spread.toMicros() - EDGE <= period.toMicros();
@@ -185,10 +206,15 @@ final class PeriodTotals {
 
   /** Ends the open period. */
   void close() {
-    if (count == 0) {
-      return;
-    }
     int kind = 0;
+    if (count == 0) {
+      if (tooLong == null) {
+        return;
+      }
+      kind = tooLong.kind();
+      first = period.fromMicros();
+      last = first;
+    }
     for (int other = 1; other < wetByKind.length; other++) {
       int order = Double.compare(wetByKind[other], wetByKind[kind]);
       kind = order > 0 || (order == 0 && timeByKind[other] > timeByKind[kind]) ? other : kind;
@@ -207,7 +233,10 @@ final class PeriodTotals {
               trace && millimetres == 0 ? 1 : 0,
               daily ? wetDays : Double.NaN,
               daily ? wettest : Double.NaN,
-              daily && wettest > 0 ? (double) wettestStart : Double.NaN
+              daily && wettest > 0 ? (double) wettestStart : Double.NaN,
+              tooLong == null ? Double.NaN : tooLong.millimetres(),
+              tooLong == null ? Double.NaN : (double) tooLong.start(),
+              tooLong == null ? Double.NaN : (double) tooLong.end()
             }));
     if (run != null) {
       run.clear();
@@ -221,6 +250,7 @@ final class PeriodTotals {
     trace = false;
     wetDays = 0;
     wettest = 0;
+    tooLong = null;
     daily = true;
   }
 }

@@ -313,6 +313,7 @@ final class ValueSeries implements Series {
     Measure measure = statistic.measure();
     if (!measure.appliesTo(kind)
         || measure.isDegreeDays()
+        || measure.is(Measure.Trait.LONG)
         || (measure == Measure.SUM && (exceedsPeriods || Units.convertible(unit, "K")))) {
       return Double.NaN;
     }

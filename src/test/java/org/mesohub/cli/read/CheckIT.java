@@ -300,6 +300,14 @@ class CheckIT {
     assertThat(http.get("/check.csv?station=F&by=span").text().lines().skip(1))
         .isEqualTo(spans.rows);
     assertThat(spans.err).contains("1 finding at 1 station");
+    assertThat(
+            http.get("/check.csv?station=F&from=2012-03&to=2013&zone=Asia/Tokyo")
+                .text()
+                .lines()
+                .skip(1))
+        .hasSize(1)
+        .allMatch(row -> row.contains("2012-03-06T09:00:00+09:00"))
+        .isEqualTo(ok("check -s F --by event --from 2012-03 --to 2013 --zone Asia/Tokyo").rows);
     assertThat(ok("check -s F --format table").rows).singleElement().asString().contains(text);
     assertThat(http.get("/check.csv?station=F").expect(200).text().lines().skip(1))
         .hasSize(1)
