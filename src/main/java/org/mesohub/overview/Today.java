@@ -238,7 +238,7 @@ public final class Today {
         variable = variable == null ? LoggedStatistic.asExtreme(column).variable() : variable;
         if ((variable.equals(TEMPERATURE) || EXTREMES.contains(variable))
             && column.kind() != ValueKind.TEXT) {
-          appendTemperature(column, variable, time, Value.number(cells, row));
+          appendTemperature(column, variable, batch, row, Value.number(cells, row));
         } else if (isRain(column)) {
           appendRain(column, time, amount(cells, row));
         } else if (column.equals(Day.TABLE_DATE)) {
@@ -251,7 +251,8 @@ public final class Today {
   /**
    * @param variable the temperature, or the extreme that the column holds
    */
-  private void appendTemperature(Column column, String variable, long time, double value) {
+  private void appendTemperature(
+      Column column, String variable, ObservationBatch batch, int row, double value) {
     Column main = thermometer;
     if (main != null && column.sensor() > main.sensor()) {
       return;
@@ -262,7 +263,7 @@ public final class Today {
         || !sampled.contains(column)
         || column.intervalSeconds() > HOUR_SECONDS
         || !column.unit().equals(main.unit())
-        || time + margin >= range.toMicros()) {
+        || batch.timeMicros()[row] + margin >= range.toMicros()) {
       stale.add(Part.EXTREMES);
       return;
     }
@@ -270,11 +271,14 @@ public final class Today {
     double high = variable.endsWith("_minimum") ? max : Math.max(max, value);
     Column atMainLevel = column.withLevel(main.level());
     if ((low == min && high == max)
-        || (!atMainLevel.equals(column) && sampled.contains(atMainLevel))) {
+        || (!atMainLevel.equals(column)
+            && batch.indexOf(atMainLevel).stream()
+                .anyMatch(at -> batch.columns().get(at).isPresent(row)))) {
       return;
     }
     Column meant = LoggedStatistic.asExtreme(column);
     if (isOfDate
+        || mayBeOfDate(column)
         || Double.isNaN(low + high)
         || meant.sensor() != main.sensor()
         || !meant.level().equals(main.level())) {

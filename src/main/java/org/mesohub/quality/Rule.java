@@ -55,8 +55,8 @@ final class Rule {
     this.targetNumber = targetNumber;
     this.summaries = RulePeriod.summaries(edit.period(), adjusts());
     // New seeds invalidate cached results and exports when rules are applied in another way.
-    this.hashHigh = hash(edit.id() + ids, 5);
-    this.hashLow = hash(edit.id() + ids, 6);
+    this.hashHigh = hash(edit.id() + ids, 7);
+    this.hashLow = hash(edit.id() + ids, 8);
   }
 
   /** Applies a step of SplitMix64 for each character. Ids are random, so it need not be secure. */

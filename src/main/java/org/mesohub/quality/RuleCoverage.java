@@ -30,9 +30,15 @@ public final class RuleCoverage {
   /**
    * The rows {@code from} to {@code to - 1}. The spans of a row are in the order of their rules.
    *
-   * @param ofSummaries whether it holds for values over a day or more, or for all others
+   * @param times those of all rows
    */
-  record Span(Rule rule, int from, int to, boolean ofSummaries) {}
+  record Span(Rule rule, int from, int to, long[] times) {
+    Span within(TimeRange period) {
+      int start = Rules.firstAfter(times, from, to, period.fromMicros() - 1);
+      return new Span(
+          rule, start, Rules.firstAfter(times, start, to, period.toMicros() - 1), times);
+    }
+  }
 
   private final int rows;
   private final List<Span> spans;
@@ -77,15 +83,13 @@ public final class RuleCoverage {
     return provenance.apply(column);
   }
 
-  /** Adds the spans of a rule among rows of its station whose times ascend. */
+  /** Adds the span that a rule may cover among rows of its station whose times ascend. */
   static void addSpans(Rule rule, long[] times, int from, int to, List<Span> spans) {
-    for (boolean ofSummaries : new boolean[] {false, true}) {
-      TimeRange period = ofSummaries ? rule.summaries : rule.edit.period();
-      int start = Rules.firstAfter(times, from, to, period.fromMicros() - 1);
-      int end = Rules.firstAfter(times, start, to, period.toMicros() - 1);
-      if (start < end) {
-        spans.add(new Span(rule, start, end, ofSummaries));
-      }
+    Span span =
+        new Span(rule, from, to, times)
+            .within(new TimeRange(rule.edit.period().fromMicros(), rule.summaries.toMicros()));
+    if (span.from < span.to) {
+      spans.add(span);
     }
   }
 
@@ -139,8 +143,8 @@ public final class RuleCoverage {
         seen.set(number);
         covers.set(number, span.rule.target.covers(column));
       }
-      if (covers.get(number) && span.ofSummaries == IntervalExtremes.coversDay(column)) {
-        addInScope(span, column, own);
+      if (covers.get(number)) {
+        addCovered(span, column, own);
       }
     }
     if (own.size() < 2
@@ -179,15 +183,34 @@ public final class RuleCoverage {
       }
       for (int from = rows.nextSetBit(0), to; from >= 0; from = rows.nextSetBit(to)) {
         to = rows.nextClearBit(from);
-        rest.add(new Span(span.rule, from, to, span.ofSummaries));
+        rest.add(new Span(span.rule, from, to, span.times));
       }
     }
     return rest;
   }
 
+  /** Adds the runs of a span in which its rule covers a column. */
+  private void addCovered(Span span, Column column, List<Span> out) {
+    TimeRange period = span.rule.edit.period();
+    boolean adjusts = span.rule.adjusts();
+    if (!IntervalExtremes.isDailyLow(column)) {
+      addInScope(span.within(RulePeriod.rows(period, adjusts, column)), column, out);
+      return;
+    }
+    for (int from = span.from, to = from; to <= span.to; to++) {
+      if (to == span.to || !RulePeriod.covers(period, adjusts, column, span.times[to])) {
+        addInScope(new Span(span.rule, from, to, span.times), column, out);
+        from = to + 1;
+      }
+    }
+  }
+
   /** Adds the runs of a span whose values are those for which its rule was made. */
   private void addInScope(Span span, Column column, List<Span> out) {
     EditScope scope = span.rule.scope;
+    if (span.from == span.to) {
+      return;
+    }
     if (scope == null || !scope.isPartial()) {
       out.add(span);
       return;
@@ -199,7 +222,7 @@ public final class RuleCoverage {
         to++;
       }
       if (scope.covers(source)) {
-        out.add(new Span(span.rule, from, to, span.ofSummaries));
+        out.add(new Span(span.rule, from, to, span.times));
       }
     }
   }

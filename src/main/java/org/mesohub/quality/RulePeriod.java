@@ -31,6 +31,25 @@ public final class RulePeriod {
     return IntervalExtremes.coversDay(column) ? summaries(period, adjusts) : period;
   }
 
+  /** As {@link #rows}, but a minimum that is read in the morning has that morning's date. */
+  public static boolean covers(TimeRange period, boolean adjusts, Column column, long time) {
+    return isReading(period, adjusts, column, time)
+        ? period.contains(time - IntervalExtremes.COLDEST_HOUR * HOUR)
+        : rows(period, adjusts, column).contains(time);
+  }
+
+  /**
+   * Whether a rule dates a value by its last morning. Only local dates show when that is, since UTC
+   * stands for any zone. A flag covers every reading that includes some of its period.
+   */
+  public static boolean isReading(TimeRange period, boolean adjusts, Column column, long time) {
+    return adjusts
+        && isDates(period)
+        && !hasBoundsOn(period, Day.MICROS)
+        && IntervalExtremes.mayBeReading(time)
+        && IntervalExtremes.isDailyLow(column);
+  }
+
   /** The times of all rows that an edit may concern. */
   public static TimeRange reach(Edit edit) {
     TimeRange period = edit.period();

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -228,6 +229,7 @@ public final class Rules {
         boolean changesAll =
             !mayRepeat
                 && !rule.isPartial()
+                && !IntervalExtremes.isDailyLow(column)
                 && !rule.target.yieldsTo(column.variable())
                 && period.contains(first)
                 && period.contains(last);

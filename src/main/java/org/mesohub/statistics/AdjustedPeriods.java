@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -16,6 +17,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Quality;
 import org.mesohub.query.VariableNames;
 import org.mesohub.statistics.series.SeriesInput;
+import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
 /** The periods of each series that have values which {@link Quality#ADJUSTED} lists. */
@@ -24,7 +26,20 @@ final class AdjustedPeriods {
 
   private static final int SPAN_BYTES = 200;
 
-  private record Use(int input, int intervalSeconds) {}
+  private record Use(int input, int intervalSeconds, boolean isDailyLow) {
+    Use(int input, Column column, Subject subject) {
+      this(
+          input,
+          column.intervalSeconds(),
+          subject.kind() == Subject.Kind.DAILY_EXTREMES && IntervalExtremes.isDailyLow(column));
+    }
+
+    long anchor(long time, Periods periods) {
+      return isDailyLow && periods.isZoneStated() && IntervalExtremes.mayBeReading(time)
+          ? time - IntervalExtremes.COLDEST_HOUR * Micros.HOUR
+          : PeriodAnchor.of(time, intervalSeconds);
+    }
+  }
 
   private record Key(StationKey station, int input) {}
 
@@ -43,7 +58,7 @@ final class AdjustedPeriods {
           VariableDictionary.label(column),
           IntStream.range(0, inputs.size())
               .filter(input -> feeds(column, inputs.get(input)))
-              .mapToObj(input -> new Use(input, column.intervalSeconds()))
+              .mapToObj(input -> new Use(input, column, inputs.get(input).subject()))
               .toList());
     }
   }
@@ -92,7 +107,7 @@ final class AdjustedPeriods {
         current = new TimeRange[uses.size()];
       }
       for (int i = 0; i < current.length; i++) {
-        long anchor = PeriodAnchor.of(batch.timeMicros()[row], uses.get(i).intervalSeconds);
+        long anchor = uses.get(i).anchor(batch.timeMicros()[row], periods);
         if ((current[i] == null || !current[i].contains(anchor))
             && periods.range().contains(anchor)) {
           current[i] = periods.at(anchor);

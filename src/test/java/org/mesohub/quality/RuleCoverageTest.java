@@ -171,4 +171,18 @@ class RuleCoverageTest {
     assertThat(adjusted(Column.decimal(PlainNames.RADIATION, 0, "W/m2"), 0, -2, 500, -99))
         .containsExactly(0, 0, 470, -129);
   }
+
+  @Test
+  void an_adjustment_of_a_local_date_covers_the_minimum_of_its_morning() {
+    var change = new Change.Adjust("air_temperature", Operation.OFFSET, BigDecimal.ONE, "Cel");
+    var date = new TimeRange(-10 * HOUR, 14 * HOUR);
+    edits.add(new Edit(ROOF, date, change, "r", new Stamp("b", "", 1, 0, "", ""), 0));
+    // Readings at 09:00 local time alternate with the rows of a daily table in UTC.
+    long[] times = {-HOUR, -MINUTE, 23 * HOUR, 24 * HOUR - MINUTE};
+    RuleCoverage coverage = Rules.of(new Ledger(edits)).cover(4, row -> ROOF, row -> times[row]);
+    assertThat(coverage.adjusted(Column.decimal("air_temperature_minimum", 86_400, "Cel")))
+        .containsExactly(true, false, false, true);
+    assertThat(coverage.adjusted(Column.decimal("air_temperature_maximum", 86_400, "Cel")))
+        .containsExactly(false, false, true, true);
+  }
 }

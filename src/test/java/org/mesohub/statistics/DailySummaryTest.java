@@ -229,4 +229,49 @@ class DailySummaryTest {
     data.add(LOW + "86400s", "2T07:10=-3 3T08:55=5");
     assertThat(row("index=TN&zone=UTC" + SECOND).values()).containsExactly(-3);
   }
+
+  @Test
+  void aRareExtremeWithoutAPeriodCountsOnlyAtTheEndOfADay() {
+    hours(SAMPLE, hour -> -6);
+    data.add("air_temperature_maximum[Cel]", "2T06:00=1.7 2T12:00=1.7 3T06:00=-5");
+    assertThat(row("index=TX&zone=-06:00" + SECOND).values()).containsExactly(-5);
+  }
+
+  @Test
+  void anExtremeWithoutAPeriodInEveryRowCounts() {
+    hours(SAMPLE, hour -> 5);
+    hours("air_temperature_maximum[Cel]", hour -> hour == 36 ? 9 : 6);
+    assertThat(row("index=TX" + SECOND).values()).containsExactly(9);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-06:00", "-05:00"})
+  void aSummaryPrevailsOverOtherExtremesOfItsDay(String zone) {
+    data.add(HIGH + "86400s", "3T05:53=20 3T05:59=19.4 3T06:00=21");
+    assertThat(row("index=TX&zone=" + zone + SECOND).values()).containsExactly(19.4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,11", "24,4"})
+  void aGustAtMidnightEndsItsDayExceptInADailyTable(int step, double gust) {
+    hours(
+        "wind_speed_of_gust[m/s]", hour -> (hour - 3) % step != 0 ? null : hour == 51 ? "11" : "4");
+    assertThat(row("index=wind_speed_of_gust.max&zone=-03:00" + SECOND).values())
+        .containsExactly(gust);
+  }
+
+  @Test
+  void runningMinimaDoNotTakeTheNextNightsCold() {
+    data.add(LOW + "86400s", "2T00:00=9.1 2T06:00=9.1 2T12:00=9.1 2T18:00=7.6");
+    assertThat(row("index=TN&zone=Asia/Shanghai" + SECOND).values()).containsExactly(9.1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"36,7,9", "0,11,11"})
+  void successiveHeightsShareADayButSimultaneousOnesDoNot(int start, double low, double mean) {
+    hours(SAMPLE + "@1.5", hour -> hour < 36 ? 7 : null);
+    hours(SAMPLE + "@2", hour -> hour >= start ? 11 : null);
+    assertThat(row("index=TN,TM,air_temperature.mean" + SECOND).values())
+        .containsExactly(low, mean, mean);
+  }
 }

@@ -6,6 +6,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import org.mesohub.format.ControlCodes;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -13,7 +14,6 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.query.GaugeRules;
 import org.mesohub.station.Change;
@@ -49,7 +49,7 @@ final class CoveredDates {
    *
    * @param covered the times of the rows that the rule covers
    */
-  void add(ObservationBatch batch, ColumnVector cells, TimeRange covered) {
+  void add(ObservationBatch batch, ColumnVector cells, LongPredicate covered) {
     int position = batch.indexOf(Day.TABLE_DATE).orElse(-1);
     var dates = position < 0 ? null : (ColumnVector.Texts) batch.columns().get(position);
     for (int row = 0; row < batch.rows(); row++) {
@@ -58,12 +58,19 @@ final class CoveredDates {
         continue;
       }
       if (dates != null && dates.isPresent(row)) {
-        add(stated, dates.dictionary()[dates.codes()[row]], covered.contains(time));
+        add(stated, dates.dictionary()[dates.codes()[row]], covered.test(time));
+      } else if (RulePeriod.isReading(
+          edit.period(), edit.change() instanceof Change.Adjust, cells.column(), time)) {
+        ZonedDateTime read = Instant.ofEpochMilli(time / 1_000).atZone(from.getZone());
+        add(
+            stated,
+            read.minusHours(IntervalExtremes.COLDEST_HOUR).toLocalDate().toString(),
+            covered.test(time));
       } else if (IntervalExtremes.coversDay(cells.column())) {
-        add(stated, RulePeriod.dateOfSummary(time).toString(), covered.contains(time));
-        dropsOtherRain |= !covered.contains(time) && includesBadRain(cells.column(), time);
+        add(stated, RulePeriod.dateOfSummary(time).toString(), covered.test(time));
+        dropsOtherRain |= !covered.test(time) && includesBadRain(cells.column(), time);
       } else if (time % Day.MICROS == 0) {
-        add(bare, Day.of(time).toString(), covered.contains(time));
+        add(bare, Day.of(time).toString(), covered.test(time));
       } else {
         hasOtherTimes = true;
       }

@@ -3,6 +3,7 @@ package org.mesohub.cli.station;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.QueryResultReader;
@@ -80,12 +81,14 @@ final class CoveredValues {
       if (!target.covers(cells.column())) {
         continue;
       }
-      TimeRange times =
-          RulePeriod.rows(edit.period(), edit.change() instanceof Change.Adjust, cells.column());
+      LongPredicate times =
+          time ->
+              RulePeriod.covers(
+                  edit.period(), edit.change() instanceof Change.Adjust, cells.column(), time);
       dates.add(batch, cells, times);
       long before = count;
       for (int row = 0; row < batch.rows(); row++) {
-        count += cells.isPresent(row) && times.contains(batch.timeMicros()[row]) ? 1 : 0;
+        count += cells.isPresent(row) && times.test(batch.timeMicros()[row]) ? 1 : 0;
       }
       if (count > before) {
         variables.add(cells.column().variable());

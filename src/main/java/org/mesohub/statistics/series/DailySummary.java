@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
@@ -29,7 +31,6 @@ final class DailySummary {
   static final long SPARSE = 1L << 63;
 
   private static final int SPARSE_SAMPLES_MIN = 3;
-  private static final int COLDEST_HOUR = 5;
   private static final int WARMEST_HOUR = 14;
   private static final int TALLY_BYTES = 700;
   private static final int REPORT_BYTES = 48;
@@ -46,6 +47,10 @@ final class DailySummary {
       return interval >= 23 * Micros.HOUR;
     }
 
+    boolean lacksPeriod() {
+      return sign != 0 && interval == 0;
+    }
+
     boolean isLongExtreme() {
       return sign != 0 && interval > Micros.HOUR;
     }
@@ -57,6 +62,17 @@ final class DailySummary {
 
     boolean isKnown() {
       return !Double.isNaN(number);
+    }
+
+    /** The value of two separate parts of a day; their mean for the sign 0. */
+    Value joined(Value other, int sign) {
+      Value best = with(other, sign);
+      double sum = coverage + other.coverage;
+      double both =
+          sign == 0 ? (number * coverage + other.number * other.coverage) / sum : best.number;
+      return other.coverage > 0
+          ? new Value(both, best.time, Digits.share(sum), sources | other.sources)
+          : best;
     }
 
     /** The more extreme number, with the higher coverage. */
@@ -104,16 +120,22 @@ final class DailySummary {
   LocalDay add(int position, long time, long tableTime, boolean isSummary, double number) {
     Source source = sources.get(position);
     long start = time - source.interval;
-    LocalDay day = day(Micros.anchor(start, time));
+    LocalDay day = day(continuesGusts(position, time) ? time - 1 : Micros.anchor(start, time));
     boolean fitsDay = Math.abs(time - day.range.toMicros()) <= Micros.LAG;
     if (source.isDaily() && (source.sign == 0 || isSummary || fitsDay)) {
-      day.tally(day.dated, position, false).add(time, number);
+      day.addDaily(position, time, number);
     } else if (source.isLongExtreme()) {
       day(start); // either day may get it
       day(time - 1).reports.add(new Report(position, start, time, number));
     } else {
       DayTally tally = day.tally(day.timed, position, needsHours);
       tally.add(time, number);
+      if (source.lacksPeriod() && !subject.isGust()) {
+        LocalDay ending = day(time - Micros.LAG);
+        if (time >= ending.range.toMicros() - Micros.LAG) {
+          ending.tally(ending.closing, position, false).add(time, number);
+        }
+      }
       if (source.interval > 0 || tableTime % Micros.DAY != 0) {
         tally.hasClockTimes = true;
       } else {
@@ -124,6 +146,13 @@ final class DailySummary {
       }
     }
     return day;
+  }
+
+  /** A gust precedes its row, except in a table with one row at the start of each day. */
+  private boolean continuesGusts(int source, long time) {
+    DayTally before =
+        subject.isGust() && sources.get(source).lacksPeriod() ? day(time - 1).timed[source] : null;
+    return before != null && time - before.last < 23 * Micros.HOUR;
   }
 
   private LocalDay day(long time) {
@@ -164,6 +193,10 @@ final class DailySummary {
     private final @Nullable DayTally[] timed = new DayTally[sources.size()];
 
     private final @Nullable DayTally[] dated = new DayTally[sources.size()];
+
+    /** By source, the extremes without a period that were reported at the end of this day. */
+    private final @Nullable DayTally[] closing = new DayTally[sources.size()];
+
     private final List<Report> reports = new ArrayList<>();
     private List<LocalDay> window = List.of();
     private boolean isStated;
@@ -181,6 +214,24 @@ final class DailySummary {
         bytes += byHour ? TALLY_BYTES : TALLY_BYTES / 2;
       }
       return tally;
+    }
+
+    private void addDaily(int source, long time, double number) {
+      DayTally earlier = dated[source];
+      if (earlier != null && sources.get(source).sign != 0) {
+        if (misfit(time) > misfit(earlier.last)) {
+          return;
+        }
+        dated[source] = new DayTally(range.fromMicros(), false);
+      }
+      tally(dated, source, false).add(time, number);
+    }
+
+    /**
+     * Ranks extremes of 24 hours: a summary of 23:59 first, then by distance from the day's end.
+     */
+    private long misfit(long end) {
+      return Math.abs(end - range.toMicros()) + (TableDates.isLastMinute(end) ? 0 : Micros.DAY);
     }
 
     /** The high for the sign 1, and the low for -1. */
@@ -242,7 +293,7 @@ final class DailySummary {
         }
       }
       DayTally shared =
-          low.isKnown() && low.sources == high.sources
+          Long.bitCount(low.sources) == 1 && low.sources == high.sources
               ? timed[Long.numberOfTrailingZeros(low.sources)]
               : null;
       return low.isKnown() && high.isKnown() && (shared == null || shared.count > 1)
@@ -298,10 +349,42 @@ final class DailySummary {
           : Value.NONE;
     }
 
+    /** Includes the heights that the sensor had earlier or later on this day. */
     private Value ofTimes(int source, int sign) {
+      Value value = ofHeight(source, sign);
+      DayTally own = timed[source];
+      for (int i = 0; own != null && value.isKnown() && i < sources.size(); i++) {
+        DayTally other = timed[i];
+        if (other != null
+            && sources.get(i).sign == sources.get(source).sign
+            && sources.get(i).interval == sources.get(source).interval
+            && (other.last < own.first || other.first > own.last)) {
+          return value.joined(ofHeight(i, sign), sign);
+        }
+      }
+      return value;
+    }
+
+    private boolean isRarerThanSamples(int source) {
+      return IntStream.range(0, sources.size())
+          .anyMatch(i -> sources.get(i).sign == 0 && count(source) < AMPLE * count(i));
+    }
+
+    private int count(int source) {
+      return around(source).stream().mapToInt(one -> one.count).sum();
+    }
+
+    private Value ofHeight(int source, int sign) {
       DayTally tally = timed[source];
       if (tally == null || (!tally.hasClockTimes && isTable(source))) {
         return Value.NONE;
+      }
+      if (sources.get(source).lacksPeriod() && !subject.isGust() && isRarerThanSamples(source)) {
+        // It may reach back 24 hours. One a day at midnight may also be of the date that starts.
+        DayTally last = closing[source];
+        return last != null && (last.last < range.toMicros() || tally.count > 1)
+            ? new Value(last.value(sign), range.toMicros() - Micros.MINUTE, 0, 1L << source)
+            : Value.NONE;
       }
       Gaps gaps = DayTally.gaps(List.of(tally));
       long cadence =
@@ -334,7 +417,9 @@ final class DailySummary {
           if (report.source == source && range.contains(occurrence(report, sign))) {
             if (sources.get(source).isDaily() && best.isKnown()) {
               // Of running extremes of 24 hours, the one that overlaps the day most counts.
-              if (Math.abs(report.end - range.toMicros()) >= Math.abs(end - range.toMicros())) {
+              // A minimum that ends after midnight includes the cold hours of the next night.
+              if ((isTemperature && sign < 0 && report.end > range.toMicros())
+                  || Math.abs(report.end - range.toMicros()) >= Math.abs(end - range.toMicros())) {
                 return best;
               }
               best = Value.NONE;
@@ -380,7 +465,7 @@ final class DailySummary {
         return Long.MIN_VALUE;
       }
       LocalDateTime end = Micros.local(report.end, periods.zone()).toLocalDateTime();
-      int hour = sign < 0 ? COLDEST_HOUR : WARMEST_HOUR;
+      int hour = sign < 0 ? IntervalExtremes.COLDEST_HOUR : WARMEST_HOUR;
       return Micros.of(end.minusHours(hour).toLocalDate().atTime(hour, 0), periods.zone()) - 1;
     }
 

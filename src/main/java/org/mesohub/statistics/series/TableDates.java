@@ -75,7 +75,7 @@ final class TableDates {
         : periods.dayOfDate(summarized[row]).toMicros() - (isLastMinute(own) ? Micros.MINUTE : 0);
   }
 
-  private static boolean isLastMinute(long time) {
+  static boolean isLastMinute(long time) {
     return (time + Micros.MINUTE) % OFFSET_STEP == 0;
   }
 

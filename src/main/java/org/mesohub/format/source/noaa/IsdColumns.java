@@ -133,6 +133,8 @@ public final class IsdColumns {
             group.reader.accept(parts, out);
           } else if (kind == ReportKind.DAY && hasPeriods) {
             out.summary();
+            // Some summaries state the period of their extremes in hours instead of tenths.
+            parts[0] = parts[0].equals("024") ? "240" : parts[0];
             group.reader.accept(parts, out);
           } else if (kind == ReportKind.DAY && name.equals("AJ1")) {
             snow(dailySnow, parts, out);

@@ -334,4 +334,13 @@ public class IsdTest {
         .containsEntry("raw_report", "01999 36/// ///// 10050");
     assertThat(rows.get(1)).containsEntry("wind_speed[m/s]", "0.0").doesNotContainKey("raw_report");
   }
+
+  @Test
+  void aSummaryMayStateItsPeriodInHours() {
+    TextInput input =
+        TextInput.of(
+            "STATION,DATE,REPORT_TYPE,KA1",
+            "72999900001,2014-02-14T05:59:00,SOD  ,\"024,M,+0194,5\"");
+    assertThat(column(input, "air_temperature_maximum[Cel]/86400s")).containsExactly("19.4");
+  }
 }
