@@ -364,11 +364,12 @@ public final class AlertService implements Alerts {
     for (Rule rule : active()) {
       try {
         AlertLedger before = store.load(rule.name());
-        AlertLedger applied = outbox.apply(rule, before);
+        var overtaken = new HashSet<String>();
+        AlertLedger applied = outbox.apply(rule, before, overtaken);
         AlertLedger next = Outbox.bounded(applied, time.now());
         save(rule, before, next);
         ledgers.put(rule, next);
-        int lost = applied.outbox().size() - next.outbox().size();
+        int lost = overtaken.size() + applied.outbox().size() - next.outbox().size();
         if (lost > 0) {
           LOG.error("alert {}: {} undelivered messages were dropped", rule.name(), lost);
           dropped.merge(rule.name(), (long) lost, Long::sum);

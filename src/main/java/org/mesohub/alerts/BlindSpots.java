@@ -34,10 +34,10 @@ final class BlindSpots {
       Rule rule, Set<StationKey> firing, RuleMachine.Facts facts, List<String> unmatched) {
     List<Health> covered =
         facts.stations().stream().filter(one -> facts.covered().test(one.station())).toList();
-    List<String> blind =
+    List<StationKey> blind =
         covered.stream()
             .filter(one -> !isObserved(rule, one, firing, facts))
-            .map(one -> one.station().toString())
+            .map(Health::station)
             .toList();
     boolean idle = blind.size() == covered.size();
     var warnings = new ArrayList<>(rule.warnings());
@@ -85,11 +85,12 @@ final class BlindSpots {
         warnings,
         String.join("; ", notes),
         facts.failures(),
-        covered.stream().collect(Collectors.toMap(Health::station, Health::cluster)));
+        covered.stream().collect(Collectors.toMap(Health::station, Health::cluster)),
+        new HashSet<>(blind));
   }
 
-  private static String some(List<String> names) {
-    return String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX)))
+  private static String some(List<?> names) {
+    return names.stream().limit(NAMES_MAX).map(Object::toString).collect(Collectors.joining(", "))
         + (names.size() > NAMES_MAX ? ", …" : "");
   }
 

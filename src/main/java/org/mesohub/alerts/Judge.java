@@ -83,6 +83,12 @@ final class Judge {
     return reading.holds() != firing && reading.timeMicros() - reading.sinceMicros() >= needed;
   }
 
+  /** Amounts that begin earlier may have been tipped during maintenance, and fire no alert. */
+  static long totalsFrom(Rule rule, Health station, boolean firing) {
+    boolean above = rule.condition() != null && Readings.sign(rule.condition()) > 0;
+    return above && !firing ? station.maintenanceEndMicros() : Long.MIN_VALUE;
+  }
+
   private static @Nullable Change byValue(
       Rule rule, Health station, Reading latest, boolean firing, long now) {
     Reading reading = latest.turn() == null ? latest : latest.turn();
@@ -91,13 +97,14 @@ final class Judge {
       return null;
     }
     long window = MICROSECONDS.convert(rule.window());
+    long from = Math.max(reading.timeMicros() - window, totalsFrom(rule, station, firing));
     return new Change(
         !firing,
         0,
         reading.sinceMicros(),
         entry(station)
             .setTimeUs(reading.timeMicros())
-            .setFromUs(window == 0 ? 0 : reading.timeMicros() - window)
+            .setFromUs(window == 0 ? 0 : from)
             .setValue(reading.value().text())
             .setUnit(reading.value().unit())
             .build());

@@ -198,8 +198,12 @@ final class Outbox {
     return pending.isEmpty() ? "" : pending.get(0).getFailuresOrDefault(to.key(), "");
   }
 
-  /** A ledger with the outcomes, and without the messages that every destination has accepted. */
-  AlertLedger apply(Rule rule, AlertLedger ledger) {
+  /**
+   * A ledger with the outcomes, and without the messages that every destination has accepted.
+   *
+   * @param overtaken receives the id of a message when it first loses a station to a later one
+   */
+  AlertLedger apply(Rule rule, AlertLedger ledger, Set<String> overtaken) {
     var left = new ArrayList<>(ledger.outbox());
     List<String> ids = left.stream().map(AlertMessage::getId).toList();
     for (Destination to : Destination.of(rule)) {
@@ -216,9 +220,17 @@ final class Outbox {
         left.set(at, sent.putFailures(to.key(), outcome.failure()).build());
       }
     }
+    left.stream().filter(Outbox::isOvertaken).forEach(one -> overtaken.add(one.getId()));
+    ledger.outbox().stream()
+        .filter(Outbox::isOvertaken)
+        .forEach(one -> overtaken.remove(one.getId()));
     List<String> keys = Destination.of(rule).stream().map(Destination::key).toList();
     left.removeIf(message -> message.getAcceptedList().containsAll(keys));
     return ledger.withOutbox(left);
+  }
+
+  private static boolean isOvertaken(AlertMessage message) {
+    return message.getStationsList().stream().anyMatch(one -> one.getSupersededCount() > 0);
   }
 
   /** Marks the entries that a later message has outdated. With none left, a message is done. */

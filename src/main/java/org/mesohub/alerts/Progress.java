@@ -76,7 +76,7 @@ record Progress(long time, Map<StationKey, Long> starts) {
         next.putIfAbsent(key, reading.turn().timeMicros());
       } else if (!Judge.isCurrent(age, station)
           || (station.intervalMicros() == 0 && age > HOURS.toMicros(1))) {
-        next.merge(key, station.lastRowMicros() + 1, Math::max); // its next upload continues here
+        next.putIfAbsent(key, station.lastRowMicros() + 1); // its backlog begins here
       } else if (reading != null && reading.holds() && firing.contains(key)) {
         next.merge(key, reading.timeMicros(), Math::max); // a late row does not split the episode
       } else if (start != null && !Judge.isCurrent(now - start, station)) {

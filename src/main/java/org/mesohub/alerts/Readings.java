@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.DoubleUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.config.AlertSettings.Rule;
@@ -57,8 +56,8 @@ final class Readings {
 
   private static final Value UNSET = new Value("", "");
 
-  /** Removes the errors of binary sums, so that a total can equal its threshold. */
-  private static final double TOTAL_STEPS = 1e4;
+  /** Removes the errors of binary arithmetic, so that a value can equal its threshold. */
+  private static final double STEPS = 1e4;
 
   private final Position position;
   private final Condition condition;
@@ -100,15 +99,28 @@ final class Readings {
     };
   }
 
+  static double convert(double number, String from, String to) {
+    return Math.rint(Units.convert(number, from, to) * STEPS) / STEPS;
+  }
+
+  private Value value(double number) {
+    return new Value(BigDecimal.valueOf(number).toPlainString(), ConditionProbe.unit(condition));
+  }
+
   /** Takes rows. Those of one station must arrive in time order. */
   Consumer<ObservationBatch> rows(List<Column> columns) {
     boolean assumed = position.rule().assumesUnit();
     var exact = ConditionProbe.of(condition, columns, assumed);
     ConditionProbe wide = widened == null ? null : ConditionProbe.of(widened, columns, assumed);
-    return batch -> add(batch, exact, wide == null ? null : wide.matches(batch));
+    var extremes = new ShortExtremes(position.rule(), condition, columns);
+    return batch -> add(batch, exact, extremes, wide == null ? null : wide.matches(batch));
   }
 
-  private void add(ObservationBatch batch, ConditionProbe exact, boolean @Nullable [] marginal) {
+  private void add(
+      ObservationBatch batch,
+      ConditionProbe exact,
+      ShortExtremes extremes,
+      boolean @Nullable [] marginal) {
     boolean[] holds = exact.matches(batch);
     for (int from = 0, to; from < batch.rows(); from = to) {
       to = RunBounds.end(batch.station(), from, batch.rows());
@@ -117,7 +129,20 @@ final class Readings {
         var run = new Run(station);
         for (int row = from; row < to; row++) {
           int at = row;
-          if (exact.hasValue(batch, row)) {
+          double extreme = extremes.at(batch, row, run.extremesFrom());
+          boolean sampled = exact.hasValue(batch, row);
+          boolean meets = Double.isFinite(extreme) && ConditionProbe.holds(condition, extreme);
+          if (sampled
+              ? meets && sign(condition) * extreme > run.excess(exact.value(batch, row))
+              : Double.isFinite(extreme)) {
+            boolean near = widened == null || ConditionProbe.holds(widened, extreme);
+            run.add(
+                batch.timeMicros()[row],
+                station.intervalMicros(),
+                meets,
+                near,
+                () -> value(extreme));
+          } else if (sampled) {
             run.add(
                 batch.timeMicros()[row],
                 station.intervalMicros(),
@@ -137,13 +162,13 @@ final class Readings {
   void add(WindowTotals totals) {
     String unit = ConditionProbe.unit(condition);
     boolean above = sign(condition) > 0;
-    DoubleUnaryOperator convert =
-        amount -> Math.rint(Units.convert(amount, totals.unit(), unit) * TOTAL_STEPS) / TOTAL_STEPS;
+
     for (Health station : stations.values()) {
       var run = new Run(station);
-      for (WindowTotals.Total total : totals.finish(station.station())) {
-        double least = convert.applyAsDouble(total.least());
-        double most = convert.applyAsDouble(total.most());
+      long from = Judge.totalsFrom(position.rule(), station, run.firing);
+      for (WindowTotals.Total total : totals.finish(station.station(), from)) {
+        double least = convert(total.least(), totals.unit(), unit);
+        double most = convert(total.most(), totals.unit(), unit);
         boolean holds = ConditionProbe.holds(condition, least);
         if (holds == ConditionProbe.holds(condition, most)
             && (above || !holds || total.complete())) {
@@ -152,7 +177,7 @@ final class Readings {
               Math.max(total.step(), station.intervalMicros()),
               holds,
               widened == null || ConditionProbe.holds(widened, above ? most : least),
-              () -> new Value(BigDecimal.valueOf(least).toPlainString(), unit));
+              () -> value(least));
         }
       }
       run.end();
@@ -170,6 +195,12 @@ final class Readings {
       this.station = station;
       this.firing = position.firing().contains(station.station());
       this.last = latest.get(station.station());
+    }
+
+    /** An extreme must not fire for maintenance, or for an episode that samples have ended. */
+    long extremesFrom() {
+      long from = firing ? Long.MIN_VALUE : station.maintenanceEndMicros();
+      return last == null || last.holds() ? from : Math.max(from, last.heldMicros());
     }
 
     void add(long time, long step, boolean holds, boolean marginal, Supplier<Value> value) {

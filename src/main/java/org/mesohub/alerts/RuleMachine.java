@@ -20,6 +20,7 @@ import org.mesohub.alerts.Readings.Reading;
 import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.overview.Health;
 import org.mesohub.proto.internal.v1.AlertMessage;
@@ -42,6 +43,9 @@ import org.mesohub.query.ConditionProbe;
 final class RuleMachine {
   static final String FIRING = "firing";
   static final String RESOLVED = "resolved";
+
+  private static final String VANISHED =
+      "renamed, retired, deleted or no longer shared; the condition may still hold";
 
   /** The pause after the last candidate that ends a batch; it grows with the batch's duration. */
   static final long PAUSE_MIN = SECONDS.toMicros(8);
@@ -98,6 +102,9 @@ final class RuleMachine {
 
   /** The stored progress that {@link #progress} continues. */
   private @Nullable AlertProgress checkpoint;
+
+  /** The stations that were seen in this cluster's own networks, whose renames are followed. */
+  private final Set<StationKey> own = new HashSet<>();
 
   RuleMachine(String cluster) {
     this.cluster = cluster;
@@ -199,6 +206,9 @@ final class RuleMachine {
       StationKey key = station.station();
       Long since = firing.get(key);
       gone.remove(key);
+      if (station.cluster().isEmpty() && QualifiedName.owner(key.network()).isEmpty()) {
+        own.add(key);
+      }
       if (!facts.covered().test(key)) {
         if (since != null) {
           next.put(key, ended(key, facts.elapsed(), "no longer covered by the rule"));
@@ -229,7 +239,10 @@ final class RuleMachine {
     if (!facts.down().isEmpty()) {
       gone.clear(); // they may be stations of that peer
     }
-    gone.forEach(key -> next.put(key, ended(key, facts.elapsed(), "retired or deleted")));
+    for (StationKey key : gone) {
+      next.put(
+          key, ended(key, facts.elapsed(), own.contains(key) ? "retired or deleted" : VANISHED));
+    }
     next.replaceAll(
         (key, one) -> {
           Candidate before = candidates.get(key);

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.alerts.Readings.Reading;
 import org.mesohub.analysis.DerivedReads;
@@ -291,10 +292,12 @@ final class ValueReader {
         .mapEmpty();
   }
 
-  private static List<String> variables(Condition condition, List<Derived> derived) {
-    return derived.isEmpty() && !Conditions.isPortable(condition)
-        ? Conditions.variables(condition).stream().distinct().toList()
-        : ConditionProbe.column(condition).map(Column::variable).stream().toList();
+  private List<String> variables(Condition condition, List<Derived> derived) {
+    Stream<String> sampled =
+        derived.isEmpty() && !Conditions.isPortable(condition)
+            ? Conditions.variables(condition).stream().distinct()
+            : ConditionProbe.column(condition).map(Column::variable).stream();
+    return Stream.concat(sampled, ShortExtremes.variable(rule, condition).stream()).toList();
   }
 
   private Future<Void> fold(

@@ -90,6 +90,7 @@ public interface Alerts {
    * @param note why some stations do not fire or resolve; may be empty
    * @param failures the stations whose values are unknown, with causes that may name other networks
    * @param clusters the peer at which each selected station reports; empty for this cluster
+   * @param blind the selected stations that cannot fire
    */
   @Internal(shared = true)
   record Evaluation(
@@ -97,10 +98,17 @@ public interface Alerts {
       List<String> warnings,
       String note,
       SortedMap<StationKey, String> failures,
-      Map<StationKey, String> clusters) {
+      Map<StationKey, String> clusters,
+      Set<StationKey> blind) {
     /** Before the first evaluation, after a failed one, and on a follower. */
     public static final Evaluation UNKNOWN =
-        new Evaluation("unknown", List.of(), "", Collections.emptySortedMap(), Map.of());
+        new Evaluation("unknown", List.of(), "", Collections.emptySortedMap(), Map.of(), Set.of());
+
+    /** The state for a caller who sees only some stations. */
+    public String stateOf(Predicate<StationKey> shown) {
+      boolean idle = clusters.keySet().stream().filter(shown).allMatch(blind::contains);
+      return idle && state.equals("ok") ? "idle" : state;
+    }
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Wording;
@@ -17,6 +18,7 @@ import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Suggestions;
+import org.mesohub.query.UnitChoice;
 import org.mesohub.query.WhereParser;
 import org.mesohub.statistics.Subject;
 
@@ -75,6 +77,10 @@ record AlertCondition(
         warnings.add(
             "'%s' is impossible in %s, and is read as %s; to confirm that, write \"%1$s %s\""
                 .formatted(text, column.unit(), meant.replace("Cel", "°C"), meant));
+      } else if (!condition.variable().startsWith(column.variable()) && !isEveryday(column)) {
+        warnings.add(
+            "'%s' compares in %s, which that name implies; to confirm that, write \"%1$s %s\""
+                .formatted(text, UnitSymbols.of(column.unit()), column.unit()));
       }
       text = (text + " " + ConditionProbe.unit(condition)).strip();
     }
@@ -103,6 +109,13 @@ record AlertCondition(
           "'%s' is not a window; expected a duration from 1m to 31d, such as 1h".formatted(text));
     }
     return window;
+  }
+
+  private static boolean isEveryday(Column column) {
+    String metric = UnitChoice.parse("metric").target(column).unit();
+    String everyday = EVERYDAY_UNITS.getOrDefault(metric, metric);
+    return everyday.isEmpty()
+        || org.mesohub.observation.Units.conversion(column.unit(), everyday).isIdentity();
   }
 
   private static boolean isImpossible(Condition condition, Column column) {

@@ -122,8 +122,10 @@ public final class WindowTotals {
   /**
    * A station's totals in time order. Once, after its last row. A report that is longer than the
    * window ends none.
+   *
+   * @param from amounts that begin earlier count as zero
    */
-  public Collection<Total> finish(StationKey key) {
+  public Collection<Total> finish(StationKey key, long from) {
     Station station = stations.remove(key);
     if (station == null) {
       return List.of();
@@ -142,7 +144,7 @@ public final class WindowTotals {
     var totals = new TreeMap<Long, Total>();
     for (Amount last : amounts.values()) {
       if (endsWindow(last)) {
-        totals.put(last.end(), total(last, amounts.headMap(last.end(), false), true));
+        totals.put(last.end(), total(last, amounts.headMap(last.end(), false), true, from));
       }
     }
     // Sums skip rolling totals and special reports, which overlap others but may have the peak. An
@@ -151,7 +153,7 @@ public final class WindowTotals {
       if (endsWindow(last) && kinds.contains(last.kind())) {
         boolean bounded = last.length() == window && window != Micros.HOUR;
         totals.computeIfAbsent(
-            last.end(), end -> total(last, amounts.headMap(last.start(), true), bounded));
+            last.end(), end -> total(last, amounts.headMap(last.start(), true), bounded, from));
       }
     }
     return totals.values();
@@ -178,7 +180,7 @@ public final class WindowTotals {
         && last.length() - jitter(last) <= window;
   }
 
-  private Total total(Amount last, NavigableMap<Long, Amount> earlier, boolean bounded) {
+  private Total total(Amount last, NavigableMap<Long, Amount> earlier, boolean bounded, long from) {
     long start = last.end() - window;
     double least = 0;
     double most = bounded ? 0 : Double.POSITIVE_INFINITY;
@@ -192,8 +194,10 @@ public final class WindowTotals {
           spread != null
               && (spread.fromMicros() + jitter(one) < start || spread.toMicros() > last.end());
       double certain = estimated ? one.agreement() : 1;
-      least += one.start() + jitter(one) >= start ? certain * one.measured() : 0;
-      most += one.measured();
+      double measured =
+          (spread == null ? one.start() : spread.fromMicros()) < from ? 0 : one.measured();
+      least += one.start() + jitter(one) >= start ? certain * measured : 0;
+      most += measured;
       covered += (long) (certain * (double) (one.end() - Math.max(start, one.start())));
     }
     return new Total(

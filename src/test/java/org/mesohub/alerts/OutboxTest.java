@@ -3,6 +3,7 @@ package org.mesohub.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,7 @@ class OutboxTest {
   private static final long SECOND = 1_000_000;
 
   private final Outbox outbox = new Outbox();
+  private final Set<String> overtaken = new HashSet<>();
   private Rule rule = Rules.of("when: silent, mail: [a@x, b@x]");
   private AlertLedger ledger = messages(2);
 
@@ -43,7 +45,7 @@ class OutboxTest {
               attempt.message(), one, Result.of(dead.test(one) ? "down" : ""), second * SECOND);
         }
       }
-      ledger = outbox.apply(rule, ledger);
+      ledger = outbox.apply(rule, ledger, overtaken);
       outbox.stored(Set.of());
     }
     return log;
@@ -111,7 +113,7 @@ class OutboxTest {
           .forEach(one -> sent.add(one.getStation() + ":" + one.getDetail()));
       attempt.destinations().forEach(to -> box.finish(attempt.message(), to, result, at));
     }
-    ledger = AlertLedger.of(box.apply(rule, ledger).toProto());
+    ledger = AlertLedger.of(box.apply(rule, ledger, overtaken).toProto());
     box.stored(Set.of());
     return sent.toString();
   }
@@ -180,5 +182,21 @@ class OutboxTest {
     for (String station : List.of("A", "C", "D")) {
       assertThat(round(outbox, 420 * SECOND, ok)).isEqualTo("firing " + station + ":cold");
     }
+  }
+
+  @Test
+  void an_overtaken_message_counts_as_dropped_once() {
+    rule = Rules.of("when: silent");
+    ledger = AlertLedger.EMPTY;
+    add("firing", "A", "B");
+    add("resolved", "A");
+    add("resolved", "B");
+    round(outbox, 0, new Result("400", true, 0));
+    assertThat(overtaken).isEmpty();
+    round(outbox, 1, Result.of(""));
+    assertThat(overtaken).containsExactly(ledger.outbox().get(0).getId());
+    overtaken.clear();
+    round(outbox, 2, Result.of(""));
+    assertThat(overtaken).isEmpty();
   }
 }

@@ -530,10 +530,10 @@ class RuleMachineTest {
     var world = new World(FROST);
     world.put("A", 6 * HOUR, 50);
     world.drain();
-    world.put("A", 3 * HOUR, -50);
-    world.drain();
+    world.put("A", 7 * HOUR, -50);
+    assertThat(world.drain()).isEmpty();
     world.upload("A", 50, 50, 50);
-    world.drain();
+    assertThat(world.drain()).isEmpty();
     world.put("A", 2 * HOUR, -50);
     assertThat(world.drain()).isEmpty();
 
@@ -649,5 +649,85 @@ class RuleMachineTest {
     world.put("A", 5 * MINUTE, -50);
     world.put("A", 0, null);
     assertThat(world.evaluation().warnings()).anyMatch(one -> one.contains("too rarely"));
+  }
+
+  @Test
+  void a_backlog_in_two_files_is_tested_whole() {
+    var world = new World(FROST);
+    world.put("A", 6 * HOUR, 50);
+    world.drain();
+    world.put("A", 5 * HOUR, -50);
+    world.put("A", 3 * HOUR, 50);
+    assertThat(world.drain()).isEmpty();
+    world.upload("A", 50, 50);
+    assertThat(world.drain()).containsExactly("firing A", "resolved A");
+  }
+
+  @Test
+  void a_peers_station_that_vanishes_is_no_all_clear() {
+    var world = new World(FROST);
+    world.peer = "lab";
+    world.put("A", 0, -50);
+    world.drain();
+    world.rows.clear();
+    assertThat(world.drain()).containsExactly("resolved A");
+    assertThat(world.messages.get(1).getStations(0).getDetail())
+        .contains("renamed", "no longer shared", "may still hold");
+  }
+
+  @Test
+  void a_rule_is_idle_for_a_caller_whose_stations_cannot_fire() {
+    var world = new World(FROST);
+    world.put("A", 0, 50);
+    world.put("B", 0, null);
+    assertThat(world.evaluation().stateOf(key -> true)).isEqualTo("ok");
+    assertThat(world.evaluation().stateOf(key -> key.station().equals("B"))).isEqualTo("idle");
+    assertThat(Evaluation.UNKNOWN.stateOf(key -> true)).isEqualTo("unknown");
+  }
+
+  @Test
+  void a_short_extreme_counts_on_the_side_of_the_condition() {
+    Column hourly = Column.decimal("air_temperature_minimum", 3_600, "Cel");
+    Column logged = Column.decimal("AirTC_Min", 600, "[degF]");
+    Column maximum = hourly.withVariable("air_temperature_maximum");
+    assertThat(tested(FROST, 30, hourly, -10)).isEqualTo("-1.0");
+    assertThat(tested(FROST, 30, logged, 230)).isEqualTo("-5.0");
+    assertThat(tested("when: temp > 31 Cel", 30, maximum, 332)).isEqualTo("33.2");
+    assertThat(
+            List.of(
+                tested(FROST, 30, logged, -79_990),
+                tested(FROST, 30, hourly.withInterval(21_600), -10),
+                tested(FROST, 30, hourly.withInterval(0), -10),
+                tested(FROST, 30, maximum, -10),
+                tested(FROST + ", for: 1h", 30, hourly, -10),
+                tested(FROST, -10, hourly, -10)))
+        .containsOnly("3.0");
+    Rule wind = Rules.of("when: wind_speed > 20");
+    assertThat(ShortExtremes.variable(wind, wind.condition())).isEmpty();
+  }
+
+  /**
+   * The value that counts for a row with 3 °C and an extreme, after an earlier sample and one of 3
+   * °C.
+   */
+  private static String tested(String keys, int earlier, Column extreme, int tenths) {
+    var world = new World(keys);
+    world.upload("A", earlier, 30, 30);
+    Health station = world.facts().stations().get(0);
+    StationKey key = station.station();
+    var rows = batch(key, world.rows.get("A"));
+    var cells =
+        new ColumnVector.Decimals(
+            extreme,
+            3,
+            new byte[] {CellState.ABSENT, CellState.ABSENT, 1},
+            new long[] {0, 0, tenths});
+    var position =
+        new Readings.Position(world.rule, new Progress(START, Map.of()), Set.of(), START);
+    var latest = new HashMap<StationKey, Reading>();
+    new Readings(position, world.rule.condition(), Map.of(key, station), latest)
+        .rows(List.of(CELSIUS, extreme))
+        .accept(rows.withColumns(List.of(rows.columns().get(0), cells)));
+    return latest.get(key).value().text();
   }
 }

@@ -38,6 +38,8 @@ class WindowsTest {
   /** Tenths of a millimetre that fell in each 5 minutes. */
   private final int[] rain = new int[900];
 
+  private long maintenanceEnd = Long.MIN_VALUE;
+
   /** A kind of report: its value in each row, or {@link #NONE}. */
   private record Kind(String variable, int seconds, IntUnaryOperator tenths) {}
 
@@ -57,7 +59,7 @@ class WindowsTest {
   }
 
   /** The reading of a condition when a row is the newest; null unless that row decides it. */
-  private static Reading read(String when, int last, List<Kind> kinds) {
+  private Reading read(String when, int last, List<Kind> kinds) {
     int rows = last + 1;
     var vectors = new ArrayList<ColumnVector>();
     for (Kind kind : kinds) {
@@ -83,7 +85,7 @@ class WindowsTest {
         .rows(vectors.stream().map(ColumnVector::column).toList())
         .accept(new ObservationBatch(rows, List.of(KEY), new int[rows], times, vectors));
     var station =
-        new Health(KEY, "", now, STEP, null, false, "", now, Long.MIN_VALUE, ZONE, 0, null, 0);
+        new Health(KEY, "", now, STEP, null, false, "", now, maintenanceEnd, ZONE, 0, null, 0);
     var latest = new HashMap<StationKey, Reading>();
     var position = new Readings.Position(rule, new Progress(now, Map.of()), Set.of(), now);
     new Readings(position, rule.condition(), Map.of(KEY, station), latest).add(totals);
@@ -172,5 +174,17 @@ class WindowsTest {
     assertThat(read("rain > 0 in 1h", 601, rolling).value().text()).isEqualTo("12.0");
     assertThat(read("rain > 0 in 3h", 601, rolling).value().text()).isEqualTo("36.0");
     assertThat(read("rain > 10 in 30m", 602, rolling)).isNull();
+  }
+
+  @Test
+  void rain_that_was_tipped_during_maintenance_fires_nothing() {
+    Arrays.fill(rain, 598, 601, 150);
+    rain[602] = 20;
+    maintenanceEnd = MIDNIGHT + 600 * STEP - STEP / 2;
+    for (Kind kind : List.of(increments, counter, running, fixed(1, 1))) {
+      assertThat(read("rain > 1 in 1h", 599, List.of(kind)).holds()).isFalse();
+      assertThat(read("rain > 1 in 1h", 603, List.of(kind)).value().text()).isEqualTo("2.0");
+      assertThat(read("rain < 9 in 1h", 603, List.of(kind)).holds()).isFalse();
+    }
   }
 }

@@ -16,7 +16,12 @@ class AlertConditionTest {
     temperature < 2                | temperature < 2 Cel            | 0    | is read as °C
     temperature > 35               | temperature > 35 Cel           | 0    | is read as °C
     dewpoint > 20                  | dewpoint > 20 Cel              | 0    | is read as °C
-    temperature < 275              | temperature < 275 K            | 0    |
+    temperature < 275              | temperature < 275 K            | 0    | compares in K
+    gust > 20                      | gust > 20 [kn_i]               | 0    | compares in k
+    TMPF < 32                      | TMPF < 32 [degF]               | 0    | compares in °F
+    gust > 20 kn                   |                                | 0    |
+    wind_gust > 20                 | wind_gust > 20 m/s             | 0    |
+    PRES < 990                     | PRES < 990 mbar                | 0    |
     temperature < 2 K              |                                | 0    | never fire
     stationPressure < 990          | stationPressure < 990 hPa      | 0    | is read as hPa
     air_temperature > 95           | air_temperature > 95 Cel       | 0    | never fire

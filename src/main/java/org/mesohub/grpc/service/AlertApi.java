@@ -130,7 +130,7 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
           }
         }
       }
-      rule.setState(rule.getFiring() > 0 ? "firing" : state.evaluation().state());
+      rule.setState(rule.getFiring() > 0 ? "firing" : state.evaluation().stateOf(shown));
       for (DestinationState to : state.destinations()) {
         String destination = to.channel() + (unlimited ? " " + to.address() : "");
         String failure = unlimited || to.failure().isEmpty() ? to.failure() : WITHHELD;

@@ -31,6 +31,7 @@ class AlertConditionsIT {
         - {name: sun, when: "duration_of_sunshine > 3000 s in 1h", webhook: "HOOK"}
         - {name: frost, when: "temperature < 2", webhook: "HOOK"}
         - {name: dew, when: "dew_point < -20", webhook: "HOOK"}
+        - {name: arid, when: "relative_humidity < 20", webhook: "HOOK"}
         - {name: power, when: "battery < 11.5 V", webhook: "HOOK"}
       """;
 
@@ -78,6 +79,18 @@ class AlertConditionsIT {
           1,
           "air_temperature[Cel],air_temperature_qc,RELH,%s,%s_qc".formatted(amount, RAIN),
           age -> "-40,failed:3,50,9,failed:3");
+      put(
+          client,
+          "MIN",
+          12,
+          "air_temperature[Cel],air_temperature_minimum[Cel]/3600s,RELH,relative_humidity_minimum[%]/3600s",
+          age -> age == 0 ? "3,-1,50,15" : "5,4,50,40");
+      put(
+          client,
+          "LOGGER",
+          1,
+          "air_temperature[Cel],AirTC_Min[Cel]/300s",
+          age -> age == 0 ? "3,1" : "5,4");
       put(client, "SPIKE", 1, amount, age -> age == 0 ? "700" : "0");
       put(client, "DRY", 1, counter + ",wh65batt", age -> "1.26,0");
       put(client, "SYNOP", 72, RAIN + "_6h[mm]", age -> "40");
@@ -92,7 +105,7 @@ class AlertConditionsIT {
           age -> age == 4 ? "-2,300" : "6,300");
 
       var seen = new ArrayList<String>();
-      while (seen.size() < 9) {
+      while (seen.size() < 12) {
         JsonObject message = hook.next(() -> now.addAndGet(2_000_000));
         for (Object entry : message.getJsonArray("stations")) {
           var one = (JsonObject) entry;
@@ -115,6 +128,9 @@ class AlertConditionsIT {
               "power firing WET 11.2",
               "power firing TIPS 11.0",
               "frost firing COLD -2.0",
+              "frost firing MIN -1.0",
+              "frost firing LOGGER 1.0",
+              "arid firing MIN 15.0",
               "frost resolved COLD 6.0");
       assertThat(client.ok("alerts --json"))
           .contains(
