@@ -162,7 +162,6 @@ final class Readings {
   void add(WindowTotals totals) {
     String unit = ConditionProbe.unit(condition);
     boolean above = sign(condition) > 0;
-
     for (Health station : stations.values()) {
       var run = new Run(station);
       long from = Judge.totalsFrom(position.rule(), station, run.firing);

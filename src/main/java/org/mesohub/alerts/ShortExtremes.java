@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -15,7 +16,6 @@ import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
-import org.mesohub.statistics.time.Micros;
 
 /** The reported minima or maxima of up to an hour that a condition tests beside samples. Pure. */
 final class ShortExtremes {
@@ -60,7 +60,8 @@ final class ShortExtremes {
       Column column = cells.column();
       if (cells.isPresent(row)
           && range.getValue().contains(cells.doubleAt(row))
-          && batch.timeMicros()[row] - column.intervalSeconds() * Micros.SECOND >= fromMicros) {
+          && batch.timeMicros()[row] - TimeUnit.SECONDS.toMicros(column.intervalSeconds())
+              >= fromMicros) {
         most = Math.max(most, sign * Readings.convert(cells.doubleAt(row), column.unit(), unit));
       }
     }
