@@ -78,6 +78,13 @@ public record CheckReads(Source source, Query options) implements Observations {
         });
   }
 
+  @Override
+  public void readRawTotals(
+      Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals) {
+    new CheckReads(source, options.toBuilder().rules(RuleMode.RAW).build())
+        .readTotals(stations, range, totals);
+  }
+
   private Query query(Selection rows, Set<String> variables) {
     return options.toBuilder().selection(rows).variables(List.copyOf(variables)).build();
   }

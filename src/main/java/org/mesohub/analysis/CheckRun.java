@@ -225,7 +225,7 @@ final class CheckRun {
       var context =
           new Event.Context(
               zone, station.variables(), station.lastMicros(), query.selection().range());
-      events.addAll(Event.group(open, context, any -> true));
+      events.addAll(Event.summarize(open, context, any -> true));
     }
     if (dismissed) {
       notices.add("dismissed findings are left out; --raw includes them");

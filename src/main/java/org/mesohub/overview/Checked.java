@@ -116,7 +116,17 @@ public record Checked(
 
   /** Whether the station has changed by more than a few appended rows. */
   public boolean isOutdatedFor(Status station) {
-    return version < station.revised() || station.lastMicros() - lastMicros > LAG_MICROS_MAX;
+    return version < station.revised()
+        || station.lastMicros() - lastMicros > LAG_MICROS_MAX
+        || lacksRowsAfterFlag(station);
+  }
+
+  /** Whether it lacks some of the first rows after a flag, which show if the sensor works again. */
+  boolean lacksRowsAfterFlag(Status station) {
+    return station.lastMicros() > lastMicros
+        && station.flags().stream()
+            .mapToLong(flag -> flag.period().toMicros())
+            .anyMatch(end -> end > lastMicros - LAG_MICROS_MAX && end <= station.lastMicros());
   }
 
   /**
@@ -154,7 +164,7 @@ public record Checked(
             .toList();
     var context =
         new Event.Context(listing.zoneAt(lastMicros), listing.variables(), lastMicros, range);
-    return Event.group(open, context, networks).stream()
+    return Event.summarize(open, context, networks).stream()
         .sorted(Comparator.comparingLong(Event::toMicros).reversed())
         .toList();
   }

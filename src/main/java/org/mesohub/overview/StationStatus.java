@@ -89,7 +89,9 @@ public record StationStatus(
         checked == null
             ? List.of()
             : checked.open(status, networks).stream().filter(wanted).toList();
-    if (checked == null || checked.hasFailed() || (checked.partial() && open.isEmpty())) {
+    if (checked == null
+        || checked.hasFailed()
+        || (open.isEmpty() && (checked.partial() || checked.lacksRowsAfterFlag(status)))) {
       return status.faults().isEmpty() ? null : status.faults();
     }
     if (!networks.test(status.key().network())) {

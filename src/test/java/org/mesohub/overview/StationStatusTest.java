@@ -11,14 +11,17 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.check.Check;
 import org.mesohub.quality.check.Finding;
+import org.mesohub.station.Change;
+import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
 
 class StationStatusTest {
   private static final long NOW = 400 * Day.MICROS;
   private static final StationKey KEY = new StationKey("open", "A");
 
-  private static Status status(long lastMicros, long changed, long revised) {
+  private static Status status(long lastMicros, long changed, long revised, Edit... flags) {
     return new Status(
         new Listing(
             KEY, Description.NONE, 0, lastMicros, 9, List.of(), List.of(), RecordHistory.NONE),
@@ -27,7 +30,7 @@ class StationStatusTest {
         300_000_000,
         new Current.Factory().of(List.of()),
         new Today(ZoneOffset.UTC, NOW).figures(),
-        List.of(),
+        List.of(flags),
         List.of(),
         false,
         changed,
@@ -71,5 +74,22 @@ class StationStatusTest {
         .containsExactly("temperature fails the check neighbours");
     assertThat(StationStatus.of(status, checked, any -> true, NOW).findings())
         .containsExactly(phrase + ", expected about 5.0 °C)");
+  }
+
+  @Test
+  void theFirstRowAfterAFlagIsUncheckedAndResolvesNoAlert() {
+    var flag = new Edit(KEY, new TimeRange(0, NOW - 1), new Change.Flag("all", Grade.BAD), "");
+    Checked before = Checked.of(status(NOW - 2, 1, 1, flag), List.of(), TimeRange.ALL, NOW);
+    Status next = status(NOW, 2, 1, flag);
+    StationStatus waiting = StationStatus.of(next, before, any -> true, NOW);
+    assertThat(waiting.unchecked()).isTrue();
+    assertThat(waiting.health().findings()).isNull();
+    assertThat(Checked.of(next, List.of(), TimeRange.ALL, NOW).isOutdatedFor(next)).isFalse();
+  }
+
+  @Test
+  void aSilentStationIsCheckedForThirtyDays() {
+    assertThat(Checked.appliesTo(status(NOW - 29 * Day.MICROS, 1, 1), NOW)).isTrue();
+    assertThat(Checked.appliesTo(status(NOW - 31 * Day.MICROS, 1, 1), NOW)).isFalse();
   }
 }

@@ -49,7 +49,8 @@ final class DismissOptions {
       var edits = new ArrayList<Edit>();
       for (Event event :
           events(run, key).stream().map(CheckCodec::read).filter(this::selects).toList()) {
-        var period = new TimeRange(event.fromMicros(), event.toMicros() + 1);
+        var period =
+            new TimeRange(event.fromMicros(), event.toMicros() + 1).intersect(times.period());
         Edit edit = run.edit(event.cause().station(), period, Reviews.dismissal(event));
         if (!edits.contains(edit)) {
           edits.add(edit);
@@ -88,6 +89,8 @@ final class DismissOptions {
   private boolean selects(Event event) {
     var targets = variables.stream().flatMap(name -> RuleNames.resolve(name).stream());
     return times.period().overlapsClosed(event.fromMicros(), event.toMicros())
+        && event.findings().stream()
+            .anyMatch(one -> times.period().overlapsClosed(one.fromMicros(), one.toMicros()))
         && (checks.isEmpty() || checks.contains(event.cause().check()))
         && (variables.isEmpty()
             || targets.anyMatch(

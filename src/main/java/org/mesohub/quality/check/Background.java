@@ -56,7 +56,7 @@ final class Background {
                 }
                 if (cells.isBad(row)) {
                   if (times[row] >= context.fromMicros()) {
-                    series.temporal.addToRun(times[row], value);
+                    series.addBad(times[row], value);
                   }
                 } else if (times[row] < context.fromMicros()) {
                   series.climate.add(times[row], value);
@@ -104,7 +104,10 @@ final class Background {
           .forEach(series -> series.air = new AirColumn(series));
       rejectShifts(linked);
       for (CheckedSeries series : linked) {
-        series.hourly = checked.contains(series.site) ? new HourlyCheck(series, range) : null;
+        if (checked.contains(series.site)) {
+          series.continueFlagged(whole -> rejectShifts(List.of(whole)));
+          series.hourly = new HourlyCheck(series, range);
+        }
         series.air = null;
       }
     }

@@ -79,10 +79,10 @@ final class BatteryWatch {
     }
   }
 
-  /** Zero stands for no battery. */
+  /** A device that has only ever reported zero has no battery, and so no kind. */
   private boolean isLow(double volts) {
     double peak = peakVolts > 0 ? peakVolts : volts;
-    return volts > 0
+    return volts >= 0
         && KINDS.stream()
             .anyMatch(kind -> peak >= kind.peakMin && peak < kind.peakMax && volts < kind.low);
   }

@@ -112,7 +112,7 @@ public final class CheckSuite {
     for (ReadPlan plan : plans) {
       var sensors = checkValues(plan, variables, stored, rules, forHistory, outcomes).gauges();
       if (withGauges && plan.checked().stream().anyMatch(CheckedSite::hasGauge)) {
-        readGauges(plan, stored, rules, outcomes).check(plan.checked(), sensors);
+        readGauges(plan, stored, rules, outcomes).check(plan.checked(), sensors, observations);
       }
       EquipmentChecks.run(observations, plan, variables, stored, outcomes);
     }
@@ -154,15 +154,16 @@ public final class CheckSuite {
     read.removeIf(id -> !Limits.BY_VARIABLE.containsKey(id) && !Gauges.VARIABLES.contains(id));
     Set<StationKey> checked = stations(plan.checked());
     var background = new Background(plan.needed(), forHistory, plan.context());
-    if (!Gauges.VARIABLES.containsAll(read)) {
-      for (TimeRange months : plan.earlierYears()) {
+    boolean onlyGauges = Gauges.VARIABLES.containsAll(read);
+    if (!read.isEmpty()) {
+      for (TimeRange months : onlyGauges ? List.<TimeRange>of() : plan.earlierYears()) {
         if (plan.checked().stream().anyMatch(site -> !site.stored().intersect(months).isEmpty())) {
           FailedRead.<ObservationBatch>guard(
               checked, background::add, (some, to) -> observations.read(some, read, months, to));
         }
       }
       FailedRead.<ObservationBatch>guard(
-          stations(plan.needed()),
+          onlyGauges ? checked : stations(plan.needed()),
           background::add,
           (some, to) -> observations.read(some, read, plan.context(), to));
       background.finish(plan.checked(), range);

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
@@ -39,6 +40,9 @@ final class CheckedSeries {
 
   /** Only for a pressure that depends on the air below the site. */
   @Nullable AirColumn air;
+
+  /** The values that are flagged bad; null without any. */
+  private @Nullable CheckedSeries bad;
 
   /** Ordered by {@link #sortFaults}. */
   final List<Fault> faults = new ArrayList<>(0);
@@ -118,6 +122,41 @@ final class CheckedSeries {
     }
     lastTime = time;
     lastValue = value;
+  }
+
+  /** As {@link #add}, for a value that is flagged bad. */
+  void addBad(long time, double value) {
+    temporal.addBad(time, value);
+    bad = bad == null ? emptyCopy() : bad;
+    bad.add(time, value);
+  }
+
+  private CheckedSeries emptyCopy() {
+    return new CheckedSeries(site, quantity, limits, hourLimit * HOUR, siblings);
+  }
+
+  /**
+   * Records the rest of a flagged fault that lasts until the last value. The search gets a copy
+   * that includes the bad values, so they affect no other series.
+   */
+  void continueFlagged(Consumer<CheckedSeries> search) {
+    if (bad == null || !bad.isHourly() || bad.lastTime > lastTime) {
+      return;
+    }
+    CheckedSeries whole = emptyCopy();
+    whole.neighbours = neighbours;
+    whole.air = air;
+    whole.firstHour = Math.min(firstHour, bad.firstHour);
+    for (int hour = whole.firstHour; hour < endHour; hour++) {
+      whole.put(hour, Float.isNaN(at(hour)) ? bad.at(hour) : at(hour));
+    }
+    search.accept(whole);
+    for (Fault one : whole.faults) {
+      if (one.period().contains(bad.lastTime) && one.period().contains(lastTime)) {
+        var rest = new TimeRange(bad.lastTime, one.period().toMicros());
+        faults.add(new Fault(one.check(), rest, one.amount(), one.neighbours()));
+      }
+    }
   }
 
   private void put(int hour, double value) {

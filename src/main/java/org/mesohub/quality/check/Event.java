@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -38,7 +37,24 @@ public record Event(List<Finding> findings, boolean ongoing, String text) {
    */
   public static List<Event> group(
       Collection<Finding> findings, Context station, Predicate<String> networks) {
-    return FindingGroup.of(findings.stream().map(one -> visible(one, networks)).toList()).stream()
+    return describe(occurrences(findings, networks), station);
+  }
+
+  /**
+   * As {@link #group}, but a fault that recurs is one event, whose cause is its last occurrence.
+   */
+  public static List<Event> summarize(
+      Collection<Finding> findings, Context station, Predicate<String> networks) {
+    return describe(FindingGroup.joinRecurring(occurrences(findings, networks)), station);
+  }
+
+  private static List<FindingGroup> occurrences(
+      Collection<Finding> findings, Predicate<String> networks) {
+    return FindingGroup.of(findings.stream().map(one -> visible(one, networks)).toList());
+  }
+
+  private static List<Event> describe(List<FindingGroup> groups, Context station) {
+    return groups.stream()
         .map(group -> new EventText(group, station).event())
         .sorted(Comparator.comparingLong(Event::fromMicros))
         .toList();
@@ -68,18 +84,23 @@ public record Event(List<Finding> findings, boolean ongoing, String text) {
   }
 
   public long fromMicros() {
-    return bounding().mapToLong(Finding::fromMicros).min().orElseThrow();
+    return findings.stream()
+        .mapToLong(one -> isEdge(one) ? one.toMicros() : one.fromMicros())
+        .min()
+        .orElseThrow();
   }
 
   /** Inclusive. */
   public long toMicros() {
-    return bounding().mapToLong(Finding::toMicros).max().orElseThrow();
+    return findings.stream()
+        .mapToLong(one -> isEdge(one) ? one.fromMicros() : one.toMicros())
+        .max()
+        .orElseThrow();
   }
 
   /** One end of a step into or out of a fault is a sound value. */
-  private Stream<Finding> bounding() {
-    return findings.stream()
-        .filter(one -> one.check() != Check.STEP || cause().check() == Check.STEP);
+  private boolean isEdge(Finding one) {
+    return one.check() == Check.STEP && cause().check() != Check.STEP;
   }
 
   /** Dictionary ids, that of the cause first. */

@@ -51,7 +51,10 @@ record EventText(FindingGroup group, Event.Context station) {
     String side = error > 0 ? "high" : "low";
     String gauge = "rain gauge" + (column.sensor() == 0 ? "" : " " + (column.sensor() + 1));
     return switch (cause.check()) {
-      case PERSISTENCE -> phrase(subject + " frozen", value);
+      case PERSISTENCE ->
+          phrase(
+              Gauges.VARIABLES.contains(column.variable()) ? gauge + " stuck" : subject + " frozen",
+              value);
       case RANGE -> phrase("impossible " + subject, value);
       case SPIKE -> phrase("spike in " + subject, versus);
       case STEP ->
@@ -104,8 +107,11 @@ record EventText(FindingGroup group, Event.Context station) {
                 one ->
                     one.check() == group.cause.check() && one.column().equals(group.cause.column()))
             .count();
-    String repeated = times > 1 ? times + " times, first " : "";
-    return fault + " " + period() + (detail.isEmpty() ? "" : " (" + repeated + detail + ")");
+    boolean recurs = group.first < group.from;
+    String since =
+        recurs ? " repeatedly since " + TIME.format(local(group.first)) + ", last " : " ";
+    String repeated = times > 1 && !recurs ? times + " times, first " : "";
+    return fault + since + period() + (detail.isEmpty() ? "" : " (" + repeated + detail + ")");
   }
 
   private String period() {

@@ -2,16 +2,26 @@ package org.mesohub.quality.check;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
 
 /** Collects the findings of one {@link Event}: a cause, and those that it explains. */
 final class FindingGroup {
   /** A longer pause between the faults of a sensor separates two events. */
   static final long GAP_MAX = 3 * CheckedSeries.HOUR;
+
+  /** A fault that returns within this time is a recurrence. */
+  private static final long RECURRENCE_MAX = 7 * Day.MICROS;
+
+  /** An erratic sensor fails these in turn. */
+  private static final Set<Check> ERRATIC =
+      Set.of(Check.RANGE, Check.SPIKE, Check.NEIGHBOURS, Check.CLIMATE, Check.STEP);
 
   private static final String DEW_POINT = "dew_point_temperature";
 
@@ -47,6 +57,9 @@ final class FindingGroup {
   long from = Long.MAX_VALUE;
   long to = Long.MIN_VALUE;
 
+  /** The start of its first occurrence if it recurs; the bounds are then those of the last. */
+  long first = Long.MAX_VALUE;
+
   private FindingGroup(Finding cause) {
     this.cause = cause;
     add(cause);
@@ -61,6 +74,44 @@ final class FindingGroup {
           .ifPresentOrElse(group -> group.add(next), () -> groups.add(new FindingGroup(next)));
     }
     return groups;
+  }
+
+  /** Adds each group to a later one of the same fault, and returns those that remain. */
+  static List<FindingGroup> joinRecurring(List<FindingGroup> groups) {
+    var joined = new ArrayList<FindingGroup>();
+    for (var next : groups.stream().sorted(Comparator.comparingLong(one -> -one.to)).toList()) {
+      joined.stream()
+          .filter(later -> later.repeats(next))
+          .findFirst()
+          .ifPresentOrElse(later -> later.join(next), () -> joined.add(next));
+    }
+    return joined;
+  }
+
+  private boolean repeats(FindingGroup earlier) {
+    var checks = EnumSet.of(cause.check(), earlier.cause.check());
+    boolean frozeTogether =
+        checks.equals(Set.of(Check.PERSISTENCE))
+            && Math.abs(from - earlier.from) <= GAP_MAX
+            && to - earlier.to <= (to - from) / 3;
+    boolean sameSensor =
+        latest.keySet().stream()
+            .anyMatch(
+                own -> earlier.latest.keySet().stream().anyMatch(other -> spoils(own, other)));
+    return (sameSensor || frozeTogether)
+        && (checks.size() == 1 || ERRATIC.containsAll(checks))
+        && cause.check() != Check.STOPPED
+        && Math.min(first, from) - earlier.to <= RECURRENCE_MAX;
+  }
+
+  private void join(FindingGroup earlier) {
+    findings.addAll(earlier.findings);
+    earlier.latest.forEach(latest::putIfAbsent);
+    if (earlier.to < from) {
+      first = Math.min(first, earlier.from);
+    } else {
+      from = Math.min(from, earlier.from);
+    }
   }
 
   private void add(Finding next) {

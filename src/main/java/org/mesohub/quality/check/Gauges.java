@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -92,6 +93,12 @@ final class Gauges {
   /** The days whose totals are more than lower bounds. */
   private final Map<CheckedSite, BitSet> complete = new HashMap<>();
 
+  /** The gauges that were reported as dry until the last day. */
+  private final Set<CheckedSite> blocked = new HashSet<>();
+
+  /** If its totals include bad values, the end of their flag. Findings begin no earlier. */
+  private long flaggedUntil = Long.MIN_VALUE;
+
   private final int firstDay;
   private final int days;
   private final TimeRange range;
@@ -133,14 +140,17 @@ final class Gauges {
   /**
    * @param sensors as {@link RowChecks#gauges}
    */
-  void check(Set<CheckedSite> checked, Map<CheckedSite, SortedMap<Integer, TimeRange>> sensors) {
+  void check(
+      Set<CheckedSite> checked,
+      Map<CheckedSite, SortedMap<Integer, TimeRange>> sensors,
+      Observations source) {
     var index = new NearestSites<>(totals.keySet().stream(), site -> site);
     for (CheckedSite site : checked) {
       SortedMap<Integer, TimeRange> own = sensors.getOrDefault(site, new TreeMap<>());
       float[] daily = totals.get(site);
+      List<CheckedSite> near = index.near(site, Background.NEIGHBOURS_MAX, Background.RADIUS_KM);
       if (daily != null) {
-        List<CheckedSite> near = index.near(site, Background.NEIGHBOURS_MAX, Background.RADIUS_KM);
-        new Gauge(site, daily, own, near).check();
+        new Gauge(site, daily, own, near, flags(site)).check();
       } else if (!own.isEmpty()) {
         // Its reports give no totals, as rates do not.
         TimeRange period = own.values().stream().reduce(TimeRange::span).orElseThrow();
@@ -150,6 +160,57 @@ final class Gauges {
                 .toList();
         omit(site, Unchecked.Reason.TOO_FEW_REPORTS, omitted);
       }
+      checkAfterFlag(site, own, near, source);
+    }
+  }
+
+  private List<Edit> flags(CheckedSite site) {
+    var station = new StationSelector(site.station().network(), site.station().station());
+    return rules.select(TimeRange.ALL, List.of(station), Set.of()).edits().stream()
+        .filter(Gauges::settles)
+        .toList();
+  }
+
+  /** Reports a gauge that missed rain while it was flagged bad, and has measured none since. */
+  private void checkAfterFlag(
+      CheckedSite site,
+      SortedMap<Integer, TimeRange> sensors,
+      List<CheckedSite> near,
+      Observations source) {
+    long last = sensors.isEmpty() ? Long.MIN_VALUE : sensors.values().iterator().next().toMicros();
+    List<Edit> good =
+        flags(site).stream()
+            .filter(one -> ((Change.Flag) one.change()).grade() == Grade.GOOD)
+            .toList();
+    long end =
+        flags(site).stream()
+            .filter(one -> !good.contains(one) && one.period().fromMicros() < last)
+            .mapToLong(one -> one.period().toMicros())
+            .max()
+            .orElse(last);
+    if (end <= start(0) || end >= last || blocked.contains(site)) {
+      return;
+    }
+    var context = new TimeRange(start(0), start(days));
+    var raw =
+        new Gauges(
+            List.of(site),
+            context,
+            range,
+            rules,
+            one -> {
+              if (one.toMicros() >= last - 1 && one.check() == Check.DRY_GAUGE) {
+                outcomes.found(one);
+              }
+            });
+    raw.flaggedUntil = end;
+    FailedRead.<Observations.DailyTotal>guard(
+        Set.of(site.station()), raw::add, (some, to) -> source.readRawTotals(some, context, to));
+    float[] daily = raw.totals.get(site);
+    if (daily != null) {
+      near.forEach(other -> raw.totals.put(other, totals.get(other)));
+      near.forEach(other -> raw.complete.put(other, complete.get(other)));
+      raw.new Gauge(site, daily, sensors, near, good).check();
     }
   }
 
@@ -193,16 +254,13 @@ final class Gauges {
         CheckedSite site,
         float[] own,
         SortedMap<Integer, TimeRange> sensors,
-        List<CheckedSite> near) {
+        List<CheckedSite> near,
+        List<Edit> flags) {
       this.site = site;
       this.own = own;
       this.sensors = sensors;
       this.near = near;
-      var station = new StationSelector(site.station().network(), site.station().station());
-      flags =
-          rules.select(TimeRange.ALL, List.of(station), Set.of()).edits().stream()
-              .filter(Gauges::settles)
-              .toList();
+      this.flags = flags;
     }
 
     void check() {
@@ -241,7 +299,7 @@ final class Gauges {
     }
 
     private boolean isSelected(int day) {
-      return range.overlapsClosed(start(day), start(day + 1) - 1);
+      return start(day + 1) >= flaggedUntil && range.overlapsClosed(start(day), start(day + 1) - 1);
     }
 
     /** Whether a flag covers a part of a day. An amount at midnight may be of either day. */
@@ -319,6 +377,9 @@ final class Gauges {
               && missed.stream().mapToDouble(day -> at(day).median()).sum() >= AMOUNT_MIN)) {
         // A gauge that has measured no rain since is still blocked.
         int last = spell.contains(days - 1) ? days - 1 : missed.get(missed.size() - 1);
+        if (last == days - 1) {
+          blocked.add(site);
+        }
         report(
             Check.DRY_GAUGE,
             spell.subList(spell.indexOf(missed.get(0)), spell.indexOf(last) + 1),
@@ -358,7 +419,7 @@ final class Gauges {
       if (selected.isEmpty()) {
         return;
       }
-      long from = start(selected.get(0));
+      long from = Math.max(flaggedUntil, start(selected.get(0)));
       long to = start(selected.get(selected.size() - 1) + 1);
       double value = Math.rint(selected.stream().mapToDouble(day -> own[day]).sum() * 100) / 100;
       // The rain that a gauge has missed may have fallen before the range.
@@ -384,7 +445,11 @@ final class Gauges {
               && site.kilometresTo(neighbours.get(Background.NEIGHBOURS_MIN - 1)) > FLAG_RADIUS_KM;
       // An amount belongs to the day in which it ends. The time of a daily table's row depends on
       // the zone of its put.
-      TimeRange wrong = isDaily(site) || mayBeClimate ? null : new TimeRange(from + 1, to + 1);
+      // Dry weather after a flag has no wrong value.
+      TimeRange wrong =
+          isDaily(site) || mayBeClimate || from == flaggedUntil
+              ? null
+              : new TimeRange(from + 1, to + 1);
       // Totals prefer the first of several gauges.
       int sensor =
           sensors.entrySet().stream()

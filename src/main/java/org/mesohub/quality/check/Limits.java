@@ -8,6 +8,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.Target;
 
@@ -143,8 +144,20 @@ record Limits(Step step, Persistence persistence, double climateMargin, @Nullabl
         : null;
   }
 
-  /** Hourly extremes of temperature are checked like samples at a site that has none. */
+  /**
+   * Limits by interval. Hourly extremes of temperature are checked like samples at a site that has
+   * none.
+   */
   Limits at(CheckedSite site, Column column) {
+    if (column.variable().equals(PlainNames.PRECIPITATION)) {
+      // Drizzle repeats a gauge's resolution. A rolling total lasts for its interval, which may be
+      // a day if unknown.
+      double hours =
+          column.intervalSeconds() == 0
+              ? 36
+              : Math.max(12, 10 * column.intervalSeconds() / 3_600.0);
+      return new Limits(NO_STEP, new Persistence(NONE, NONE, hours, 0, 1.1, NONE), NONE, null);
+    }
     boolean isHourly = column.intervalSeconds() > 0 && column.intervalSeconds() <= 3_600;
     return isHourly && equals(EXTREME) && !site.variables().contains(Witnesses.TEMPERATURE)
         ? Objects.requireNonNull(of(Witnesses.TEMPERATURE))

@@ -36,4 +36,10 @@ public interface Observations {
 
   /** Reads the totals of whole days, without values that are flagged bad. */
   void readTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals);
+
+  /** As {@link #readTotals}, but ignores flags and adjustments if the source has any. */
+  default void readRawTotals(
+      Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals) {
+    readTotals(stations, range, totals);
+  }
 }

@@ -46,6 +46,8 @@ final class TemporalChecks {
   private long runEnd;
   private double runValue = Double.NaN;
   private int runReports;
+  private boolean runJumped;
+  private int runFlagged;
   private int changes;
   private int fineChanges;
   private boolean hasSteps;
@@ -77,12 +79,17 @@ final class TemporalChecks {
     lastValue = value;
   }
 
-  /**
-   * Also takes values that are flagged bad, so that a sensor is still frozen after its flag ends.
-   */
-  void addToRun(long time, double value) {
+  /** Takes a value that is flagged bad, so that a sensor is still frozen after its flag ends. */
+  void addBad(long time, double value) {
+    addToRun(time, value);
+    runFlagged++;
+  }
+
+  private void addToRun(long time, double value) {
     if (value != runValue) {
       endRun();
+      runJumped = Math.abs(value - runValue) > limits.step().base();
+      runFlagged = 0;
       runStart = time;
       runValue = value;
     }
@@ -151,6 +158,11 @@ final class TemporalChecks {
     var faults = new ArrayList<Map.Entry<CheckedSeries, Fault>>();
     for (CheckedSeries series : site) {
       TemporalChecks own = series.temporal;
+      // A flag has confirmed that the value to which the sensor jumped is wrong, so no limit
+      // applies.
+      if (own.runJumped && own.runFlagged > 1) {
+        faults.add(Map.entry(series, new Run(own.runStart, own.runEnd, own.runValue).fault()));
+      }
       own.endRun();
       own.runs.stream()
           .filter(

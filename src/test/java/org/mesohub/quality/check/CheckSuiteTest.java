@@ -611,4 +611,60 @@ class CheckSuiteTest {
     }
     assertThat(network.check()).extracting(Finding::check).containsExactly(Check.STEP);
   }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, BAD, true", "0, 1, BAD, false", "20, 0, BAD, false", "0, 0, GOOD, false"})
+  void a_flagged_gauge_is_blocked_until_it_measures_rain(
+      int during, int after, Grade grade, boolean blocked) {
+    var network = new Network();
+    for (int i = 0; i < 5; i++) {
+      network.place(i, 0, 5);
+      for (int day = 0; day < 5; day++) {
+        int rain = i == 2 ? (day < 4 ? during : after) : day < 4 ? 20 : 0;
+        network.totals.add(new Observations.DailyTotal(key(i), Day.of(at(24 * day)), rain, 1));
+      }
+    }
+    network.put(2, HOURLY_RAIN, 99 * HOUR, 0);
+    network.flag(flag(2, 0, 100, grade));
+    assertThat(network.check()).isEmpty();
+    network.put(2, HOURLY_RAIN, 100 * HOUR, after);
+    assertThat(spans(network.check()))
+        .isEqualTo(blocked ? List.of("S2 dry_gauge 100-120 1") : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1440, true", "1439, false"})
+  void an_offset_outlasts_a_flag_with_any_reason(int end, boolean lasts) {
+    var network = Network.withTemperatures(10, 60);
+    network.shift(6, 1_000, end, 2.5);
+    network.flag(flag(6, 1_000, 1_439, Grade.BAD));
+    assertThat(spans(network.check()))
+        .isEqualTo(lasts ? List.of("S6 offset 1439-1439 1") : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-40, -40, true", "-40, 7, false", "7, 7, false"})
+  void a_sensor_that_stays_at_a_flagged_jump_is_frozen(int flagged, int next, boolean frozen) {
+    var network = alone(1);
+    for (int hour = 0; hour <= 10; hour++) {
+      network.put(0, TEMPERATURE, hour * HOUR, hour < 5 ? 6 : hour < 10 ? flagged : next);
+    }
+    network.flag(flag(0, 5, 10, Grade.BAD));
+    assertThat(spans(network.check()))
+        .isEqualTo(frozen ? List.of("S0 persistence 10-10 1") : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 5, 100, 1", "1, 5, 14, 1", "1, 1, 100, 0", "24, 5, 48, 0", "0, 5, 25, 0"})
+  void equal_amounts_are_stuck_unless_drizzle_or_a_rolling_total(
+      int interval, int amount, int hours, int findings) {
+    var network = alone(5);
+    for (int hour = 0; hour < hours; hour++) {
+      network.put(0, HOURLY_RAIN.withInterval(interval * 3_600), hour * HOUR, amount);
+    }
+    new CheckSuite(network, network.sites, List.of())
+        .run(any -> true, Set.of(HOURLY_RAIN.variable()), TimeRange.ALL, network);
+    assertThat(network.findings).hasSize(findings);
+    assertThat(network.check()).hasSize(findings);
+  }
 }

@@ -60,6 +60,7 @@ class EquipmentChecksTest {
     "BattV[], 13.5, 11.2, true",
     "BattV[V], 13.5, 4.1, true",
     "BattV[V], 0, 0, false",
+    "BattV[V], 12.6, 0, true",
     "vbat[mV], 4100, 3300, true",
     "battery_voltage[V], 3.3, 2.8, false",
     "battery_voltage[V], 3.3, 2.3, true",

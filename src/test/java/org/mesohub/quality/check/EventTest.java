@@ -47,7 +47,7 @@ class EventTest {
             variables,
             hour(100),
             new TimeRange(hour(-48), hour(200)));
-    return Event.group(List.of(findings), station, "own"::equals);
+    return Event.summarize(List.of(findings), station, "own"::equals);
   }
 
   @Test
@@ -87,7 +87,7 @@ class EventTest {
                 finding(DEW, Check.OFFSET, 0, 100, 9),
                 finding(PRESSURE, Check.OFFSET, 0, 100, 99_230),
                 finding(AIR, Check.SPIKE, 9, 9, 40),
-                finding(AIR, Check.SPIKE, 30, 30, 40),
+                finding(AIR, Check.SPIKE, 190, 190, 40),
                 finding(AIR.withSensor(1), Check.PERSISTENCE, 0, 100, 5),
                 finding(WIND, Check.PERSISTENCE, 20, 100, 2)))
         .hasSize(6);
@@ -110,5 +110,31 @@ class EventTest {
                 .toString())
         .contains("40.0 °C")
         .doesNotContain("36.0", "secret", "=evidence");
+  }
+
+  @Test
+  void aRecurringFaultIsOneEventThatOverlapsAllItsSpans() {
+    List<Event> events =
+        events(
+            finding(AIR, Check.STEP, 0, 1, 20),
+            finding(AIR, Check.NEIGHBOURS, 24, 26, 40),
+            finding(AIR, Check.SPIKE, 48, 48, 40));
+    assertThat(events)
+        .extracting(Event::text)
+        .containsExactly(
+            "Spike in temperature repeatedly since Tue 6 Sep 2022 15:25, last on Thu 8 Sep 2022 15:25 CEST (40.0 °C, expected about 36.0 °C)");
+    assertThat(events.get(0).findings()).hasSize(3);
+    assertThat(events.get(0).fromMicros()).isEqualTo(hour(1));
+    assertThat(events.get(0).toMicros()).isEqualTo(hour(48));
+  }
+
+  @Test
+  void sensorsThatFreezeTogetherMayRecoverHoursApart() {
+    assertThat(
+            events(
+                finding(AIR, Check.PERSISTENCE, 1, 31, 16),
+                finding(WIND, Check.PERSISTENCE, 0, 25, 2)))
+        .singleElement()
+        .matches(one -> one.text().startsWith("Temperature and wind speed frozen from"));
   }
 }

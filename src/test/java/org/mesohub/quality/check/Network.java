@@ -16,6 +16,8 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Change;
+import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Stamp;
 
@@ -149,6 +151,20 @@ final class Network implements Observations, CheckSuite.Outcomes {
 
   @Override
   public void readTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> into) {
+    totals.stream()
+        .filter(
+            total ->
+                flags.stream()
+                    .noneMatch(
+                        flag ->
+                            flag.station().equals(total.station())
+                                && ((Change.Flag) flag.change()).grade() == Grade.BAD
+                                && flag.period().contains(total.day().startMicros())))
+        .forEach(into);
+  }
+
+  @Override
+  public void readRawTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> into) {
     totals.forEach(into);
   }
 }
