@@ -150,7 +150,7 @@ final class Gauges {
       float[] daily = totals.get(site);
       List<CheckedSite> near = index.near(site, Background.NEIGHBOURS_MAX, Background.RADIUS_KM);
       if (daily != null) {
-        new Gauge(site, daily, own, near, flags(site)).check();
+        new Gauge(site, daily, own, near).check();
       } else if (!own.isEmpty()) {
         // Its reports give no totals, as rates do not.
         TimeRange period = own.values().stream().reduce(TimeRange::span).orElseThrow();
@@ -178,13 +178,10 @@ final class Gauges {
       List<CheckedSite> near,
       Observations source) {
     long last = sensors.isEmpty() ? Long.MIN_VALUE : sensors.values().iterator().next().toMicros();
-    List<Edit> good =
-        flags(site).stream()
-            .filter(one -> ((Change.Flag) one.change()).grade() == Grade.GOOD)
-            .toList();
+
     long end =
         flags(site).stream()
-            .filter(one -> !good.contains(one) && one.period().fromMicros() < last)
+            .filter(one -> isBad(one) && one.period().fromMicros() < last)
             .mapToLong(one -> one.period().toMicros())
             .max()
             .orElse(last);
@@ -192,17 +189,8 @@ final class Gauges {
       return;
     }
     var context = new TimeRange(start(0), start(days));
-    var raw =
-        new Gauges(
-            List.of(site),
-            context,
-            range,
-            rules,
-            one -> {
-              if (one.toMicros() >= last - 1 && one.check() == Check.DRY_GAUGE) {
-                outcomes.found(one);
-              }
-            });
+    var found = new ArrayList<Finding>();
+    var raw = new Gauges(List.of(site), context, range, rules, found::add);
     raw.flaggedUntil = end;
     FailedRead.<Observations.DailyTotal>guard(
         Set.of(site.station()), raw::add, (some, to) -> source.readRawTotals(some, context, to));
@@ -210,8 +198,10 @@ final class Gauges {
     if (daily != null) {
       near.forEach(other -> raw.totals.put(other, totals.get(other)));
       near.forEach(other -> raw.complete.put(other, complete.get(other)));
-      raw.new Gauge(site, daily, sensors, near, good).check();
+      raw.new Gauge(site, daily, sensors, near).check();
     }
+    found.removeIf(one -> one.check() != Check.DRY_GAUGE || one.toMicros() < last - 1);
+    found.forEach(outcomes::found);
   }
 
   private void omit(CheckedSite site, Unchecked.Reason reason, List<Integer> omitted) {
@@ -254,13 +244,15 @@ final class Gauges {
         CheckedSite site,
         float[] own,
         SortedMap<Integer, TimeRange> sensors,
-        List<CheckedSite> near,
-        List<Edit> flags) {
+        List<CheckedSite> near) {
       this.site = site;
       this.own = own;
       this.sensors = sensors;
       this.near = near;
-      this.flags = flags;
+      flags =
+          flags(site).stream()
+              .filter(one -> flaggedUntil == Long.MIN_VALUE || !isBad(one))
+              .toList();
     }
 
     void check() {
@@ -482,5 +474,9 @@ final class Gauges {
 
   private static boolean isDaily(CheckedSite site) {
     return site.rowsPerDay() < 2;
+  }
+
+  private static boolean isBad(Edit flag) {
+    return ((Change.Flag) flag.change()).grade() == Grade.BAD;
   }
 }
