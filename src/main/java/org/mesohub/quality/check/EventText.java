@@ -109,7 +109,11 @@ record EventText(FindingGroup group, Event.Context station) {
             .count();
     boolean recurs = group.first < group.from;
     String since =
-        recurs ? " repeatedly since " + TIME.format(local(group.first)) + ", last " : " ";
+        recurs
+            ? " repeatedly since "
+                + TIME.format(local(group.first))
+                + (isOngoing() ? ", and again " : ", last ")
+            : " ";
     String repeated = times > 1 && !recurs ? times + " times, first " : "";
     return fault + since + period() + (detail.isEmpty() ? "" : " (" + repeated + detail + ")");
   }

@@ -54,6 +54,9 @@ public final class Reviews {
     if (finding.check() == Check.STOPPED || finding.check() == Check.BATTERY) {
       return false; // no value is wrong
     }
+    if (finding.check() == Check.DRY_GAUGE && flag.period().toMicros() <= finding.fromMicros()) {
+      return false; // it outlasts the flag, although on the same day
+    }
     Target target = Target.parse(((Change.Flag) flag.change()).variable());
     TimeRange period = RulePeriod.rows(flag.period(), false, finding.column());
     // A gauge's finding ends with its last day, and a step lies between two rows.

@@ -24,6 +24,7 @@ import org.mesohub.quality.check.Unchecked.Reason;
 import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
+import org.mesohub.station.RecordHistory;
 
 class CheckSuiteTest {
   private static final Column DEW_POINT = Column.decimal("dew_point_temperature", 0, "Cel");
@@ -630,6 +631,8 @@ class CheckSuiteTest {
     network.put(2, HOURLY_RAIN, 100 * HOUR, after);
     assertThat(spans(network.check()))
         .isEqualTo(blocked ? List.of("S2 dry_gauge 100-120 1") : List.of());
+    assertThat(network.findings)
+        .noneMatch(one -> Reviews.isReviewed(one, network.flags, RecordHistory.NONE));
   }
 
   @ParameterizedTest
