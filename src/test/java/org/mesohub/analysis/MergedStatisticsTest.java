@@ -18,6 +18,7 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.SplitRead;
+import org.mesohub.api.StationEdits;
 import org.mesohub.api.StatisticsTask;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.Selection;
@@ -75,7 +76,15 @@ class MergedStatisticsTest {
     var statistics =
         new MergedStatistics(
             VERTX,
-            stub(NodeApi.class, method -> Future.succeededFuture(read)),
+            stub(
+                NodeApi.class,
+                method ->
+                    switch (method) {
+                      case "asksPeers" -> Future.succeededFuture(false);
+                      case "edits" ->
+                          stub(StationEdits.class, histories -> Future.succeededFuture(Map.of()));
+                      default -> Future.succeededFuture(read);
+                    }),
             split,
             new StatisticsTask(options, 0, false, hash, Map.of()),
             () -> stub(Workspace.class, method -> 1L << 20));

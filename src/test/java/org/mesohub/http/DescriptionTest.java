@@ -108,7 +108,8 @@ class DescriptionTest {
                       .as(path)
                       .contains("200", "400", "401", "429", "503")
                       .matches(
-                          codes -> codes.contains("304") != path.matches("/events|/overview.*"),
+                          codes ->
+                              codes.contains("304") != path.matches("/events|/overview.*|/check.*"),
                           "304 unless the response is an endless stream or follows the clock"));
     }
   }

@@ -46,7 +46,7 @@ class RouteRulesTest {
           new Rule(
               "use the node that Exchange.serve passes",
               "Exchange\\.(node|require)|NodeApi\\.reaching",
-              "Exchange ColumnCache StationCache FederatedStationCache MetadataCaches OverviewRoutes"),
+              "Exchange ColumnCache StationCache FederatedStationCache MetadataCaches OverviewRoutes CheckRoutes"),
           new Rule(
               "use Exchange.serve, query or listStations, which check for failed peers",
               "NodeApi\\.(query|latest|count|listStations|listDays)",

@@ -91,6 +91,8 @@ public final class TableCellParser {
     }
     String id = NO_NAME.matcher(name.strip()).replaceAll("_");
     String other = unit.strip();
+    // Stored own columns have durations as their files spell them.
+    boolean asWritten = code.isEmpty() || Units.convertible(code, "s");
     return new Column(
         id.isEmpty() ? "_" : id.substring(0, Math.min(id.length(), NAME_CHARS_MAX)),
         "",
@@ -98,7 +100,7 @@ public final class TableCellParser {
         0,
         otherKind == ValueKind.TEXT
             ? ""
-            : code.isEmpty() ? other.substring(0, Math.min(other.length(), UNIT_CHARS_MAX)) : code,
+            : asWritten ? other.substring(0, Math.min(other.length(), UNIT_CHARS_MAX)) : code,
         otherKind);
   }
 

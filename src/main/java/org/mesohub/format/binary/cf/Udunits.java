@@ -86,13 +86,13 @@ final class Udunits {
 
   private Udunits() {}
 
-  /** Empty for units that the variable cannot have. */
+  /** Empty for units that the variable cannot have. Durations are stored in seconds. */
   static Optional<Scaled> of(String units, Variable variable) {
     if (units.isEmpty() || units.length() > CHARS_MAX) {
       return Optional.empty();
     }
     return UnitNames.code(POSITION.matcher(units).matches() ? "deg" : units, variable.unit())
-        .map(code -> new Scaled(code, 1, 1))
+        .map(code -> PRODUCTS.getOrDefault("s: " + code + "1", new Scaled(code, 1, 1)))
         .or(
             () ->
                 factors(units)
