@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -82,13 +83,16 @@ class MergedStatisticsTest {
                     switch (method) {
                       case "asksPeers" -> Future.succeededFuture(false);
                       case "edits" ->
-                          stub(StationEdits.class, histories -> Future.succeededFuture(Map.of()));
+                          stub(
+                              StationEdits.class,
+                              histories -> Future.succeededFuture(new TreeMap<>()));
                       default -> Future.succeededFuture(read);
                     }),
             split,
             new StatisticsTask(options, 0, false, hash, Map.of()),
             () -> stub(Workspace.class, method -> 1L << 20));
-    assertThat(statistics.begin().isComplete()).isFalse();
+    Future<Void> begun = statistics.begin();
+    assertThat(begun.isComplete()).as("%s", begun).isFalse();
     return statistics;
   }
 

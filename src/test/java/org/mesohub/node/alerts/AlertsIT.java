@@ -557,7 +557,7 @@ class AlertsIT {
         folder.resolve("ntfy.yml"),
         "{listen-http: '127.0.0.1:%d', upstream-base-url: '', visitor-request-limit-burst: 100000}"
             .formatted(port));
-    receiver(port, "ntfy/bin/ntfy", "serve", "--config=ntfy.yml");
+    receiver(port, "ntfy/bin/ntfy", "serve", "-c", "ntfy.yml");
     try (NodeFixture node = start("publicUrl: https://wx.example.org")) {
       Client client = client(node.port(), "");
       String rule = " --set TMPF<32 --webhook http://127.0.0.1:" + port;
