@@ -249,7 +249,7 @@ class ReadOptionsIT {
         "get --object a --as-of 1 | --as-of does not apply",
         "get --count -f xlsx | write text",
         "check -w TMPF>1 | --where does not apply",
-        "check -v visibility_in_air | has no checks",
+        "check -v present_weather | has no checks",
         "check -f mesowest | only observations",
         "stats -v TMPF --qc mark | --qc mark does not apply",
         "stats | --var is required",
