@@ -35,7 +35,7 @@ record DependentRead(
     implements PreparedRead {
 
   private static final String NO_INTERVALS =
-      " did not list its stations, so coverage ignores their attribute 'interval'; try again";
+      " did not list its stations, so statistics ignore their recorded intervals and zones; try again";
 
   /** For a failed list that was needed only for recorded intervals: the result gets a warning. */
   static PeerOutcome withoutIntervals(PeerOutcome peer) {

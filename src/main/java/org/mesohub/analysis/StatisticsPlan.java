@@ -13,9 +13,11 @@ import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Reach;
 import org.mesohub.api.StationEdits;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
@@ -65,7 +67,7 @@ public record StatisticsPlan(
   /** A plan for the stations of {@code rows}. */
   static Future<StatisticsPlan> of(NodeApi node, StatisticsRequest request, Selection rows) {
     if (!request.needsStations()) {
-      return withIntervals(node, request, rows)
+      return withSchedules(node, request, rows)
           .map(listed -> new StatisticsPlan(node, request, listed));
     }
     return SelectedStations.of(node, rows, request.query().asOfCommit())
@@ -82,13 +84,15 @@ public record StatisticsPlan(
   }
 
   /**
-   * The stations with a recorded interval. Listing is costly, so it is done only if a peer may have
-   * rows in the range, or if a local record has an interval.
+   * The stations whose records say when they report, or when their rain counters reset. Listing is
+   * costly, so it is done only if a peer may have rows in the range, or if a local record says
+   * either.
    */
-  private static Future<Listed<StationFacts>> withIntervals(
+  private static Future<Listed<StationFacts>> withSchedules(
       NodeApi node, StatisticsRequest request, Selection rows) {
     long commit = request.query().asOfCommit();
     TimeRange range = request.query().selection().range();
+    boolean readsCounters = request.query().variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT);
     Function<NodeApi, Future<Listed<SelectedStations.Entry>>> list =
         view ->
             SelectedStations.of(view, rows, commit, range)
@@ -99,7 +103,7 @@ public record StatisticsPlan(
             asks ->
                 asks
                     ? list.apply(node)
-                    : hasIntervals(node, rows, commit)
+                    : hasSchedules(node, rows, commit, readsCounters)
                         .compose(
                             any ->
                                 any
@@ -110,11 +114,12 @@ public record StatisticsPlan(
             all ->
                 new Listed<>(
                     all.items().stream()
+                        .filter(one -> one.info().rows() > 0)
+                        .map(one -> facts(request, one))
                         .filter(
                             one ->
-                                one.info().rows() > 0
-                                    && !one.info().history().intervals().isEmpty())
-                        .map(one -> facts(request, one))
+                                !one.intervals().isEmpty()
+                                    || (readsCounters && hasCounterZone(one)))
                         .toList(),
                     all.peers().stream()
                         .filter(PeerOutcome::isIncomplete)
@@ -123,12 +128,23 @@ public record StatisticsPlan(
   }
 
   /** False for a node without station records. */
-  private static Future<Boolean> hasIntervals(NodeApi node, Selection rows, long commit) {
+  private static Future<Boolean> hasSchedules(
+      NodeApi node, Selection rows, long commit, boolean zones) {
     return node.edits()
         .histories(new StationEdits.Filter(rows, Set.of(), false, commit, network -> true))
-        .map(all -> all.values().stream().anyMatch(one -> !one.intervals().isEmpty()))
+        .map(all -> all.values().stream().anyMatch(one -> hasSchedule(one, zones)))
         .recover(
             e -> StoredNames.isInvalid(e) ? Future.succeededFuture(false) : Future.failedFuture(e));
+  }
+
+  private static boolean hasSchedule(RecordHistory history, boolean zones) {
+    return history.periods().stream()
+        .anyMatch(one -> one.intervalMicros() > 0 || (zones && !one.timeZone().isEmpty()));
+  }
+
+  private static boolean hasCounterZone(StationFacts station) {
+    return !station.zone().isEmpty()
+        && station.variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT);
   }
 
   private static StationFacts facts(StatisticsRequest request, SelectedStations.Entry entry) {

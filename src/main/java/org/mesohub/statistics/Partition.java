@@ -157,7 +157,11 @@ final class Partition {
     }
   }
 
-  private record Calendar(ZoneId zone, boolean isFallback, NavigableMap<Long, Long> intervals) {}
+  private record Calendar(
+      ZoneId zone,
+      boolean isFallback,
+      NavigableMap<Long, Long> intervals,
+      @Nullable ZoneId recorded) {}
 
   private Periods periods(StationKey station) {
     StationFacts known = facts.get(station);
@@ -168,8 +172,14 @@ final class Partition {
         new Calendar(
             choice.of(station, listed, longitude),
             choice.fallsBack(listed, longitude),
-            known == null ? Collections.emptyNavigableMap() : known.intervals()),
-        key -> request.timing().in(key.zone, key.isFallback).withIntervals(key.intervals));
+            known == null ? Collections.emptyNavigableMap() : known.intervals(),
+            listed.isEmpty() ? null : StationZones.recordedOrUtc(station, listed)),
+        key ->
+            request
+                .timing()
+                .in(key.zone, key.isFallback)
+                .withIntervals(key.intervals)
+                .withStationZone(key.recorded));
   }
 
   /** Adds a station to the result even if it has no values, provided it has a variable. */

@@ -21,8 +21,10 @@ public interface ReportDecoder {
     return switch (kind.variable()) {
       case Reports.GAUGE -> new RunningGauge(out);
       case PlainNames.SINCE_0000_UTC -> new DailyCounter(ZoneOffset.UTC, true, true, out);
-      case PlainNames.SINCE_LOCAL_MIDNIGHT ->
-          new DailyCounter(periods.zone(), false, periods.isZoneStated(), out);
+      case PlainNames.SINCE_LOCAL_MIDNIGHT -> {
+        ZoneId own = periods.stationZone();
+        yield new DailyCounter(own == null ? periods.zone() : own, false, own != null, out);
+      }
       default -> {
         if (Reports.isDrySynop(kind)) {
           yield (time, zero) -> out.add(time - Micros.HOUR, time, zero);

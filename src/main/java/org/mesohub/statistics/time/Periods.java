@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 
@@ -28,6 +29,7 @@ public final class Periods {
   private final LocalDate firstDate;
   private boolean zoneStated;
   private long now = Long.MAX_VALUE;
+  private @Nullable ZoneId stationZone;
   private NavigableMap<Long, Long> intervals = Collections.emptyNavigableMap();
 
   /**
@@ -75,6 +77,28 @@ public final class Periods {
   public long recordedInterval(long time) {
     Map.Entry<Long, Long> entry = intervals.floorEntry(time);
     return entry == null ? 0 : entry.getValue();
+  }
+
+  /** Completes the construction with the zone of a station's record; null for none. */
+  @Internal
+  public Periods withStationZone(@Nullable ZoneId recorded) {
+    stationZone = recorded;
+    return this;
+  }
+
+  /**
+   * The zone of the station's own midnight; null if unknown. A stated zone within an hour of the
+   * recorded one prevails, since a logger may keep standard time.
+   */
+  @Internal
+  public @Nullable ZoneId stationZone() {
+    if (stationZone == null || !isZoneStated()) {
+      return isZoneStated() ? zone : stationZone;
+    }
+    int apart =
+        Micros.local(range().toMicros(), stationZone).getOffset().getTotalSeconds()
+            - Micros.local(range().toMicros(), zone).getOffset().getTotalSeconds();
+    return Math.abs(apart) <= 3_600 ? zone : stationZone;
   }
 
   /** Whether the zone is the station's, and not merely the default. */

@@ -9,6 +9,7 @@ import static org.mesohub.observation.PlainNames.SINCE_LOCAL_MIDNIGHT;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -237,5 +238,23 @@ class PlainNamesIT {
         .singleElement()
         .asString()
         .contains("not the rain counter; name " + SINCE_LOCAL_MIDNIGHT);
+  }
+
+  @Test
+  void a_counter_resets_in_the_recorded_zone_whatever_zone_is_requested() {
+    var csv = new StringBuilder("network,station,time," + SINCE_LOCAL_MIDNIGHT + "[mm]\n");
+    for (int hour = -48; hour <= 48; hour++) {
+      int reading = hour < 0 || hour > 24 ? 0 : hour == 0 ? 30 : hour == 1 ? 25 : 40;
+      csv.append(
+          "jp,T1,%s,%d\n"
+              .formatted(
+                  Instant.parse("2023-06-10T15:00:00Z").plusSeconds(3_600L * hour), reading));
+    }
+    node.put(csv.toString().getBytes(StandardCharsets.UTF_8));
+    client.mesohub("station", "set", "jp/T1", "--time-zone", "Asia/Tokyo");
+    for (String zone : List.of("", "&zone=UTC", "&zone=station")) {
+      assertThat(client.get("/stats.csv?network=jp&var=precipitation&stat=sum&every=all" + zone))
+          .containsPattern(",mm,70(\\.0)?,");
+    }
   }
 }
