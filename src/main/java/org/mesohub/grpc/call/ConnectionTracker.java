@@ -111,6 +111,7 @@ public final class ConnectionTracker {
       allowIdle(pipeline);
       // Responses that complete together share one write to the socket.
       pipeline.addFirst(new FlushBatcher());
+      pipeline.addFirst(new ClosedStreamFilter());
     }
   }
 
