@@ -92,7 +92,7 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
   }
 
   /** The column of the answer that a stored one goes to. */
-  @Internal
+  @Internal(shared = true)
   public Column target(Column column) {
     String chosen = byVariable.get(column.variable());
     String unit = chosen == null ? usual(column) : chosen;

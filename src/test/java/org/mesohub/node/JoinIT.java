@@ -31,6 +31,7 @@ import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigSource;
+import org.mesohub.config.NodeConfig;
 import org.mesohub.placement.Member;
 import org.mesohub.tls.Validity;
 
@@ -107,7 +108,8 @@ class JoinIT {
     assertThat(get("c", "first-guest-token")).startsWith("401");
 
     Files.writeString(folder.resolve("guest.token"), "third-guest-token");
-    nodes.get("c").withdrawFor(founder("open").read().config());
+    NodeConfig pending = founder("open").read().config();
+    nodes.values().forEach(member -> member.withdrawFor(pending)); // the leader checks the token
     assertThat(get("c", "second-guest-token")).as("before a restart").startsWith("401");
     assertThat(get("c", "third-guest-token")).as("under the old policy").startsWith("401");
     Files.writeString(folder.resolve("guest.token"), "second-guest-token");
