@@ -2,6 +2,7 @@ package org.mesohub.quality.check;
 
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ final class EquipmentChecks {
   /** A sensor that has been missing for longer is no longer one of the usual ones. */
   private static final long HISTORY_MICROS = 90 * Day.MICROS;
 
+  /** Stations whose records end within one such step share a read. */
+  private static final long END_STEP_MICROS = 30 * Day.MICROS;
+
   private final Map<StationKey, Map<Target, SensorWatch>> sensors = new HashMap<>();
   private final Map<StationKey, Map<Column, BatteryWatch>> batteries = new HashMap<>();
 
@@ -47,14 +51,19 @@ final class EquipmentChecks {
         plan.checked().stream()
             .filter(site -> site.period().contains(range.toMicros() - 1))
             .collect(Collectors.toMap(CheckedSite::station, site -> site));
-    if (sites.isEmpty()) {
-      return;
+    // The history precedes a station's own last row, however much later other stations end.
+    Map<Long, Set<StationKey>> byEnd = new HashMap<>();
+    for (CheckedSite site : sites.values()) {
+      long early = Math.max(0, range.toMicros() - site.stored().toMicros());
+      long end = range.toMicros() - early / END_STEP_MICROS * END_STEP_MICROS;
+      byEnd.computeIfAbsent(end, absent -> new HashSet<>()).add(site.station());
     }
-    var history =
-        new TimeRange(range.toMicros() - HISTORY_MICROS, range.toMicros())
-            .intersect(plan.context());
-    FailedRead.<ObservationBatch>guard(
-        sites.keySet(), checks::add, (some, to) -> observations.read(some, Set.of(), history, to));
+    byEnd.forEach(
+        (end, stations) -> {
+          var history = new TimeRange(end - HISTORY_MICROS, end).intersect(plan.context());
+          FailedRead.<ObservationBatch>guard(
+              stations, checks::add, (some, to) -> observations.read(some, Set.of(), history, to));
+        });
     boolean all = variables.containsAll(CheckSuite.variables());
     sites.values().stream()
         .flatMap(checks::findings)

@@ -103,4 +103,18 @@ class EquipmentChecksTest {
     }
     assertThat(network.check()).noneMatch(one -> one.check() == Check.STOPPED);
   }
+
+  @Test
+  void a_later_record_of_another_station_hides_no_stopped_sensor() {
+    var network = new Network();
+    network.place(0, 0, 2);
+    network.place(1, 0, 200);
+    for (int hour = 0; hour < 48; hour++) {
+      network.put(0, Column.decimal("globe", 0, "Cel"), hour * Network.HOUR, 9);
+      if (hour < 30) {
+        network.put(0, Column.decimal("leaf", 0, "Cel"), hour * Network.HOUR, 9);
+      }
+    }
+    assertThat(network.check()).extracting(Finding::check).containsExactly(Check.STOPPED);
+  }
 }
