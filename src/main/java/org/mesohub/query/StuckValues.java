@@ -13,8 +13,10 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
 /**
- * The persistence and rate checks of the Mesonet API, with fixed limits, for rows in time order for
- * each station. Reports spans. Holds the last value of every station and column. Not thread-safe.
+ * Persistence and rate checks with fixed limits, for rows in time order for each station. Reports
+ * spans. Holds the last value of every station and column. Not thread-safe.
+ *
+ * <p>A released type that the node does not use: its checks are in {@code quality.check}.
  */
 public final class StuckValues {
   /**
