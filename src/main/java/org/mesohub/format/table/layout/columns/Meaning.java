@@ -1,0 +1,38 @@
+package org.mesohub.format.table.layout.columns;
+
+import java.math.BigDecimal;
+import java.util.List;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.observation.Column;
+
+/**
+ * What a column holds, and how sure that is.
+ *
+ * @param column the target, with its sensor and the rows' period; only a likely one can lack a unit
+ * @param factor by what the cells are multiplied to have the target's unit
+ * @param reason a clause that completes "because"; of a certain column, empty unless its values
+ *     settled the unit
+ * @param alternatives other targets of a likely column, all with units
+ * @param former the column by whole names alone, as release 0.3.0 read it
+ */
+public record Meaning(
+    Certainty certainty,
+    Column column,
+    BigDecimal factor,
+    String reason,
+    List<Column> alternatives,
+    Column former) {
+  public enum Certainty {
+    /** Read as the target. */
+    CERTAIN,
+    /** Proposed to the user. */
+    LIKELY,
+    /** Stored under its own name. */
+    OWN
+  }
+
+  /** Whether the user must choose among the alternatives, since nothing suggests a unit. */
+  public boolean lacksUnit() {
+    return column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
+  }
+}
