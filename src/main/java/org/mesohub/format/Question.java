@@ -4,17 +4,31 @@ import java.util.List;
 import org.mesohub.Internal;
 
 /**
- * What the sender must state before an input can be read, for a client that shows a form.
+ * What the sender must state before an input can be read, or should confirm.
  *
  * @param option the name of the option that answers it, such as {@code zone} or {@code mapping}
  * @param reason why it is asked; names no flag
  * @param choices the likely answers; empty if they cannot be listed
+ * @param column how a mapping names the column concerned; empty if it concerns the table
+ * @param proposal the default answer; empty if the sender must decide. For the option {@code
+ *     mapping}, it and the choices are lines of a {@code columns : detected} mapping.
  */
 @Internal(shared = true)
-public record Question(String option, String reason, List<Choice> choices) {
+public record Question(
+    String option, String reason, List<Choice> choices, String column, String proposal) {
   /** A value of the option, and its meaning. */
   @Internal(shared = true)
   public record Choice(String value, String label) {}
+
+  public Question(String option, String reason, List<Choice> choices) {
+    this(option, reason, choices, "", "");
+  }
+
+  /** A question that mapping lines answer. One of the choices keeps the column as it is. */
+  public static Question ofColumn(
+      String column, String reason, String proposal, List<Choice> choices) {
+    return new Question("mapping", reason, List.copyOf(choices), column, proposal);
+  }
 
   public static Question of(ReadOption option, String reason, List<Choice> choices) {
     return new Question(option.flag().substring("--".length()), reason, List.copyOf(choices));
@@ -22,5 +36,27 @@ public record Question(String option, String reason, List<Choice> choices) {
 
   public static Question of(ReadOption option, String reason) {
     return of(option, reason, List.of());
+  }
+
+  public Question withProposal(String value) {
+    return new Question(option, reason, choices, column, value);
+  }
+
+  /** An answer as messages show it: quoted mapping lines, or a flag with its value. */
+  public String describe(String answer) {
+    return option.equals("mapping")
+        ? "'" + answer.strip().replace("\n", "' and '") + "'"
+        : "--" + option + " '" + answer + "'";
+  }
+
+  /** The warning for a question that did not refuse the input. */
+  public String warning() {
+    if (!proposal.isEmpty()) {
+      return "%s; proposed, but not applied: %s; confirm it with --accept, or answer on a terminal or with --%s"
+          .formatted(reason, describe(proposal), option);
+    }
+    List<String> answers = choices.stream().map(choice -> describe(choice.value())).toList();
+    return "%s; answer on a terminal or with --%s%s"
+        .formatted(reason, option, answers.isEmpty() ? "" : ": " + String.join(" or ", answers));
   }
 }

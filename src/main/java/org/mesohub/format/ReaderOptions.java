@@ -17,6 +17,7 @@ import org.mesohub.format.profile.Profiles;
  * @param temporary folder for files that must be there whole before they are read; null: the
  *     system's
  * @param profiles the producers' formats that are recognized
+ * @param answers what has been answered, and what happens to open questions
  */
 public record ReaderOptions(
     int batchRowsMax,
@@ -25,7 +26,8 @@ public record ReaderOptions(
     @Nullable KnownStations known,
     SourceHints hints,
     @Nullable Path temporary,
-    @Internal(shared = true) Profiles profiles) {
+    @Internal(shared = true) Profiles profiles,
+    @Internal(shared = true) Answers answers) {
   /** Rows of a batch unless told otherwise: as many as a chunk holds. */
   public static final int BATCH_ROWS_DEFAULT = 65_536;
 
@@ -57,7 +59,15 @@ public record ReaderOptions(
       @Nullable KnownStations known,
       SourceHints hints,
       @Nullable Path temporary) {
-    this(batchRowsMax, defaultNetwork, unpackedBytesMax, known, hints, temporary, Profiles.SHIPPED);
+    this(
+        batchRowsMax,
+        defaultNetwork,
+        unpackedBytesMax,
+        known,
+        hints,
+        temporary,
+        Profiles.SHIPPED,
+        Answers.NONE);
   }
 
   /** Without a limit on what compressed input unpacks to. */
@@ -72,23 +82,36 @@ public record ReaderOptions(
 
   public ReaderOptions withKnown(KnownStations stations) {
     return new ReaderOptions(
-        batchRowsMax, defaultNetwork, unpackedBytesMax, stations, hints, temporary, profiles);
+        batchRowsMax,
+        defaultNetwork,
+        unpackedBytesMax,
+        stations,
+        hints,
+        temporary,
+        profiles,
+        answers);
   }
 
   public ReaderOptions withHints(SourceHints told) {
     return new ReaderOptions(
-        batchRowsMax, defaultNetwork, unpackedBytesMax, known, told, temporary, profiles);
+        batchRowsMax, defaultNetwork, unpackedBytesMax, known, told, temporary, profiles, answers);
   }
 
   public ReaderOptions withTemporary(Path folder) {
     return new ReaderOptions(
-        batchRowsMax, defaultNetwork, unpackedBytesMax, known, hints, folder, profiles);
+        batchRowsMax, defaultNetwork, unpackedBytesMax, known, hints, folder, profiles, answers);
   }
 
   @Internal(shared = true)
   public ReaderOptions withProfiles(Profiles others) {
     return new ReaderOptions(
-        batchRowsMax, defaultNetwork, unpackedBytesMax, known, hints, temporary, others);
+        batchRowsMax, defaultNetwork, unpackedBytesMax, known, hints, temporary, others, answers);
+  }
+
+  @Internal(shared = true)
+  public ReaderOptions withAnswers(Answers others) {
+    return new ReaderOptions(
+        batchRowsMax, defaultNetwork, unpackedBytesMax, known, hints, temporary, profiles, others);
   }
 
   /** What a reader starts from. */
@@ -99,6 +122,6 @@ public record ReaderOptions(
 
   public ReaderOptions withDefaultNetwork(String network) {
     return new ReaderOptions(
-        batchRowsMax, network, unpackedBytesMax, null, hints, temporary, profiles);
+        batchRowsMax, network, unpackedBytesMax, null, hints, temporary, profiles, answers);
   }
 }

@@ -32,6 +32,12 @@ public interface RowSink {
   /** An assumption or alteration that the sender should check. May be repeated. */
   default void warn(String text) {}
 
+  /** A question that did not refuse the table with these headings. May be repeated. */
+  @Internal(shared = true)
+  default void proposed(List<String> headings, Question question) {
+    warn(question.warning());
+  }
+
   /** Reports that an option was used, or that the input agrees with it. May be repeated. */
   default void applied(ReadOption option) {}
 

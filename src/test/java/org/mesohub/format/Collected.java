@@ -21,6 +21,7 @@ public final class Collected implements RowSink {
   public final List<Reject> rejectedCells = new ArrayList<>();
   public final Set<String> notes = new LinkedHashSet<>();
   public final Set<String> warnings = new LinkedHashSet<>();
+  public final Set<Question> questions = new LinkedHashSet<>();
   public final List<StationRecord> stations = new ArrayList<>();
 
   @Override
@@ -46,6 +47,12 @@ public final class Collected implements RowSink {
   @Override
   public void warn(String text) {
     warnings.add(text);
+  }
+
+  @Override
+  public void proposed(List<String> headings, Question question) {
+    questions.add(question);
+    RowSink.super.proposed(headings, question);
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.mesohub.format.read;
 import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.format.InputTable;
+import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
@@ -52,6 +53,11 @@ public abstract class ForwardingSink implements RowSink {
   @Override
   public void warn(String text) {
     sink.warn(text);
+  }
+
+  @Override
+  public void proposed(List<String> headings, Question question) {
+    sink.proposed(headings, question);
   }
 
   @Override

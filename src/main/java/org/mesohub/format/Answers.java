@@ -1,0 +1,51 @@
+package org.mesohub.format;
+
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+
+/** What a reader knows about the answers to its {@link Question}s. */
+@Internal(shared = true)
+public record Answers(
+    Mode mode, BiFunction<String, List<String>, String> given, BiPredicate<String, Column> stored) {
+  public static final Answers NONE =
+      new Answers(Mode.DEFAULT, (network, headings) -> "", (network, column) -> false);
+
+  /** What happens to a column whose meaning is only likely. */
+  @Internal(shared = true)
+  public enum Mode {
+    /** It keeps its own name, and the question goes to {@link RowSink#proposed}. */
+    DEFAULT,
+    /** The input is refused with the questions. */
+    ASK,
+    /** A reader acts as by default; the input is then read again with the proposals as answers. */
+    ACCEPT
+  }
+
+  /**
+   * The remembered or accepted lines of a {@code columns : detected} mapping, without that line;
+   * may be empty. A reader calls this for each table before it asks anything about the table.
+   */
+  public String lines(String network, List<String> headings) {
+    return given.apply(network, headings);
+  }
+
+  /** Whether the network already has values in the column. */
+  public boolean isStored(String network, Column column) {
+    return stored.test(network, column);
+  }
+
+  public Answers withMode(Mode other) {
+    return new Answers(other, given, stored);
+  }
+
+  public Answers withLines(BiFunction<String, List<String>, String> lines) {
+    return new Answers(mode, lines, stored);
+  }
+
+  public Answers withStored(BiPredicate<String, Column> isStored) {
+    return new Answers(mode, given, isStored);
+  }
+}
