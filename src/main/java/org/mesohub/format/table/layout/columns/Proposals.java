@@ -1,0 +1,124 @@
+package org.mesohub.format.table.layout.columns;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.format.Answers;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.layout.columns.Meaning.Certainty;
+import org.mesohub.observation.Column;
+
+/** Decides which {@link Meaning}s of one table or message are read, and asks about the others. */
+public final class Proposals {
+  private final Answers answers;
+  private final RowSink sink;
+  private final String network;
+  private final List<String> headings;
+  private final List<Question> open = new ArrayList<>();
+
+  public Proposals(Answers answers, RowSink sink, String network, List<String> headings) {
+    this.answers = answers;
+    this.sink = sink;
+    this.network = network;
+    this.headings = headings;
+  }
+
+  /** The mapping lines that answer earlier questions; their columns need no decision. */
+  public String answered() {
+    return answers.lines(network, headings);
+  }
+
+  /**
+   * Whether a column is read as its meaning says. If not, it stays {@link Meaning#former}, and a
+   * question is added unless the column is the sender's own.
+   *
+   * @param reference how a mapping names the column
+   * @param period is left out of the answers, so that they also suit rows of another period
+   */
+  public boolean takes(String reference, Meaning meaning, RowPeriod period) {
+    if (meaning.certainty() == Certainty.OWN) {
+      return false;
+    }
+    if (meaning.certainty() == Certainty.LIKELY) {
+      add(question(reference, meaning, period, "because " + meaning.reason()));
+      return false;
+    }
+    if (!meaning.column().equals(meaning.former()) && answers.isStored(network, meaning.former())) {
+      String former = ColumnNames.describe(meaning.former());
+      add(question(reference, meaning, period, "but the network already has it as " + former));
+      return false;
+    }
+    if (!meaning.reason().isEmpty()) {
+      sink.note(
+          "'%s' is in %s, because %s"
+              .formatted(reference, meaning.column().unit(), meaning.reason()));
+    }
+    return true;
+  }
+
+  private static Question question(
+      String reference, Meaning meaning, RowPeriod period, String reason) {
+    String scale =
+        meaning.factor().compareTo(BigDecimal.ONE) == 0
+            ? ""
+            : "\nscale " + reference + " : " + meaning.factor().toPlainString();
+    List<Question.Choice> choices = new ArrayList<>();
+    Stream.concat(
+            meaning.lacksUnit() ? Stream.empty() : Stream.of(meaning.column()),
+            meaning.alternatives().stream())
+        .filter(column -> !column.equals(meaning.former()))
+        .map(column -> ColumnNames.describe(period.removed(column)))
+        .distinct()
+        .forEach(
+            label -> choices.add(new Question.Choice(label + " = " + reference + scale, label)));
+    Column kept = period.removed(meaning.former());
+    String label = ColumnNames.describe(kept);
+    var keep =
+        new Question.Choice(
+            (ColumnGuess.isAlias(kept) ? "own " : "") + label + " = " + reference,
+            "keep it as " + label);
+    choices.add(meaning.column().equals(meaning.former()) ? 0 : choices.size(), keep);
+    String finding =
+        meaning.lacksUnit()
+            ? "has no unit, and may be " + meaning.column().variable()
+            : "is probably " + ColumnNames.describe(meaning.column());
+    return Question.ofColumn(
+        reference,
+        "'%s' %s, %s".formatted(reference, finding, reason),
+        meaning.lacksUnit() ? "" : choices.get(0).value(),
+        choices);
+  }
+
+  /** Adds a question that refuses the input only where the sender can be asked. */
+  public void add(Question question) {
+    open.add(question);
+  }
+
+  /** The questions that have not been reported. */
+  public List<Question> questions() {
+    return List.copyOf(open);
+  }
+
+  public boolean refuses() {
+    return answers.mode() == Answers.Mode.ASK && !open.isEmpty();
+  }
+
+  /** Sends the questions to the sink, or throws them if they {@link #refuses refuse} the input. */
+  public void report() {
+    if (refuses()) {
+      throw FormatException.asking(
+          open.stream()
+              .map(Question::reason)
+              .collect(Collectors.joining("; ", "", "; nothing was stored: answer with --mapping")),
+          questions(),
+          null);
+    }
+    open.forEach(question -> sink.proposed(headings, question));
+    open.clear();
+  }
+}
