@@ -28,6 +28,14 @@ public final class FormatReaders {
    * rows were handed over (a file truncated in the middle): the sink's owner must then drop them.
    */
   public static FormatReader detect(ReaderOptions options, RowSink sink) {
+    return switch (options.answers().mode()) {
+      case DEFAULT -> readOnce(options, sink);
+      case ASK -> new AskingReader(options, sink);
+      case ACCEPT -> new AcceptingReader(options, sink);
+    };
+  }
+
+  static FormatReader readOnce(ReaderOptions options, RowSink sink) {
     return options.hints().settings().contextBytes() > 0
         ? new ContextSkipper(options, sink, FormatReaders::open)
         : open(options, sink);

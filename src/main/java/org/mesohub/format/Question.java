@@ -12,16 +12,27 @@ import org.mesohub.Internal;
  * @param column how a mapping names the column concerned; empty if it concerns the table
  * @param proposal the default answer; empty if the sender must decide. For the option {@code
  *     mapping}, it and the choices are lines of a {@code columns : detected} mapping.
+ * @param headings of the table, which {@link Answers#lines} takes; readers leave them empty
  */
 @Internal(shared = true)
 public record Question(
-    String option, String reason, List<Choice> choices, String column, String proposal) {
+    String option,
+    String reason,
+    List<Choice> choices,
+    String column,
+    String proposal,
+    List<String> headings) {
   /** A value of the option, and its meaning. */
   @Internal(shared = true)
   public record Choice(String value, String label) {}
 
   public Question(String option, String reason, List<Choice> choices) {
     this(option, reason, choices, "", "");
+  }
+
+  public Question(
+      String option, String reason, List<Choice> choices, String column, String proposal) {
+    this(option, reason, choices, column, proposal, List.of());
   }
 
   /** A question that mapping lines answer. One of the choices keeps the column as it is. */
@@ -39,7 +50,11 @@ public record Question(
   }
 
   public Question withProposal(String value) {
-    return new Question(option, reason, choices, column, value);
+    return new Question(option, reason, choices, column, value, headings);
+  }
+
+  public Question withHeadings(List<String> others) {
+    return new Question(option, reason, choices, column, proposal, List.copyOf(others));
   }
 
   /** An answer as messages show it: quoted mapping lines, or a flag with its value. */

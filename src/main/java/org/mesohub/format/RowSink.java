@@ -38,6 +38,12 @@ public interface RowSink {
     warn(question.warning());
   }
 
+  /** Reports, before the rows, that the proposal is taken as the answer. */
+  @Internal(shared = true)
+  default void accepted(Question question) {
+    warn(question.reason() + "; accepted: " + question.describe(question.proposal()));
+  }
+
   /** Reports that an option was used, or that the input agrees with it. May be repeated. */
   default void applied(ReadOption option) {}
 

@@ -61,6 +61,11 @@ public abstract class ForwardingSink implements RowSink {
   }
 
   @Override
+  public void accepted(Question question) {
+    sink.accepted(question);
+  }
+
+  @Override
   public void applied(ReadOption option) {
     sink.applied(option);
   }

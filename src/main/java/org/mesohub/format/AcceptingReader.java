@@ -1,0 +1,180 @@
+package org.mesohub.format;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.mesohub.format.binary.container.InputSpool;
+import org.mesohub.observation.ObservationBatch;
+
+/**
+ * Spools an input, reads it on trial until no proposal is new, and then reads it with the proposals
+ * as answers.
+ */
+final class AcceptingReader implements FormatReader {
+  /** A refusal ends a trial, so each table of an archive may need its own. */
+  private static final int TRIALS_MAX = 16;
+
+  private static final int PIECE_BYTES = 64 << 10;
+  private static final int STATION_BYTES = 256;
+
+  private final ReaderOptions options;
+  private final RowSink sink;
+  private final InputSpool spool;
+  private final List<Question> accepted = new ArrayList<>();
+  private String format = "";
+  private int tables;
+
+  AcceptingReader(ReaderOptions options, RowSink sink) {
+    this.options = options;
+    this.sink = sink;
+    this.spool = new InputSpool(options.temporary());
+  }
+
+  @Override
+  public void feed(byte[] buf, int off, int len) {
+    spool.append(buf, off, len);
+  }
+
+  @Override
+  public void finish() {
+    try (spool) {
+      int trials = 1;
+      while (accepted.addAll(newProposals()) && trials < TRIALS_MAX) {
+        trials++;
+      }
+      if (tables > 1) {
+        // One table's station or zone is no evidence for the others.
+        accepted.removeIf(
+            one ->
+                !one.option().equals("mapping")
+                    || one.proposal().matches("(?sm).*^(station|zone) *:.*"));
+      }
+      accepted.forEach(sink::accepted);
+      read(FormatReaders.readOnce(answered(), sink));
+    }
+  }
+
+  private List<Question> newProposals() {
+    tables = 0;
+    try {
+      // Without the known stations, which serve one reader.
+      read(new AskingReader(answered().withDefaultNetwork(options.defaultNetwork()), new Trial()));
+      return List.of();
+    } catch (FormatException e) {
+      List<Question> proposed =
+          e.questions().stream().filter(one -> !one.proposal().isEmpty()).toList();
+      var fresh = new ArrayList<Question>();
+      for (Question one : proposed) {
+        // Tables with equal headings share their answers, so they must agree.
+        boolean disputed =
+            tables > 1
+                && proposed.stream()
+                    .anyMatch(
+                        other -> overlap(one, other) && !other.proposal().equals(one.proposal()));
+        if (!disputed
+            && Stream.concat(accepted.stream(), fresh.stream())
+                .noneMatch(other -> overlap(one, other))) {
+          fresh.add(one);
+        }
+      }
+      return fresh;
+    }
+  }
+
+  private static boolean overlap(Question a, Question b) {
+    return a.column().equals(b.column())
+        && a.headings().equals(b.headings())
+        && (!a.column().isEmpty() || a.proposal().equals(b.proposal()));
+  }
+
+  private ReaderOptions answered() {
+    SourceHints hints = options.hints();
+    for (Question one : accepted) {
+      hints =
+          switch (one.option()) {
+            case "zone" -> hints.withZone(ZoneId.of(one.proposal()));
+            case "station" -> hints.withSettings(hints.settings().withStation(one.proposal()));
+            case "time-format" ->
+                hints.withSettings(hints.settings().withTimeFormat(one.proposal()));
+            case "decimal" -> hints.withSettings(hints.settings().withDecimal(one.proposal()));
+            default -> hints;
+          };
+    }
+    return options.withHints(hints).withAnswers(options.answers().withLines(this::lines));
+  }
+
+  private String lines(String network, List<String> headings) {
+    return accepted.stream()
+        .filter(one -> one.option().equals("mapping") && one.headings().equals(headings))
+        .map(one -> "\n" + one.proposal())
+        .reduce(options.answers().lines(network, headings), String::concat)
+        .strip();
+  }
+
+  private void read(FormatReader reader) {
+    try (InputStream in = spool.stream(0)) {
+      var piece = new byte[PIECE_BYTES];
+      for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
+        reader.feed(piece, 0, length);
+        sink.checkpoint(0);
+      }
+      reader.finish();
+      format = reader.format();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read a temporary file", e);
+    } finally {
+      reader.close();
+    }
+  }
+
+  @Override
+  public String format() {
+    return format;
+  }
+
+  @Override
+  public void close() {
+    spool.close();
+  }
+
+  /** Drops what is read, within the put's limits on memory and work. */
+  private final class Trial implements RowSink {
+    @Override
+    public void batch(ObservationBatch batch) {
+      sink.reserve((long) STATION_BYTES * batch.stations().size());
+      if (sink instanceof MeteredSink metered) {
+        metered.progress();
+      }
+    }
+
+    @Override
+    public void table(Supplier<InputTable> table) {
+      tables++;
+    }
+
+    @Override
+    public void stations(List<StationRecord> stations) {
+      sink.checkpoint(0);
+    }
+
+    @Override
+    public void reject(Reject reject) {
+      sink.checkpoint(0);
+    }
+
+    @Override
+    public void reserve(long bytes) {
+      sink.reserve(bytes);
+    }
+
+    @Override
+    public void checkpoint(long unpackedBytes) {
+      sink.checkpoint(unpackedBytes);
+    }
+  }
+}
