@@ -1,5 +1,6 @@
 /** The page of a station: the parts of the map's panel, with its reports, its history and the links to share. */
 
+import { address } from "./begin.js";
 import { historyOf, networkOf } from "./edits.js";
 import { stationView } from "./station.js";
 import { historyLists } from "./station-history.js";
@@ -20,7 +21,7 @@ let page;
 
 /** @type {import("./station.js").Navigate} */
 function go(changes) {
-  location.hash = stationAddress("station", { ...state, ...changes, ...(changes.hours && { time: "" }) }); // the page has no control for the map's time
+  location.hash = stationAddress("station", { ...address().shown, ...changes, ...(changes.hours && { time: "" }) }); // the page has no control for the map's time
 }
 
 /** @type {(id: string, title: string, ...children: HTMLElement[]) => HTMLElement} */

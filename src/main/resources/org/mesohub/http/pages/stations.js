@@ -54,13 +54,15 @@ const tiles = /** @type {HTMLMetaElement} */ (document.querySelector("meta[name=
 if (tiles.content) map.layers.push(new TileLayer(tiles.content, () => map.redraw()));
 if (tiles.content && tiles.dataset.attribution) $("credit").prepend(`${tiles.dataset.attribution}, `);
 
+/** @param {State} shown the parameters of the address; today's figures take no time */
+const stateOf = (shown) => (TODAY.includes(shown.variable) ? { ...shown, time: "" } : shown);
+
 /** @param {State} shown the parameters of the address */
 export function showMap(shown) {
   const before = state;
-  const today = TODAY.includes(shown.variable);
-  state = today ? { ...shown, time: "" } : shown;
+  state = stateOf(shown);
   clearTimeout(viewTimer);
-  control("clock").disabled = today;
+  control("clock").disabled = TODAY.includes(state.variable);
   listVariables();
   const view = parseView(state.view);
   if (view && (!field || state.view !== before.view)) {
@@ -92,7 +94,8 @@ export function hideMap() {
  */
 export function go(changes) {
   if (viewTimer) saveView();
-  location.hash = hash({ ...state, ...changes, ...(changes.station === "" && CLOSED) });
+  // The state follows the address only at the hashchange event, so it may lack an earlier change.
+  location.hash = hash({ ...stateOf(address().shown), ...changes, ...(changes.station === "" && CLOSED) });
 }
 
 /** @param {State} parameters */
@@ -269,7 +272,7 @@ $("time").addEventListener("change", () => {
 });
 for (const button of document.querySelectorAll("[data-minutes]")) {
   button.addEventListener("click", () => {
-    const time = Date.parse(state.time || field?.time || new Date(now()).toISOString()) + Number(button.getAttribute("data-minutes")) * 60_000;
+    const time = Date.parse(address().shown.time || field?.time || new Date(now()).toISOString()) + Number(button.getAttribute("data-minutes")) * 60_000;
     go({ time: `${new Date(time).toISOString().slice(0, 16)}Z` });
   });
 }
@@ -281,7 +284,7 @@ $("zoom-out").addEventListener("click", () => map.zoomBy(0.5));
 $("zoom-fit").addEventListener("click", () => map.fit());
 document.addEventListener("visibilitychange", refresh);
 addEventListener("keydown", (event) => {
-  if (event.key === "Escape" && state.station && !$("map-page").hidden && !document.querySelector("dialog[open]")) {
+  if (event.key === "Escape" && address().shown.station && !$("map-page").hidden && !document.querySelector("dialog[open]")) {
     go({ station: "" });
     $("map").focus();
   }

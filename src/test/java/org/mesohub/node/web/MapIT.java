@@ -251,7 +251,17 @@ class MapIT {
 
       browser.click("#map"); // the silent station is in the middle
       browser.until("location.hash.includes('station=uni%2FDEAD')");
-      browser.press("Escape");
+      browser.awaitText("#station h1", "DEAD");
+      // Both actions precede the hashchange event, and the second must not undo the first.
+      browser.value(
+          """
+          dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }));
+          document.querySelector('#variable').value = 'relative_humidity';
+          document.querySelector('#variable').dispatchEvent(new Event('change', { bubbles: true }))
+          """);
+      assertThat(browser.value("location.hash"))
+          .contains("relative_humidity")
+          .doesNotContain("DEAD");
       browser.select("#variable", "lwe_thickness_of_precipitation_amount");
       browser.awaitText("#legend", "Precipitation, 10 min mm", "Highest T Großglöckner");
       browser.select("#variable", "dew_point_temperature");
