@@ -38,7 +38,12 @@ final class RecordSplitter {
   }
 
   void line(byte[] b, int from, int to, long number) {
-    accept(b, from, to, number);
+    int start = from;
+    // A power failure leaves NUL bytes before a logger's next line.
+    while (start < to && b[start] == 0) {
+      start++;
+    }
+    accept(b, start, to, number);
     drain();
   }
 

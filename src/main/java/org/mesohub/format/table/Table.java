@@ -4,10 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.format.read.LongValues;
 import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.UnitNames;
 
 /** A sample seen under one heading: the names and units of its columns, and its first rows. */
@@ -17,6 +22,9 @@ public final class Table {
 
   /** Planners try patterns on these cells, in more than linear time. */
   private static final int VALUE_CHARS_MAX = 256;
+
+  private static final int CELLS_PER_ODD = 50;
+  private static final Pattern ROW_NAME = Pattern.compile("\"[0-9]{1,7}\"");
 
   private static final Set<String> UNIT_WORDS = Set.of("utc", "text", "code", "-", "[-]", "(-)");
 
@@ -62,15 +70,19 @@ public final class Table {
   /** R's write.table numbers the rows in a first column that has no heading. */
   private static boolean hasRowNumbers(List<TableRow> rows, int headingRow) {
     int width = rows.get(headingRow).count() + 1;
-    return headingRow + 2 < rows.size()
-        && IntStream.of(1, 2)
+    List<TableRow> first = rows.subList(headingRow + 1, Math.min(rows.size(), headingRow + 4));
+    return first.size() > 1
+        && IntStream.range(0, first.size())
             .allMatch(
-                number -> {
-                  TableRow row = rows.get(headingRow + number);
+                i -> {
+                  TableRow row = first.get(i);
                   return row.count() == width
                       && !row.isEmptyFrom(width - 1)
-                      && row.text().startsWith("\"" + number + "\"");
-                });
+                      && (ROW_NAME.matcher(row.text()).lookingAt()
+                          || (row.cell(0).equals(Integer.toString(i + 1))
+                              && KeyHeadings.isTime(Heading.of(rows.get(headingRow).cell(0)))));
+                })
+        && first.stream().map(row -> row.cell(0)).distinct().count() == first.size();
   }
 
   public TableSample sample() {
@@ -209,6 +221,30 @@ public final class Table {
       }
     }
     return -1;
+  }
+
+  /** Position of the first column that passes a test; -1 for none. */
+  @Internal
+  public int indexWhere(IntPredicate test) {
+    return IntStream.range(0, width()).filter(test).findFirst().orElse(-1);
+  }
+
+  /** Whether the filled cells of a column pass a test, but for a few such as a footer's. */
+  @Internal
+  public boolean isMostly(int index, Predicate<String> test) {
+    int passed = 0;
+    int failed = 0;
+    for (int i = 0;
+        i < Math.min(rows().size(), VALUES_MAX) && failed <= VALUES_MAX / CELLS_PER_ODD;
+        i++) {
+      String cell = LongValues.truncate(rows().get(i).cell(index), VALUE_CHARS_MAX);
+      if (!cell.isEmpty() && test.test(cell)) {
+        passed++;
+      } else if (!cell.isEmpty() && rows().get(i).hasValues()) {
+        failed++;
+      }
+    }
+    return passed > 2 * failed && failed <= 1 + passed / CELLS_PER_ODD;
   }
 
   public boolean hasAll(String... wanted) {

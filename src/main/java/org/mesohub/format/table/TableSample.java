@@ -16,7 +16,7 @@ public final class TableSample {
   private static final int TITLE_ROWS_MAX = 100;
 
   private static final int CELLS_SCORED_MAX = 64;
-  private static final List<String> YEARS = List.of("year", "yyyy", "yy");
+  private static final List<String> YEARS = KeyHeadings.list("year");
 
   /** Thrown by {@link #requireLonger}; the reader then plans again with more rows. */
   static final class TooShort extends RuntimeException {
@@ -106,7 +106,7 @@ public final class TableSample {
     int bestScore = 0;
     for (int i = 0; i < Math.min(rows.size(), TITLE_ROWS_MAX); i++) {
       TableRow row = rows.get(i);
-      if (mayBeHeading(row)) {
+      if (mayBeHeading(row) || (i + 1 < rows.size() && isAboveTime(row, rows.get(i + 1)))) {
         int score = score(row);
         if (score > bestScore) {
           best = i;
@@ -117,6 +117,22 @@ public final class TableSample {
       }
     }
     return best;
+  }
+
+  /** A heading may have numbers, such as days, depths or station ids, after that of its time. */
+  private static boolean isAboveTime(TableRow row, TableRow next) {
+    for (int i = 0; isRowOf(row, next) && i < row.count() && !CellKinds.isValue(row.cell(i)); i++) {
+      if (CellKinds.isValue(next.cell(i)) && namesKey(Heading.of(row.cell(i)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean namesKey(Heading heading) {
+    return KeyHeadings.isOnlyTime(heading)
+        || KeyHeadings.STATION.contains(heading.key())
+        || YEARS.contains(heading.key());
   }
 
   private static boolean isRowOf(TableRow heading, TableRow row) {
@@ -134,8 +150,7 @@ public final class TableSample {
   }
 
   private static boolean isKnown(Heading heading) {
-    return KeyHeadings.isOnlyTime(heading)
-        || KeyHeadings.STATION.contains(heading.key())
+    return namesKey(heading)
         || ColumnNames.code(heading.name()).isPresent()
         || ColumnNames.dictionary(heading).isPresent()
         || HeadingVocabulary.column(heading).isPresent();
@@ -149,12 +164,6 @@ public final class TableSample {
   /** Whether a record is a heading beyond doubt: it has no values, and names a time or station. */
   static boolean isHeading(TableRow row) {
     return mayBeHeading(row)
-        && row.cells().stream()
-            .map(Heading::of)
-            .anyMatch(
-                heading ->
-                    KeyHeadings.isOnlyTime(heading)
-                        || KeyHeadings.STATION.contains(heading.key())
-                        || YEARS.contains(heading.key()));
+        && row.cells().stream().map(Heading::of).anyMatch(TableSample::namesKey);
   }
 }

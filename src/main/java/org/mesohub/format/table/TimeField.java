@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.CommonTimeSyntax;
 import org.mesohub.format.table.time.DateOrder;
 import org.mesohub.format.table.time.PatternTimeSyntax;
+import org.mesohub.format.table.time.TimeFormats;
 import org.mesohub.format.table.time.TimeSample;
 import org.mesohub.format.table.time.TimeSyntax;
 import org.mesohub.format.text.CsvFields;
@@ -102,13 +104,47 @@ public final class TimeField {
           counted == null
               ? new CommonTimeSyntax(order(sample, known.order), context.yearMax(), american)
               : counted;
-      hasLocalTimes = sample.hasLocalTimes() || sample.looksLikeExcel();
+      boolean isRare = sample.hasRareForm() && offerFormats(texts);
+      hasLocalTimes = sample.hasLocalTimes() || sample.looksLikeExcel() || isRare;
+      if (formatQuestion != null && !(sample.needsOrder() && sample.orders().isEmpty())) {
+        formatQuestion = new TimeFormats(texts, context.yearMax()).withProposal(formatQuestion);
+      }
     } else {
       syntax = DigitTimeSyntax.of(format, PatternTimeSyntax.of(format, context.yearMax()));
       hasLocalTimes = texts.stream().limit(1).anyMatch(this::isLocal);
     }
     List<String> readable = texts.stream().filter(this::parse).limit(DATE_SAMPLE).toList();
     hasBareDates = !readable.isEmpty() && readable.stream().allMatch(this::isBareDate);
+  }
+
+  private boolean offerFormats(List<String> texts) {
+    List<String> filled =
+        texts.stream().filter(text -> !text.isEmpty()).limit(DATE_SAMPLE).toList();
+    List<Question.Choice> choices =
+        new TimeFormats(filled, context.yearMax())
+            .fitting().stream().map(format -> new Question.Choice(format, format)).toList();
+    if (!choices.isEmpty()) {
+      formatQuestion =
+          Question.of(
+              ReadOption.TIME_FORMAT,
+              "the times, such as '%.40s', have an unusual form".formatted(filled.get(0)),
+              choices);
+    }
+    return !choices.isEmpty();
+  }
+
+  /** The order that a heading such as "Date (MM/DD/YYYY)" states. */
+  private @Nullable DateOrder statedOrder() {
+    String letters =
+        (table.name(indexes[0]) + table.unit(indexes[0]))
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[-./]", "");
+    if (letters.contains("mmddyy")) {
+      return DateOrder.MONTH_FIRST;
+    }
+    return Stream.of("ddmmyy", "ddmmaa", "jjmmaa", "ttmmjj", "ggmmaa").anyMatch(letters::contains)
+        ? DateOrder.DAY_FIRST
+        : null;
   }
 
   private boolean isBareDate(String text) {
@@ -151,6 +187,7 @@ public final class TimeField {
               : "dates such as '%s' are read as %s".formatted(sample.example(), only.description());
       return only;
     }
+    known = known == null ? statedOrder() : known;
     if (known != null && orders.contains(known)) {
       return known;
     }
@@ -221,7 +258,12 @@ public final class TimeField {
     return formatQuestion.reason()
         + (formatQuestion.choices().contains(EXCEL) ? "; if they are " + EXCEL.label() + "," : ":")
         + formatQuestion.choices().stream()
-            .map(choice -> "--time-format " + choice.value())
+            .map(
+                choice ->
+                    (choice.value().matches(".*[ '].*")
+                            ? "--time-format \"%s\""
+                            : "--time-format %s")
+                        .formatted(choice.value()))
             .collect(Collectors.joining(" or ", " pass ", " (timeFormat in a mapping)"));
   }
 

@@ -2,11 +2,17 @@ package org.mesohub.format.table;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.mesohub.Internal;
 import org.mesohub.format.text.CsvFields;
 
 /** Joins the columns of a time into one text. */
-final class TimeJoiner {
-  private static final String SPREADSHEET_MIDNIGHT = "00:00:00";
+@Internal
+public final class TimeJoiner {
+  /** What spreadsheets and data frames append to a date or a whole number. */
+  private static final Pattern PADDING =
+      Pattern.compile("[ T](?:0?0:00(?::00(?:\\.0+)?)?|12:00:00 AM)$|(?<=^[0-9]{1,8})\\.0+$");
+
+  private static final Pattern BARE = Pattern.compile("[0-9]{1,6}(?:\\.0)?");
   private static final int NONE = Integer.MAX_VALUE;
   private static final Pattern DATE_FORMAT = Pattern.compile("[yMdD ./-]+");
 
@@ -14,12 +20,13 @@ final class TimeJoiner {
   static final int CELL_BYTES_MAX = 10;
 
   private final int[] indexes;
+  private final boolean clockFollows;
 
   /** The first of the columns that hold the time of day as bare numbers. */
   private final int firstClockPart;
 
-  /** Whether that column is hours and minutes without leading zeros: 30 for 00:30. */
-  private final boolean isHourMinute;
+  /** The digits of that column with its leading zeros: 4 if 30 is 00:30, and 6 with seconds. */
+  private final int clockDigits;
 
   /** Whether the last column is the time of day in decimal hours. */
   private final boolean endsInDecimalHours;
@@ -28,10 +35,12 @@ final class TimeJoiner {
    * @param format of the joined text; if empty, bare hours, minutes and seconds become {@code
    *     HH:mm:ss}. Decimal hours do so also after the format of a date.
    */
-  TimeJoiner(Table table, int[] indexes, String format) {
+  public TimeJoiner(Table table, int[] indexes, String format) {
     boolean asClock = format.isEmpty();
     this.indexes = indexes;
-    int dateParts = indexes.length > 2 && isBare(table.values(indexes[0]), 4) ? 3 : 1;
+    this.clockFollows =
+        indexes.length > 1 && table.isMostly(indexes[1], cell -> Character.isDigit(cell.charAt(0)));
+    int dateParts = indexes.length > 2 && isBare(table.values(indexes[0])) ? 3 : 1;
     int last = indexes.length - 1;
     this.endsInDecimalHours =
         (asClock
@@ -42,13 +51,18 @@ final class TimeJoiner {
         asClock && !endsInDecimalHours && dateParts < indexes.length
             ? table.values(indexes[dateParts])
             : List.of();
-    this.firstClockPart = isBare(clock, 4) ? dateParts : NONE;
-    this.isHourMinute =
-        firstClockPart != NONE && HourCells.areHourMinute(table, indexes[dateParts]);
+    this.firstClockPart = isBare(clock) ? dateParts : NONE;
+    boolean hasSeconds =
+        4 * clock.stream().filter(cell -> cell.length() > 4 && !cell.contains(".")).count()
+            > clock.size();
+    this.clockDigits =
+        firstClockPart == NONE
+            ? 0
+            : hasSeconds ? 6 : HourCells.areHourMinute(table, indexes[dateParts]) ? 4 : 2;
   }
 
-  private static boolean isBare(List<String> cells, int digitsMax) {
-    long bare = cells.stream().filter(cell -> cell.matches("[0-9]{1," + digitsMax + "}")).count();
+  private static boolean isBare(List<String> cells) {
+    long bare = cells.stream().filter(cell -> BARE.matcher(cell).matches()).count();
     return 2 * bare > cells.size();
   }
 
@@ -69,26 +83,29 @@ final class TimeJoiner {
   }
 
   /** Empty if one of the cells is, because a date alone would mean midnight. */
-  String text(TableRow row) {
+  public String text(TableRow row) {
     var text = new StringBuilder();
     for (int i = 0; i < indexes.length; i++) {
       String cell = row.cell(indexes[i]).replace('\u00A0', ' ').strip();
       if (cell.isEmpty()) {
         return "";
       }
+      if (indexes.length > 1
+          && (cell.endsWith(".0") || (i == 0 && clockFollows && cell.length() > CELL_BYTES_MAX))) {
+        cell = PADDING.matcher(cell).replaceFirst("");
+      }
       text.append(i == 0 ? "" : i > firstClockPart ? ":" : " ");
       if (endsInDecimalHours && i == indexes.length - 1) {
         text.append(HourCells.clock(cell));
       } else if (i >= firstClockPart) {
-        int digits = i == firstClockPart && isHourMinute ? 4 : 2;
+        int digits = i == firstClockPart ? clockDigits : 2;
         text.append("0".repeat(Math.max(0, digits - cell.length()))).append(cell);
       } else {
-        int dateChars = cell.length() - SPREADSHEET_MIDNIGHT.length() - 1;
-        boolean padded =
-            i + 1 < indexes.length && dateChars > 0 && cell.endsWith(SPREADSHEET_MIDNIGHT);
-        text.append(cell, 0, padded ? dateChars : cell.length());
+        text.append(cell);
       }
     }
-    return firstClockPart == indexes.length - 1 && !isHourMinute ? text + ":00" : text.toString();
+    return firstClockPart == indexes.length - 1 && clockDigits == 2
+        ? text + ":00"
+        : text.toString();
   }
 }

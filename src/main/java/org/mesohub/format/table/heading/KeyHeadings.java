@@ -2,38 +2,40 @@ package org.mesohub.format.table.heading;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.Resources;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.ZoneNames;
 
 /** Recognizes the headings of the columns that identify a row: station, network and time. */
 public final class KeyHeadings {
+  private static final Map<String, List<String>> LISTS =
+      Resources.lines(KeyHeadings.class, "keys.tsv")
+          .map(line -> line.split("[\t ]"))
+          .collect(
+              Collectors.groupingBy(
+                  words -> words[0],
+                  Collectors.flatMapping(
+                      words ->
+                          Stream.of(words)
+                              .skip(1)
+                              .map(word -> String.join("", Heading.words(word))),
+                      Collectors.toUnmodifiableList())));
+
   /** Headings of station ids, the most certain first. */
-  public static final List<String> STATION =
-      List.of(
-          "station",
-          "stationid",
-          "stid",
-          "stn",
-          "stnid",
-          "stationsid",
-          "stationcode",
-          "stationnumber",
-          "wigosstationidentifier",
-          "wigosid",
-          "primaryid",
-          "siteid",
-          "sitecode",
-          "icao",
-          "wmoid",
-          Heading.of("지점", "").key());
+  public static final List<String> STATION = list("station");
 
   /** Headings that name the station only for lack of a better one. */
-  public static final List<String> STATION_FALLBACK =
-      List.of("site", "id", "stationname", "sitename", "location", "name");
+  public static final List<String> STATION_FALLBACK = list("station-fallback");
 
   /** Keys of further station ids, which show whether a name or an option would merge stations. */
   public static final Pattern OTHER_ID =
@@ -41,41 +43,33 @@ public final class KeyHeadings {
           "(?:climate|wmo|coop|.*station|stn|site)(?:id|identifier|no|nr|num|number|code|abbr)"
               + "|wban|usaf|numposte|indicativo|stationsnummer|fmisid");
 
-  public static final List<String> NETWORK =
-      List.of("network", "networkid", "mnet", "mnetid", "mesonet", "mesowestnetworkid");
+  public static final List<String> NETWORK = list("network");
 
-  private static final Set<String> TIME_WORDS =
-      Set.of(
-          "time",
-          "date",
-          "timestamp",
-          "datetime",
-          "valid",
-          "when",
-          "epoch",
-          "ts",
-          "dt",
-          "utc",
-          "dateutc",
-          "obstime",
-          "validtime",
-          "unixtime",
-          "datum",
-          "zeit",
-          "uhrzeit",
-          "zeitstempel",
-          "tijd",
-          "heure",
-          "fecha",
-          "hora",
-          "yyyymmdd",
-          "yyyymmddhh",
-          "aaaammjj",
-          "aaaammjjhh");
+  private static final Set<String> TIME_WORDS = Set.copyOf(list("time"));
 
   private static final Pattern ZONE_NAME = Pattern.compile("[A-Z][a-z]+/[A-Za-z_/]+");
 
   private KeyHeadings() {}
+
+  /** A list of keys.tsv, as {@link Heading#key}s. */
+  @Internal
+  public static List<String> list(String name) {
+    return Objects.requireNonNull(LISTS.get(name), name);
+  }
+
+  /** Whether one of a heading's words is in a list. */
+  @Internal
+  public static boolean hasWord(Heading heading, String list) {
+    return !Collections.disjoint(list(list), heading.words());
+  }
+
+  /** Whether a heading names a part of a time, perhaps in two languages or with its zone. */
+  @Internal
+  public static boolean isPart(Heading heading, String part) {
+    return hasWord(heading, part)
+        && heading.words().stream()
+            .allMatch(word -> list(part).contains(word) || list("time-filler").contains(word));
+  }
 
   /** Whether a heading speaks of a date or a time. */
   public static boolean isTime(Heading heading) {

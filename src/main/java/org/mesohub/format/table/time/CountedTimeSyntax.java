@@ -5,12 +5,17 @@ import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
+import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 
 /** Timestamps that are a number of units since an epoch. */
 public enum CountedTimeSyntax implements TimeSyntax {
   EPOCH("epoch", "a number of seconds since 1970", ClockTime.SECOND),
   EPOCH_MS("epoch-ms", "a number of milliseconds since 1970", 1_000),
+  @Internal
+  EPOCH_US("epoch-us", "a number of microseconds since 1970", 1),
+  @Internal
+  EPOCH_NS("epoch-ns", "a number of nanoseconds since 1970", 0.001),
   /** Local days since 1899-12-30, rounded to the second. */
   EXCEL("excel", "a spreadsheet's date number", Day.MICROS);
 
@@ -21,10 +26,10 @@ public enum CountedTimeSyntax implements TimeSyntax {
   private final String expected;
   private final BigDecimal unitMicros;
 
-  CountedTimeSyntax(String keyword, String expected, long unitMicros) {
+  CountedTimeSyntax(String keyword, String expected, double unitMicros) {
     this.keyword = keyword;
     this.expected = expected;
-    this.unitMicros = BigDecimal.valueOf(unitMicros);
+    this.unitMicros = BigDecimal.valueOf(unitMicros).stripTrailingZeros();
   }
 
   /** The syntax that a time format names by its keyword. */

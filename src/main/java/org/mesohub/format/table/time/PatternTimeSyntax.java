@@ -137,7 +137,9 @@ public final class PatternTimeSyntax implements TimeSyntax {
       int zeros = Math.max(0, 4 - (text.length() - last));
       text = text.substring(0, last) + "0".repeat(zeros) + text.substring(last);
     }
-    return parse(exact, text, out) || parse(lenient, text, out);
+    return parse(exact, text, out)
+        || parse(lenient, text, out)
+        || parse(lenient, TimeSpellings.withEnglishMonths(text), out);
   }
 
   private boolean parse(DateTimeFormatter formatter, String text, ClockTime out) {

@@ -1,7 +1,11 @@
 package org.mesohub.format.table.time;
 
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -9,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 
@@ -18,8 +23,10 @@ import org.mesohub.observation.Timestamps;
  * what is the next day in one order only.
  */
 public final class TimeSample {
-  private static final Pattern EPOCH = Pattern.compile("[0-9]{9,10}(?:[.,][0-9]+)?");
-  private static final Pattern EPOCH_MS = Pattern.compile("[0-9]{13}(?:[.,]0+)?");
+  private static final Pattern EPOCH =
+      Pattern.compile("([0-9]{9,10}|[0-9]{13}|1[0-9]{15}|1[0-9]{18})(?:[.,][0-9]+)?");
+  private static final Pattern SHORT_DATE =
+      Pattern.compile("[0-9]{2}(?:0[1-9]|1[0-2])[0-3][0-9][0-2][0-9][0-5][0-9]");
   private static final Pattern EXCEL = Pattern.compile("[1-6][0-9]{4}(?:[.,][0-9]+)?");
 
   private static final int SPAN_RATIO = 10;
@@ -35,8 +42,8 @@ public final class TimeSample {
   private final int yearMax;
   private int dates;
   private int unorderedDates;
-  private int epochs;
-  private int epochsMs;
+  private final Map<TimeSyntax, Integer> epochs = new LinkedHashMap<>();
+  private final List<String> texts;
   private int excelDates;
   private boolean ordersDiffer;
   private boolean hasLocalTimes;
@@ -48,12 +55,55 @@ public final class TimeSample {
   public TimeSample(List<String> texts, int yearMax, boolean american) {
     this.scanner = new TimeScanner(american);
     this.yearMax = yearMax;
+    this.texts = texts;
     texts.forEach(this::add);
   }
 
-  /** Whether a text may be a count of seconds or milliseconds since 1970. */
+  /** Whether a text may be a count of seconds or of their fractions since 1970. */
   public static boolean isEpoch(String text) {
-    return EPOCH.matcher(text).matches() || EPOCH_MS.matcher(text).matches();
+    return EPOCH.matcher(text).matches();
+  }
+
+  private static TimeSyntax epochSyntax(String text) {
+    return switch ((int) text.chars().takeWhile(Character::isDigit).count()) {
+      case 13 -> CountedTimeSyntax.EPOCH_MS;
+      case 16 -> CountedTimeSyntax.EPOCH_US;
+      case 19 -> CountedTimeSyntax.EPOCH_NS;
+      default -> CountedTimeSyntax.EPOCH;
+    };
+  }
+
+  /** The instant of a text that has an offset or counts from 1970; else null. */
+  @Internal
+  public static @Nullable Instant instant(String text, int yearMax) {
+    var time = new ClockTime();
+    byte[] b = text.getBytes(StandardCharsets.UTF_8);
+    TimeSyntax syntax =
+        isEpoch(text) ? epochSyntax(text) : new CommonTimeSyntax(null, yearMax, false);
+    return b.length > 0
+            && syntax.parse(b, 0, b.length, time)
+            && time.offsetSeconds > ZoneNames.AMBIGUOUS
+        ? Instant.ofEpochSecond(time.shownMicros / ClockTime.SECOND - time.offsetSeconds)
+        : null;
+  }
+
+  /** The offset at which a local time shows an instant, to the minute; null if there is none. */
+  @Internal
+  public static @Nullable ZoneOffset offset(String local, Instant instant, int yearMax) {
+    var scanner = new TimeScanner(false);
+    if (scanner.scan(local)
+        && scanner.hasClock()
+        && scanner.offsetSeconds() == ClockTime.NO_OFFSET) {
+      for (DateOrder order : scanner.orders()) {
+        long seconds =
+            scanner.shownMicros(order, yearMax) / ClockTime.SECOND - instant.getEpochSecond();
+        long rounded = 900 * Math.round(seconds / 900.0);
+        if (Math.abs(rounded) <= 14 * 3_600 && Math.abs(seconds - rounded) < 60) {
+          return ZoneOffset.ofTotalSeconds((int) rounded);
+        }
+      }
+    }
+    return null;
   }
 
   private void add(String text) {
@@ -66,9 +116,7 @@ public final class TimeSample {
         addUnordered(text, orders);
       }
     } else if (EPOCH.matcher(text).matches()) {
-      epochs++;
-    } else if (EPOCH_MS.matcher(text).matches()) {
-      epochsMs++;
+      epochs.merge(epochSyntax(text), 1, Integer::sum);
     } else if (EXCEL.matcher(text).matches()) {
       excelDates++;
     }
@@ -103,10 +151,20 @@ public final class TimeSample {
 
   /** The syntax of counted times if most are such; else null. */
   public @Nullable TimeSyntax counted() {
-    if (epochs > dates) {
-      return CountedTimeSyntax.EPOCH;
-    }
-    return epochsMs > dates ? CountedTimeSyntax.EPOCH_MS : null;
+    return epochs.entrySet().stream()
+        .filter(count -> count.getValue() > dates)
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .orElse(null);
+  }
+
+  /** Whether most times have no common form, or all seeming epochs are also yyMMddHHmm. */
+  @Internal
+  public boolean hasRareForm() {
+    return counted() == null
+        ? 2L * (dates + excelDates) < texts.stream().filter(text -> !text.isEmpty()).count()
+        : texts.stream().allMatch(SHORT_DATE.asMatchPredicate())
+            && texts.stream().map(text -> text.substring(0, 8)).distinct().count() > 12;
   }
 
   /** Whether the times look like a spreadsheet's date numbers, which other day counts do too. */

@@ -47,6 +47,15 @@ public final class TimeScanner {
 
   /** Whether a text has the form of a timestamp; its date may still be invalid in every order. */
   public boolean scan(byte[] bytes, int from, int to) {
+    if (scanCommon(bytes, from, to)) {
+      return true;
+    }
+    String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);
+    byte[] common = TimeSpellings.common(text).getBytes(StandardCharsets.UTF_8);
+    return scanCommon(common, 0, common.length);
+  }
+
+  private boolean scanCommon(byte[] bytes, int from, int to) {
     start(bytes, from, to);
     skipWeekday();
     if (!date()) {
@@ -247,12 +256,12 @@ public final class TimeScanner {
       return false;
     } else if (skipOne(":.h")) {
       minute = number();
-      if (width != 2) {
+      if (!isClockPart()) {
         return false;
       }
       if (skipOne(":.")) {
         second = number();
-        if (width != 2) {
+        if (!isClockPart()) {
           return false;
         }
       } else if (at < end && b[at] == ',') {
@@ -268,6 +277,11 @@ public final class TimeScanner {
     }
     clockMicros = ClockTime.clock(half < 0 ? hour : hour % 12 + 12L * half, minute, second, micros);
     return clockMicros >= 0;
+  }
+
+  /** Microcontrollers print 12:05:03 as 12:5:3. */
+  private boolean isClockPart() {
+    return width == 2 || (width == 1 && b[at - 2] == ':');
   }
 
   /** Microseconds; further digits are dropped. -1 without digits. */

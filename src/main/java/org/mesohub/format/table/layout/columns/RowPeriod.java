@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.mesohub.Internal;
+import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
-import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
@@ -30,11 +31,14 @@ public enum RowPeriod {
 
   private static final Pattern YEAR_MONTH =
       Pattern.compile("(?:1[89]|2[01])[0-9]{2}([-/]?)(?:0[1-9]|1[0-2])(?:\\1(01)( 00:00:00)?)?");
-  private static final Pattern MIDNIGHT = Pattern.compile(".*[ T]0?0:00(?::00(?:\\.0+)?)?");
-  private static final Pattern CLOCK_OR_COUNT = Pattern.compile("[HhKk]|epoch");
+  private static final Pattern MIDNIGHT =
+      Pattern.compile(".*[ T](?:0?0:00(?::00(?:\\.0+)?)?|12:00(?::00)? AM)");
+  private static final Pattern CLOCK_OR_COUNT = Pattern.compile("[HhKk]|epoch|year-day");
+  private static final Pattern CLOCK = Pattern.compile("[0-9]:[0-9]");
   private static final Pattern DAY_NUMBER = Pattern.compile("[0-9]{5}");
   private static final List<String> POSITION = List.of("latitude", "longitude", "surface_altitude");
   private static final int DATES_MIN = 3;
+  private static final int DATES_PER_ODD = 10;
   private static final long WEEK = 7 * Day.MICROS;
 
   private final int seconds;
@@ -52,7 +56,7 @@ public enum RowPeriod {
     if (!first.matches()) {
       return "";
     }
-    List<String> cells = table.values(index).stream().filter(cell -> !cell.isEmpty()).toList();
+    List<String> cells = table.values(index).stream().filter(RowPeriod::beginsWithDigit).toList();
     boolean hasDay = first.group(2) != null;
     boolean areMonths =
         cells.stream()
@@ -125,29 +129,40 @@ public enum RowPeriod {
         && IntStream.range(1, times.length).allMatch(i -> times[i] - times[i - 1] >= microsMin);
   }
 
-  private static boolean hasOnlyDates(Table table, TimeColumns times, String format) {
-    if (times.indexes().size() > 1) {
-      return times.endsInDay(table);
+  private static boolean beginsWithDigit(String cell) {
+    return !cell.isEmpty() && Character.isDigit(cell.charAt(0));
+  }
+
+  static boolean isMidnight(String cell) {
+    return MIDNIGHT.matcher(cell).matches();
+  }
+
+  /** Whether the times are dates without a time of day, but for a footer or a few odd cells. */
+  @Internal
+  public static boolean hasOnlyDates(Table table, TimeColumns times, String givenFormat) {
+    String format = givenFormat.isEmpty() ? times.format() : givenFormat;
+    if (CLOCK_OR_COUNT.matcher(format).find()) {
+      return false;
     }
     var scanner = new TimeScanner(false);
-    boolean isDateFormat = !format.isEmpty() && !CLOCK_OR_COUNT.matcher(format).find();
-    boolean any = false;
-    for (TableRow row : table.rows()) {
-      String cell = row.cell(times.indexes().get(0));
-      if (scanner.scan(cell)) {
-        if (scanner.hasClock() || scanner.offsetSeconds() != ClockTime.NO_OFFSET) {
-          return false;
-        }
-        any = true;
-      } else if (format.equals("excel")
-          ? !DAY_NUMBER.matcher(cell).matches()
-          : cell.contains(":")) {
-        return false;
-      } else {
-        any |= isDateFormat;
+    int dates = 0;
+    int clocks = 0;
+    for (var texts = times.texts(table).iterator();
+        texts.hasNext() && DATES_PER_ODD * clocks <= table.rows().size(); ) {
+      String text = texts.next();
+      boolean isCommon = scanner.scan(text);
+      if (isCommon || (!format.isEmpty() && beginsWithDigit(text))) {
+        boolean hasClock =
+            isCommon
+                ? scanner.hasClock() || scanner.offsetSeconds() != ClockTime.NO_OFFSET
+                : format.equals("excel")
+                    ? !DAY_NUMBER.matcher(text).matches()
+                    : CLOCK.matcher(text).find();
+        clocks += hasClock ? 1 : 0;
+        dates += hasClock ? 0 : 1;
       }
     }
-    return any;
+    return dates > DATES_PER_ODD * clocks;
   }
 
   /** Spreadsheets and data frames write dates with a time of day. */
@@ -155,8 +170,10 @@ public enum RowPeriod {
     int index = times.indexes().get(0);
     return times.indexes().size() == 1
         && table.rows().size() >= DATES_MIN
-        && table.rows().stream().allMatch(row -> MIDNIGHT.matcher(row.cell(index)).matches())
-        && table.values(index).stream().distinct().count() >= DATES_MIN
+        && table.rows().stream()
+            .allMatch(row -> isMidnight(row.cell(index)) || !CellKinds.isValue(row.cell(index)))
+        && table.values(index).stream().filter(RowPeriod::isMidnight).distinct().count()
+            >= DATES_MIN
         && (!table.heading(index).key().contains("time")
             || values.stream().anyMatch(Synonyms::namesExtreme));
   }

@@ -1,23 +1,28 @@
 package org.mesohub.format.table.layout.columns;
 
+import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.HourCells;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TimeField;
+import org.mesohub.format.table.TimeJoiner;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.Synonyms;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.PatternTimeSyntax;
+import org.mesohub.format.table.time.TimeFormats;
 import org.mesohub.format.table.time.TimeSample;
 import org.mesohub.format.table.time.TimeScanner;
 import org.mesohub.format.table.time.ZoneNames;
@@ -29,54 +34,134 @@ import org.mesohub.format.table.time.ZoneNames;
  * @param format the pattern of the joined cells; empty if it can be detected
  */
 public record TimeColumns(List<Integer> indexes, String format) {
-  private static final TimeColumns NONE = new TimeColumns(List.of(), "");
+  static final TimeColumns NONE = new TimeColumns(List.of(), "");
   private static final int CELLS_MAX = 50;
   private static final int UNNAMED_COLUMNS_MAX = 64;
 
+  private static final String EXCEL_NO_DATE = "1899-12-30 ";
   private static final Pattern AM_PM = Pattern.compile("(?i)[ap]\\.?m\\.?");
   private static final Pattern EXCEL_DAYS = Pattern.compile("[1-6][0-9]{4}[.,][0-9]+");
   private static final Pattern BARE_CLOCK = Pattern.compile("[0-9]{1,4}");
 
-  private static final Pattern HOUR_MINUTE = Pattern.compile("(?:[01]?[0-9]|2[0-4])?[0-5]?[0-9]");
-  private static final List<String> STANDARD_ZONES = List.of("EST", "CST", "MST", "PST", "HST");
-
   private static final Pattern ZONED_CLOCK = Pattern.compile("[0-9]{4} ?(?:UTC|GMT|Z)");
-  private static final Pattern FINER =
-      Pattern.compile("d|h|hh|hr|date|.*day|dayof.*|hour.*|time|week|dekad");
-  private static final List<String> YEARS =
-      List.of("year", "yyyy", "yr", "yy", "jahr", "ano", "anno", "annee", "jaar", "vuosi", "年");
-  private static final List<String> MONTHS =
-      List.of(
-          "month",
-          "monthofyear",
-          "mon",
-          "mo",
-          "monat",
-          "mes",
-          "mese",
-          "mois",
-          "maand",
-          "kk",
-          "月",
-          "yearmonth",
-          "yyyymm",
-          "aaaamm");
-  private static final List<String> DAYS =
-      List.of(
-          "day", "dayofmonth", "dd", "dy", "da", "tag", "dia", "giorno", "jour", "dag", "pv", "日");
-  private static final List<String> DAYS_OF_YEAR = List.of("doy", "dayofyear", "jday", "julianday");
+  private static final Pattern HAS_CLOCK = Pattern.compile("[0-9][:h][0-9]|^[0-9.,]{9,}$|^.{12}");
+  private static final Pattern OTHER_EVENT =
+      Pattern.compile("max|min(?!ute)|high|low|peak|gust|sun|moon");
 
   private enum Kind {
     TIMESTAMP,
     DATE,
     CLOCK,
+    /** Headed as the time, but in an unknown form. */
+    UNREADABLE,
     OTHER
   }
 
   public static TimeColumns find(Table table) {
-    TimeColumns found = dateAndClock(table);
+    List<Kind> kinds = kinds(table);
+    return completed(table, dateAndClock(table, kinds)).orWithOffset(table, kinds);
+  }
+
+  private static List<Kind> kinds(Table table) {
+    return IntStream.range(0, table.width()).mapToObj(i -> kind(table, i)).toList();
+  }
+
+  /** What may be the time where {@link #find} has none, the likeliest first. */
+  @Internal
+  public static List<TimeColumns> candidates(Table table) {
+    List<Kind> kinds = kinds(table);
+    List<TimeColumns> found = new ArrayList<>();
+    for (int i = 0; i < Math.min(table.width(), UNNAMED_COLUMNS_MAX); i++) {
+      Kind kind = kind(table, i, true);
+      int clock = kinds.subList(i, kinds.size()).indexOf(Kind.CLOCK);
+      if (kind == Kind.DATE && clock > 0 && (table.hasHeading() || clock == 1)) {
+        found.add(of(i, i + clock));
+      } else if (kind == Kind.DATE) {
+        found.add(new TimeColumns(new TimeParts(table).withClock(List.of(i)), ""));
+      } else if (kind == Kind.TIMESTAMP
+              && (kinds.get(i) == kind || table.isMostly(i, TimeSample::isEpoch) || i == 0)
+          || (i == 0
+              && !new TimeFormats(table.values(0), table.context().yearMax())
+                  .fitting()
+                  .isEmpty())) {
+        found.add(of(i));
+      }
+    }
+    found.add(new TimeParts(table).byCells());
+    return found.stream()
+        .filter(time -> !time.indexes.isEmpty())
+        .map(time -> completed(table, time))
+        .filter(time -> time.distinct(table) > 1 || kinds.get(time.indexes.get(0)) != Kind.OTHER)
+        .sorted(
+            Comparator.comparing((TimeColumns time) -> !isClockOfRow(table, time.indexes.get(0)))
+                .thenComparing(time -> -time.distinct(table))
+                .thenComparing(time -> !table.heading(time.indexes.get(0)).words().contains("end"))
+                .thenComparing(
+                    time ->
+                        TimeSample.instant(
+                                time.texts(table).findFirst().orElse(""), table.context().yearMax())
+                            == null))
+        .toList();
+  }
+
+  /** The joined cells of the sampled rows. */
+  Stream<String> texts(Table table) {
+    String given = table.context().settings().timeFormat();
+    return table.rows().stream()
+        .map(new TimeJoiner(table, positions(), given.isEmpty() ? format : given)::text);
+  }
+
+  private long distinct(Table table) {
+    return texts(table).distinct().count();
+  }
+
+  /** Prefers a column with the same times and their offset, unless the sender gave a local zone. */
+  private TimeColumns orWithOffset(Table table, List<Kind> kinds) {
+    if (indexes.isEmpty()
+        || statedZone(table, positions()) != null
+        || !table.context().settings().timeFormat().isEmpty()) {
+      return this;
+    }
+    ZoneId given = table.context().settings().zone();
+    int yearMax = table.context().yearMax();
+    for (int other = 0; other < kinds.size(); other++) {
+      if (kinds.get(other) != Kind.TIMESTAMP
+          || indexes.contains(other)
+          || !isClockOfRow(table, other)) {
+        continue;
+      }
+      List<String> local = texts(table).limit(CELLS_MAX).toList();
+      int same = 0;
+      int contradicting = 0;
+      for (int row = 0; row < local.size(); row++) {
+        Instant instant = TimeSample.instant(table.rows().get(row).cell(other), yearMax);
+        ZoneOffset offset =
+            instant == null ? null : TimeSample.offset(local.get(row), instant, yearMax);
+        same += offset == null ? 0 : 1;
+        contradicting +=
+            offset != null && (given == null || !given.getRules().getOffset(instant).equals(offset))
+                ? 1
+                : 0;
+      }
+      if (4 * same >= 3 * local.size()
+          && 2 * contradicting > same
+          && of(other).distinct(table) >= distinct(table) - 1) {
+        if (given == null || given.normalized().equals(ZoneOffset.UTC)) {
+          return of(other);
+        }
+        table.warn(
+            "the times were read in %s, as given, but '%s' shows another offset; to use that column, leave out --zone"
+                .formatted(given, table.name(other)));
+      }
+    }
+    return this;
+  }
+
+  /** Adds the format of months, or the columns of AM or PM and of the offset. */
+  private static TimeColumns completed(Table table, TimeColumns found) {
     if (found.indexes.size() <= 1) {
-      int month = found.indexes.isEmpty() ? table.indexOfKey(MONTHS) : found.indexes.get(0);
+      int month =
+          found.indexes.isEmpty() ? new TimeParts(table).find("month") : found.indexes.get(0);
       String format = month < 0 ? "" : RowPeriod.monthFormat(table, month);
       // Under another heading, 200105 may be a day of 2020.
       if (!format.isEmpty() && (found.indexes.isEmpty() || !format.equals("yyyyMM"))) {
@@ -88,36 +173,32 @@ public record TimeColumns(List<Integer> indexes, String format) {
     }
     List<Integer> indexes = new ArrayList<>(found.indexes);
     int last = indexes.get(indexes.size() - 1);
-    if (last + 1 < table.width() && isAll(table, last + 1, cell -> AM_PM.matcher(cell).matches())) {
+    if (table.rows().stream().limit(2).anyMatch(row -> AM_PM.matcher(row.cell(last + 1)).matches())
+        && table.isMostly(last + 1, cell -> AM_PM.matcher(cell).matches())) {
       indexes.add(last + 1);
     }
     int zone = StatedZones.column(table);
     if (zone >= 0
         && statedZone(table, found.positions()) == null
-        && isAll(
-            table,
+        && table.isMostly(
             last,
             cell -> !cell.matches(".*:.*(?:[Zz]|UTC|[+-][0-9:]+)") && !TimeSample.isEpoch(cell))
-        && isAll(
-            table, zone, cell -> ZoneNames.offsetSeconds(cell, false) != ClockTime.NO_OFFSET)) {
+        && table.isMostly(
+            zone, cell -> ZoneNames.offsetSeconds(cell, false) != ClockTime.NO_OFFSET)) {
       indexes.add(zone);
     }
     return new TimeColumns(indexes, "");
   }
 
-  private static boolean isAll(Table table, int index, Predicate<String> test) {
-    List<String> cells =
-        table.values(index).stream().limit(CELLS_MAX).filter(cell -> !cell.isEmpty()).toList();
-    return !cells.isEmpty() && cells.stream().allMatch(test);
-  }
-
-  private static TimeColumns dateAndClock(Table table) {
-    List<Kind> kinds = IntStream.range(0, table.width()).mapToObj(i -> kind(table, i)).toList();
+  private static TimeColumns dateAndClock(Table table, List<Kind> kinds) {
     int timestamp = best(table, kinds, Kind.TIMESTAMP);
     int date = best(table, kinds, Kind.DATE);
     int clock = best(table, kinds, Kind.CLOCK);
     if (date >= 0 && timestamp < 0 && hasOnlyTimesOfExtremes(table, kinds, date)) {
       return of(date);
+    }
+    if (timestamp >= 0 && clock < 0 && date < 0 && isAtMidnight(table, timestamp)) {
+      return new TimeColumns(new TimeParts(table).withClock(List.of(timestamp)), "");
     }
     boolean namedTimestamp = timestamp >= 0 && KeyHeadings.isOnlyTime(table.heading(timestamp));
     if (namedTimestamp && (clock < 0 || !isAtMidnight(table, timestamp))) {
@@ -133,7 +214,18 @@ public record TimeColumns(List<Integer> indexes, String format) {
             || KeyHeadings.isTime(table.heading(timestamp)))) {
       return of(timestamp);
     }
-    return date >= 0 ? withClockParts(table, List.of(date)) : fromParts(table);
+    var parts = new TimeParts(table);
+    TimeColumns found =
+        date >= 0 ? new TimeColumns(parts.withClock(List.of(date)), "") : parts.byHeadings();
+    // Such times are asked about, or rejected with the reason. Beside a date, Ts is a temperature.
+    int unreadable = best(table, kinds, Kind.UNREADABLE);
+    if (unreadable >= 0
+        && found.indexes.size() <= 1
+        && !kinds.contains(Kind.TIMESTAMP)
+        && (date < 0 || table.heading(unreadable).key().length() > 2)) {
+      return clock >= 0 && isClockOfRow(table, clock) ? of(unreadable, clock) : of(unreadable);
+    }
+    return found;
   }
 
   private static TimeColumns of(Integer... indexes) {
@@ -142,8 +234,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
 
   /** Not the time of a day's maximum, or of sunrise. */
   private static boolean isClockOfRow(Table table, int index) {
-    Heading heading = table.heading(index);
-    return !heading.key().matches(".*(max|min|high|low|peak|gust|sun).*");
+    return !OTHER_EVENT.matcher(table.heading(index).key()).find();
   }
 
   /** As in "Date, Max Temp, Time, Min Temp, Time", with one row per date. */
@@ -156,129 +247,15 @@ public record TimeColumns(List<Integer> indexes, String format) {
   }
 
   private static boolean isAtMidnight(Table table, int index) {
-    return table.values(index).stream()
-        .allMatch(
-            cell -> cell.endsWith("00:00:00") || !cell.matches(".*[0-9][:h][0-9].*|[0-9.,]{9,}"));
-  }
-
-  private static TimeColumns fromParts(Table table) {
-    int year = table.indexOfKey(YEARS);
-    int month = table.indexOfKey(MONTHS);
-    int day = table.indexOfKey(DAYS);
-    if (month < 0) {
-      month = table.names().indexOf("MM");
-    }
-    if (month < 0
-        && day < 0
-        && year >= 0
-        && table.indexOf("m") == year + 1
-        && table.indexOf("d") == year + 2) {
-      month = year + 1;
-      day = year + 2;
-    }
-    if (year >= 0 && month >= 0 && day >= 0) {
-      TimeColumns parts = withClockParts(table, List.of(year, month, day));
-      boolean shortYears = table.values(year).stream().anyMatch(cell -> cell.length() == 2);
-      return shortYears
-          ? new TimeColumns(parts.indexes, "yy M d" + clockFormat(table, parts.indexes, 3))
-          : parts;
-    }
-    int dayOfYear = table.indexOfKey(DAYS_OF_YEAR);
-    if (year >= 0
-        && month >= 0
-        && dayOfYear < 0
-        && table.headings().stream().noneMatch(heading -> FINER.matcher(heading.key()).matches())) {
-      return new TimeColumns(List.of(year, month), monthPattern(table, month));
-    }
-    if (year < 0 || dayOfYear < 0) {
-      return NONE;
-    }
-    List<Integer> indexes = withClockParts(table, List.of(year, dayOfYear)).indexes;
-    return new TimeColumns(indexes, "yyyy D" + clockFormat(table, indexes, 2));
-  }
-
-  private static String monthPattern(Table table, int month) {
-    return isAll(table, month, CellKinds::isNumber)
-        ? "yyyy M"
-        : isAll(table, month, cell -> cell.length() == 3) ? "yyyy MMM" : "yyyy MMMM";
+    return table.rows().stream()
+        .map(row -> row.cell(index))
+        .allMatch(cell -> RowPeriod.isMidnight(cell) || !HAS_CLOCK.matcher(cell).find());
   }
 
   /** Whether the times are read as months. */
   public boolean isMonthly(Table table) {
     String given = table.context().settings().timeFormat();
     return PatternTimeSyntax.isMonthly(given.isEmpty() ? format : given);
-  }
-
-  /** Whether the last column is a day of the month or year, so that no time of day follows. */
-  boolean endsInDay(Table table) {
-    String key = table.heading(indexes.get(indexes.size() - 1)).key();
-    return DAYS.contains(key) || DAYS_OF_YEAR.contains(key) || key.equals("d");
-  }
-
-  private static String clockFormat(Table table, List<Integer> indexes, int dateParts) {
-    if (indexes.size() == dateParts) {
-      return "";
-    }
-    List<String> hours = table.values(indexes.get(dateParts));
-    if (hours.stream().anyMatch(cell -> cell.contains(":") || cell.matches("[0-9]+[.,][0-9]+"))) {
-      return "";
-    }
-    return HourCells.areHourMinute(table, indexes.get(dateParts))
-        ? " HHmm"
-        : " H m s".substring(0, 2 * (indexes.size() - dateParts));
-  }
-
-  private static TimeColumns withClockParts(Table table, List<Integer> date) {
-    List<Integer> indexes = new ArrayList<>(date);
-    List<List<String>> parts =
-        List.of(
-            List.of(
-                "hour",
-                "hourofday",
-                "hh",
-                "hr",
-                "hhmm",
-                "hrmn",
-                "time",
-                "stunde",
-                "uhrzeit",
-                "hourutc",
-                "timeutc",
-                "hora",
-                "horautc",
-                "heure",
-                "ora",
-                "uur",
-                "klo",
-                "hourlst",
-                "hourminute"),
-            List.of("minute", "min", "mn", "mi"),
-            List.of("second", "sec", "ss"));
-    for (List<String> part : parts) {
-      int index = table.indexOfKey(part);
-      if (index < 0 && part.contains("minute") && indexes.size() == 4) {
-        index = table.names().indexOf("mm");
-      }
-      if (index < 0 && part.contains("hour")) {
-        index = clockNamedByZone(table, date.get(date.size() - 1) + 1);
-      }
-      if (index < 0 || indexes.contains(index)) {
-        break;
-      }
-      indexes.add(index);
-    }
-    return new TimeColumns(indexes, "");
-  }
-
-  /** The column, if it has hours and minutes under a heading such as MST; else -1. */
-  private static int clockNamedByZone(Table table, int index) {
-    boolean isClock =
-        index < table.width()
-            && STANDARD_ZONES.contains(table.name(index))
-            && isAll(table, index, HOUR_MINUTE.asMatchPredicate())
-            && table.values(index).stream().anyMatch(cell -> cell.length() > 2)
-            && table.values(index - 1).stream().distinct().count() < table.values(index).size();
-    return isClock ? index : -1;
   }
 
   /** The only column of a kind with the most fitting heading; -1 for none or several. */
@@ -304,7 +281,15 @@ public record TimeColumns(List<Integer> indexes, String format) {
   }
 
   private static Kind kind(Table table, int index) {
-    boolean named = KeyHeadings.isTime(table.heading(index));
+    Heading heading = table.heading(index);
+    return kind(
+        table, index, KeyHeadings.isTime(heading) || KeyHeadings.isPart(heading, "time-hint"));
+  }
+
+  /**
+   * @param named whether numbers may be times
+   */
+  private static Kind kind(Table table, int index, boolean named) {
     if (!named && index >= UNNAMED_COLUMNS_MAX) {
       return Kind.OTHER;
     }
@@ -325,7 +310,9 @@ public record TimeColumns(List<Integer> indexes, String format) {
       if (CellKinds.isNumber(cell) && !named) {
         continue;
       }
-      if (scanner.scan(cell)) {
+      if (cell.startsWith(EXCEL_NO_DATE)) {
+        clocks++;
+      } else if (scanner.scan(cell)) {
         timestamps += scanner.hasClock() ? 1 : 0;
         dates += scanner.hasClock() ? 0 : 1;
       } else if (TimeSample.isEpoch(cell) || EXCEL_DAYS.matcher(cell).matches()) {
@@ -335,14 +322,16 @@ public record TimeColumns(List<Integer> indexes, String format) {
       }
     }
     if (2 * (timestamps + dates) > cells.size()) {
-      return timestamps > 0 ? Kind.TIMESTAMP : Kind.DATE;
+      return 10 * timestamps > dates ? Kind.TIMESTAMP : Kind.DATE;
     }
     if (2 * clocks > cells.size()) {
       return Kind.CLOCK;
     }
-    // Times in an unknown form are rejected row by row, with the reason.
+
     boolean bareClock = !cells.isEmpty() && cells.stream().allMatch(BARE_CLOCK.asMatchPredicate());
-    return KeyHeadings.isOnlyTime(table.heading(index)) && !bareClock ? Kind.TIMESTAMP : Kind.OTHER;
+    return KeyHeadings.isOnlyTime(table.heading(index)) && !bareClock
+        ? Kind.UNREADABLE
+        : Kind.OTHER;
   }
 
   public int[] positions() {

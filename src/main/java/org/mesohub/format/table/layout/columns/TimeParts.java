@@ -1,0 +1,183 @@
+package org.mesohub.format.table.layout.columns;
+
+import static org.mesohub.format.table.layout.columns.TimeColumns.NONE;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.HourCells;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.heading.KeyHeadings;
+
+/** Finds a time whose year, month, day, hour and minute have a column each. */
+record TimeParts(Table table) {
+  private static final Pattern WHOLE = Pattern.compile("[0-9]{1,4}(?:\\.0+)?");
+  private static final Pattern HOUR_MINUTE = Pattern.compile("(?:[01]?[0-9]|2[0-4])?[0-5]?[0-9]");
+  private static final List<String> STANDARD_ZONES = List.of("EST", "CST", "MST", "PST", "HST");
+  private static final Pattern FINER =
+      Pattern.compile("d|h|hh|hr|date|.*day|dayof.*|hour.*|time|week|dekad");
+  private static final int LEADING_COLUMNS_MAX = 8;
+
+  TimeColumns byHeadings() {
+    int year = find("year");
+    if (year < 0) {
+      return NONE;
+    }
+    int month = find("month");
+    month = month < 0 ? table.names().indexOf("MM") : month;
+    month = month < 0 ? after(year, "mm?|mn", 12) : month;
+    int day = month < 0 ? -1 : after(month, "d|date|jj|tt|gg", 31);
+    day = day < 0 || table.indexOf("day") >= 0 ? find("day") : day;
+    if (month >= 0 && day >= 0) {
+      return formatted(withClock(List.of(year, month, day)), 3);
+    }
+    int dayOfYear = find("day-of-year");
+    dayOfYear = dayOfYear < 0 && isDayOfYear(day) ? day : dayOfYear;
+    if (dayOfYear >= 0) {
+      return formatted(withClock(List.of(year, dayOfYear)), 2);
+    }
+    return month >= 0
+            && table.headings().stream()
+                .noneMatch(heading -> FINER.matcher(heading.key()).matches())
+        ? new TimeColumns(
+            List.of(year, month),
+            table.isMostly(month, CellKinds::isNumber) ? "yyyy M" : "yyyy MMM")
+        : NONE;
+  }
+
+  /** Adjacent columns with the ranges of a date, and of a time of day while the rows repeat. */
+  TimeColumns byCells() {
+    for (int year = 0; year < LEADING_COLUMNS_MAX; year++) {
+      if (isWithin(year, 1800, table.context().yearMax())) {
+        boolean hasMonth = isWithin(year + 1, 1, 12) && isWithin(year + 2, 1, 31);
+        if (hasMonth || isWithin(year + 1, 1, 366)) {
+          int dateParts = hasMonth ? 3 : 2;
+          int end = year + dateParts;
+          while (end < year + dateParts + 3
+              && repeats(end)
+              && (end == year + dateParts ? isHour(end) : isWithin(end, 0, 59))) {
+            end++;
+          }
+          return formatted(IntStream.range(year, end).boxed().toList(), dateParts);
+        }
+      }
+    }
+    return NONE;
+  }
+
+  boolean isHour(int index) {
+    return table.isMostly(index, cell -> cell.contains(":") || HOUR_MINUTE.matcher(cell).matches())
+        || HourCells.areDecimal(table.values(index));
+  }
+
+  /** Whether many rows agree in their first columns. */
+  private boolean repeats(int columns) {
+    return 4 * table.rows().stream().map(row -> row.cells().subList(0, columns)).distinct().count()
+        < 3L * table.rows().size();
+  }
+
+  private boolean isDayOfYear(int index) {
+    return isWithin(index, 1, 366) && !isWithin(index, 1, 31);
+  }
+
+  private boolean isWithin(int index, int min, int max) {
+    return table.isMostly(
+        index,
+        cell ->
+            WHOLE.matcher(cell).matches()
+                && Double.parseDouble(cell) >= min
+                && Double.parseDouble(cell) <= max);
+  }
+
+  /** The column of a part, also under a heading such as 年/Year or Hour_UTC; -1 for none. */
+  int find(String part) {
+    int exact = table.indexOfKey(KeyHeadings.list(part));
+    return exact >= 0 ? exact : table.indexWhere(i -> KeyHeadings.isPart(table.heading(i), part));
+  }
+
+  /** The next column, if it has a heading that names a part only in that position; else -1. */
+  private int after(int index, String keys, int max) {
+    return index + 1 < table.width()
+            && table.heading(index + 1).key().matches(keys)
+            && isWithin(index + 1, 0, max)
+        ? index + 1
+        : -1;
+  }
+
+  /** The columns of a date, followed by those of the hour, minute and second that exist. */
+  List<Integer> withClock(List<Integer> date) {
+    List<Integer> indexes = new ArrayList<>(date);
+    for (String part : List.of("hour", "minute", "second")) {
+      int last = indexes.get(indexes.size() - 1);
+      int index = find(part);
+      if (part.equals("hour")) {
+        index = index < 0 ? shortHour(last) : index;
+        // HR is also the relative humidity.
+        index =
+            index >= 0 && table.heading(index).key().equals("hr") && !isClock(index) ? -1 : index;
+      } else if (index < 0
+          ? part.equals("minute") && date.size() > 1
+          : !table.isMostly(index, cell -> !cell.startsWith("-"))) {
+        index = after(last, "mm?", 59);
+      }
+      if (index < 0 || indexes.contains(index)) {
+        break;
+      }
+      indexes.add(index);
+    }
+    return indexes;
+  }
+
+  private boolean isClock(int index) {
+    return isWithin(index, 0, 24) || (isHour(index) && !isWithin(index, 1, 99));
+  }
+
+  /**
+   * The column after a repeated date, if it has hours under a heading such as h or MST; else -1.
+   */
+  private int shortHour(int date) {
+    int index = date + 1;
+    boolean isNamedByZone =
+        index < table.width()
+            && STANDARD_ZONES.contains(table.name(index))
+            && isHour(index)
+            && table.values(index).stream().anyMatch(cell -> cell.length() > 2);
+    return (isNamedByZone || after(date, "h|hours|hrs|utc|gmt|lst", 2400) >= 0)
+            && 4
+                    * IntStream.range(1, table.rows().size())
+                        .filter(
+                            i ->
+                                table
+                                    .rows()
+                                    .get(i)
+                                    .cell(date)
+                                    .equals(table.rows().get(i - 1).cell(date)))
+                        .count()
+                > table.rows().size()
+            && isClock(index)
+        ? index
+        : -1;
+  }
+
+  private TimeColumns formatted(List<Integer> indexes, int dateParts) {
+    boolean shortYears = table.isMostly(indexes.get(0), cell -> cell.length() <= 2);
+    String date = (shortYears ? "yy" : "yyyy") + (dateParts == 3 ? " M d" : " D");
+    return new TimeColumns(
+        indexes, dateParts == 3 && !shortYears ? "" : date + clockFormat(indexes, dateParts));
+  }
+
+  private String clockFormat(List<Integer> indexes, int dateParts) {
+    if (indexes.size() == dateParts) {
+      return "";
+    }
+    List<String> hours = table.values(indexes.get(dateParts));
+    if (hours.stream().anyMatch(cell -> cell.contains(":") || cell.matches("[0-9]+[.,][0-9]+"))) {
+      return "";
+    }
+    return HourCells.areHourMinute(table, indexes.get(dateParts))
+        ? " HHmm"
+        : " H m s".substring(0, 2 * (indexes.size() - dateParts));
+  }
+}

@@ -1,0 +1,75 @@
+package org.mesohub.format.table.time;
+
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.mesohub.Internal;
+import org.mesohub.Resources;
+import org.mesohub.format.Question;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Timestamps;
+
+/**
+ * Tries time formats on the times of a sample.
+ *
+ * @param yearMax the latest year that a time may have
+ */
+@Internal
+public record TimeFormats(List<String> texts, int yearMax) {
+  private static final List<String> RARE =
+      Resources.lines(TimeFormats.class, "patterns.tsv").toList();
+  private static final int GAP_RATIO = 5;
+  private static final int MONTHS = 12;
+
+  /** The formats of patterns.tsv that read nine in ten of the times. */
+  public List<String> fitting() {
+    return RARE.stream().filter(format -> 10 * read(format).length > 9 * texts.size()).toList();
+  }
+
+  /** Proposes the only choice, or the one whose series has by far the shortest gaps. */
+  public Question withProposal(Question question) {
+    List<String> formats =
+        question.choices().stream()
+            .map(Question.Choice::value)
+            .sorted(Comparator.comparingLong(this::longestGap))
+            .toList();
+    boolean isClear =
+        formats.size() == 1
+            || (GAP_RATIO * longestGap(formats.get(0)) < longestGap(formats.get(1))
+                && !mayBeMonths(formats.get(1)));
+    return isClear ? question.withProposal(formats.get(0)) : question;
+  }
+
+  /** The months of one year look like the first days of January. */
+  private boolean mayBeMonths(String format) {
+    long[] times = Arrays.stream(read(format)).distinct().toArray();
+    return times.length <= MONTHS
+        && Arrays.stream(times)
+            .allMatch(time -> LocalDate.ofEpochDay(Day.epochDayOf(time)).getDayOfMonth() == 1);
+  }
+
+  private long longestGap(String format) {
+    long[] times = read(format);
+    return IntStream.range(1, times.length).mapToLong(i -> times[i] - times[i - 1]).max().orElse(0);
+  }
+
+  private long[] read(String format) {
+    TimeSyntax syntax = PatternTimeSyntax.of(format, yearMax);
+    var time = new ClockTime();
+    return texts.stream()
+        .map(text -> text.getBytes(StandardCharsets.UTF_8))
+        .filter(b -> !format.chars().allMatch(Character::isLetter) || digits(b) == format.length())
+        .mapToLong(b -> syntax.parse(b, 0, b.length, time) ? time.shownMicros : Timestamps.INVALID)
+        .filter(
+            micros -> micros != Timestamps.INVALID && micros < ClockTime.date(yearMax + 1, 1, 1))
+        .sorted()
+        .toArray();
+  }
+
+  private static long digits(byte[] b) {
+    return IntStream.range(0, b.length).takeWhile(i -> Character.isDigit(b[i])).count();
+  }
+}
