@@ -46,11 +46,12 @@ final class MissingCodes {
     return !words.isEmpty() && words.contains(text.toLowerCase(Locale.ROOT));
   }
 
-  /** Whether a number is written as missing codes usually are: -99, 999.9, 7999. */
+  /** Whether a number is written as missing codes usually are: -99, 999.9, 7999, 8888, 3276.7. */
   static boolean looksLikeCode(long unscaled, int scale) {
     BigDecimal size = BigDecimal.valueOf(Math.abs(unscaled), scale).stripTrailingZeros();
     String digits = size.unscaledValue().toString();
     return (digits.matches("99+") && size.doubleValue() > 9)
-        || Arrays.asList("6999", "7999", "32767", "32768").contains(size.toPlainString());
+        || (digits.matches("888+|7777+|3276[78]|65535") && size.doubleValue() > 320)
+        || Arrays.asList("6999", "7999").contains(size.toPlainString());
   }
 }

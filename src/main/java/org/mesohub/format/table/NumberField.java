@@ -3,11 +3,14 @@ package org.mesohub.format.table;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
+import org.mesohub.format.table.evidence.ColumnReading;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.observation.CellState;
@@ -54,6 +57,12 @@ public final class NumberField implements FieldReader {
   private MissingCodes zeroCodes = ownCodes;
   private boolean verbatim;
   private boolean missingIsAbsent;
+  TableEvidence.@Nullable Watch watch;
+
+  /** Shows the language of compass points; null for English. */
+  @Nullable Table sample;
+
+  private @Nullable Map<String, String> points;
 
   /** The values from here to {@link #plainMax} are possible and no code; NaN until it is needed. */
   private double plainMin = Double.NaN;
@@ -129,6 +138,11 @@ public final class NumberField implements FieldReader {
     return this;
   }
 
+  ColumnReading reading(String reference, boolean isStated) {
+    return new ColumnReading(
+        heading, reference, column, factor == null ? BigDecimal.ONE : factor, isStated);
+  }
+
   /** Writes a trace; returns false if the variable has none. */
   public boolean writeTrace(CellWriter out) {
     BigDecimal trace = NumberWords.number(column, "T");
@@ -192,7 +206,8 @@ public final class NumberField implements FieldReader {
       store(numbers.unscaled, state, out);
       return;
     }
-    BigDecimal meant = text.length() > WORD_CHARS_MAX ? null : NumberWords.number(column, text);
+    BigDecimal meant =
+        text.length() > WORD_CHARS_MAX ? null : NumberWords.number(column, inEnglish(text));
     if (meant != null) {
       state = numbers.of(meant);
       put(numbers.unscaled, state, out);
@@ -203,11 +218,24 @@ public final class NumberField implements FieldReader {
     }
   }
 
+  private String inEnglish(String word) {
+    if (points == null) {
+      points =
+          sample == null || !NumberWords.isDirection(column)
+              ? Map.of()
+              : NumberWords.points(sample.rows().stream().map(row -> row.cell(index)));
+    }
+    return points.getOrDefault(word.toUpperCase(Locale.ROOT), word);
+  }
+
   /** Writes a number, unless it is a code for a missing value. */
   public void store(long unscaled, int state, CellWriter out) {
     double value = Decimal.toDouble(unscaled, state);
     if (value >= plainMin && value <= plainMax) {
       out.decimal(slot, unscaled, state);
+      if (watch != null) {
+        watch.add(value);
+      }
     } else {
       storeChecked(unscaled, state, value, out);
     }
@@ -301,6 +329,9 @@ public final class NumberField implements FieldReader {
   }
 
   private void put(long unscaled, int state, CellWriter out) {
+    if (watch != null) {
+      watch.add(Decimal.toDouble(unscaled, state));
+    }
     if (column.kind() == ValueKind.DECIMAL) {
       out.decimal(slot, unscaled, state);
     } else {

@@ -1,11 +1,15 @@
 package org.mesohub.format.table;
 
 import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Compass;
@@ -23,6 +27,11 @@ final class NumberWords {
           "VARIABLE",
           "CALM",
           "CALMA",
+          "CALME",
+          "CALMO",
+          "WINDSTILLE",
+          "VARIABEL",
+          "VARIABILE",
           "C",
           "静穏",
           "CALM, NO WIND",
@@ -35,19 +44,50 @@ final class NumberWords {
 
   private static final Set<String> DRY = Set.of("NO PRECIPITATION", "ОСАДКОВ НЕТ");
   private static final Set<String> TRACES =
-      Set.of("T", "TRACE", "TRACE OF PRECIPITATION", "СЛЕДЫ ОСАДКОВ");
+      Set.of("T", "TR", "IP", "TRAZA", "SPUR", "TRACE", "TRACE OF PRECIPITATION", "СЛЕДЫ ОСАДКОВ");
 
   /**
-   * In English, German, French, Spanish, Portuguese, Italian, Russian and Japanese. A bare O is
-   * east or west.
+   * In English, German, Dutch, French, Spanish, Portuguese, Italian, Russian, Japanese and Chinese.
    */
   private static final Pattern CARDINAL =
       Pattern.compile(
-          "(NORTH|NORTE|NORD|NOR|СЕВЕР[АО]|北)|(SOUTH|S[UÜ]D|SUR|SUL|ЮГ[АО]|南)"
-              + "|(WEST|OESTE|OUEST|OVEST|ЗАПАД[АО]|西)|(EAST|L?ESTE|EST|OST|ВОСТОК[АО]|東)"
+          "(NORTH|NORTE|NOO?RD(?:EN)?|NOR|СЕВЕР[АО]|北)|(SOUTH|(?:S[UÜ]|SUE|ZUI)D(?:EN)?|SUR|SUL|ЮГ[АО]|南)"
+              + "|(WEST(?:EN)?|OESTE|OUEST|OVEST|ЗАПАД[АО]|西)|(EAST|L?ESTE|EST|OO?ST(?:EN)?|东|ВОСТОК[АО]|東)"
               + "|^WIND BLOWING FROM THE |^ВЕТЕР, ДУЮЩИЙ С |[- ]");
 
+  /** The letters for north, east, south and west in various languages. */
+  private static final List<String> ALPHABETS =
+      List.of("NESW", "NOSW", "NESO", "NLSO", "NOZW", "NØSV", "NÖSV", "NOSV", "SVJZ", "СВЮЗ");
+
   private NumberWords() {}
+
+  /**
+   * The English for a column's compass points, in the languages that explain most of its cells. An
+   * O that they leave to be east or west translates to no point.
+   */
+  static Map<String, String> points(Stream<String> cells) {
+    List<String> words = cells.map(cell -> cell.toUpperCase(Locale.ROOT)).toList();
+    Map<String, String> english = new HashMap<>();
+    long most = -1;
+    for (String letters : ALPHABETS) {
+      Map<String, String> own = new HashMap<>();
+      for (String point : Compass.POINTS) {
+        var word = new StringBuilder();
+        point.chars().forEach(letter -> word.append(letters.charAt("NESW".indexOf(letter))));
+        own.put(word.toString(), point);
+      }
+      // A lone V may be a variable wind.
+      long explained =
+          words.stream().filter(word -> own.containsKey(word) && !word.equals("V")).count();
+      if (explained > most) {
+        most = explained;
+        english = own;
+      } else if (explained == most && !english.keySet().containsAll(Compass.POINTS)) {
+        english.entrySet().retainAll(own.entrySet());
+      }
+    }
+    return english;
+  }
 
   /** The number that a word means in a column; null if none. */
   static @Nullable BigDecimal number(Column column, String word) {
@@ -91,7 +131,7 @@ final class NumberWords {
     return isDirection(column) && NO_DIRECTION.contains(word.toUpperCase(Locale.ROOT));
   }
 
-  private static boolean isDirection(Column column) {
+  static boolean isDirection(Column column) {
     return column.variable().endsWith("from_direction");
   }
 

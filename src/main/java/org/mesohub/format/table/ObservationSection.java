@@ -34,6 +34,12 @@ final class ObservationSection implements TableSection {
   private final byte[] rowKey = new byte[key.length + 1];
   private int groupKeyEnd;
   private long groupMicros;
+  private int stationEnd;
+  private int networkEnd;
+
+  /** The clock of the latest row, less its instant. */
+  private long offsetMicros;
+
   private long skipped;
   private long empty;
 
@@ -87,6 +93,7 @@ final class ObservationSection implements TableSection {
         context.rejectCell(row, "a cell after the last column has no heading");
       }
       repeated.observe(micros);
+      offsetMicros = plan.time.shownMicros() - micros;
       write(row, micros);
       return null;
     }
@@ -111,11 +118,11 @@ final class ObservationSection implements TableSection {
     for (int i = 0; i < plan.series.size(); i++) {
       TablePlan.Series series = plan.series.get(i);
       if (hasCells(series, row)) {
-        cells.startRow();
+        startRow(series, row, micros);
         readFields(series, row);
         if (cells.values == 0 && !cells.rejected.isEmpty()) {
           context.reject(row, cells.rejected.get(0));
-        } else if (endRow(series, row, micros)) {
+        } else if (endRow(row, micros)) {
           for (int cell = 0; cell < cells.rejected.size(); cell++) {
             context.rejectCell(row, cells.rejected.get(cell));
           }
@@ -129,6 +136,15 @@ final class ObservationSection implements TableSection {
         || series.indexes().stream().anyMatch(index -> !row.fields().isEmpty(index));
   }
 
+  private void startRow(TablePlan.Series series, TableRow row, long micros) {
+    cells.startRow();
+    stationEnd = series.station().write(row, key, 0);
+    networkEnd = plan.network.write(row, key, stationEnd);
+    if (plan.evidence != null) {
+      plan.evidence.startRow(key, networkEnd, micros + offsetMicros);
+    }
+  }
+
   private void readFields(TablePlan.Series series, TableRow row) {
     List<FieldReader> fields = series.fields();
     for (int i = 0; i < fields.size(); i++) {
@@ -136,12 +152,11 @@ final class ObservationSection implements TableSection {
     }
   }
 
-  private boolean endRow(TablePlan.Series series, TableRow row, long micros) {
+  private boolean endRow(TableRow row, long micros) {
     if (plan.time.hasBareDates() && micros % Day.MICROS != 0) {
       writeDate(micros);
     }
-    int stationEnd = series.station().write(row, key, 0);
-    int networkEnd = plan.network.write(row, key, stationEnd);
+
     int station = filler.stations.intern(key, 0, stationEnd, stationEnd, networkEnd);
     if (station < 0) {
       context.reject(row, filler.stations.error());
@@ -185,7 +200,7 @@ final class ObservationSection implements TableSection {
       return;
     }
     TablePlan.Series series = plan.series.get(0);
-    cells.startRow();
+    startRow(series, group.get(0), groupMicros);
     TableRow readable = null;
     groupVariables.clear();
     groupValues.clear();
@@ -214,7 +229,7 @@ final class ObservationSection implements TableSection {
       cells.rejected.clear();
     }
     if (readable != null) {
-      endRow(series, readable, groupMicros);
+      endRow(readable, groupMicros);
     }
     group.clear();
   }
@@ -223,6 +238,9 @@ final class ObservationSection implements TableSection {
   public void finish() {
     repeated.finish();
     writeGroup();
+    if (plan.evidence != null) {
+      plan.evidence.finish(plan);
+    }
     plan.time.finish();
     plan.series.forEach(series -> series.fields().forEach(FieldReader::finish));
     if (empty > 0) {

@@ -21,6 +21,7 @@ public final class TablePlan {
   KeyField network;
   @Nullable Predicate<TableRow> filter;
   @Nullable Predicate<TableRow> requirement;
+  @Nullable TableEvidence evidence;
   int variableIndex = -1;
   int widthMin;
   int emptyWidth = -1;
@@ -69,6 +70,12 @@ public final class TablePlan {
   /** Declares that values come from the title lines, so that their repetition begins a table. */
   public TablePlan titled() {
     titleText = table.preamble().isEmpty() ? "" : table.preamble().get(0).firstCell();
+    return this;
+  }
+
+  /** Compares the reading with all rows, at the end of the table. */
+  public TablePlan checked(TableEvidence by) {
+    evidence = by;
     return this;
   }
 

@@ -1,0 +1,219 @@
+package org.mesohub.format.table;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
+import org.mesohub.format.table.evidence.ClockSteps;
+import org.mesohub.format.table.evidence.ColumnReading;
+import org.mesohub.format.table.evidence.Finding;
+import org.mesohub.format.table.evidence.Replacements;
+import org.mesohub.format.table.evidence.Steps;
+import org.mesohub.format.table.evidence.ValueCheck;
+import org.mesohub.format.table.evidence.ValueSample;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Timestamps;
+
+/**
+ * Gathers evidence from all rows of a table, and judges their reading at its end. A contradiction
+ * refuses a detected reading, and gives a warning for a stated one. A doubt never refuses.
+ */
+public final class TableEvidence {
+  private static final int COLUMNS_MAX = 512;
+
+  /** Receives the values of one column. */
+  final class Watch {
+    private final NumberField field;
+    private final ColumnReading reading;
+    private final ValueSample values = new ValueSample();
+    private final @Nullable Steps steps;
+    private final int number = watches.size();
+
+    private Watch(NumberField field, ColumnReading reading) {
+      this.field = field;
+      this.reading = reading;
+      this.steps = Steps.of(reading.column());
+    }
+
+    void add(double value) {
+      values.add(value);
+      if (steps != null && station >= 0) {
+        steps.add(station, clock, value);
+        replacements.add(number * Steps.STATIONS_MAX + station, clock, value);
+      }
+    }
+  }
+
+  private final Table table;
+  private final List<Watch> watches = new ArrayList<>();
+  private final ClockSteps clocks = new ClockSteps();
+  private final Replacements replacements = new Replacements();
+
+  /** Each slot follows the first station that hashes to it. */
+  private final byte[][] stations = new byte[Steps.STATIONS_MAX][];
+
+  private final Map<String, Question> questions = new LinkedHashMap<>();
+  private boolean isContradicted;
+  private String timeLine = "";
+  private boolean isTimeStated;
+
+  /** The slot of the current row's station; -1 if it is not followed. */
+  private int station = -1;
+
+  private long clock;
+
+  public TableEvidence(Table table) {
+    this.table = table;
+  }
+
+  /** Checks a column, whose scale must be set. A mapping names it by {@code reference}. */
+  public void watch(NumberField field, String reference, boolean isStated) {
+    field.sample = table;
+    if (watches.size() < COLUMNS_MAX) {
+      field.watch = new Watch(field, field.reading(reference, isStated));
+      watches.add(field.watch);
+    }
+  }
+
+  /** Checks the times, whose columns a mapping names by {@code references}. */
+  public void watchTime(List<String> references, boolean isStated) {
+    timeLine = "time = " + String.join(" + ", references);
+    isTimeStated = isStated;
+  }
+
+  /** Precedes the values of a row, with its station's key and what its clock showed. */
+  void startRow(byte[] key, int length, long shownMicros) {
+    int hash = 0;
+    for (int i = 0; i < length; i++) {
+      hash = 11 * hash + key[i];
+    }
+    int slot = hash & (Steps.STATIONS_MAX - 1);
+    if (stations[slot] == null) {
+      stations[slot] = Arrays.copyOf(key, length);
+    }
+    boolean isFollowed = Arrays.equals(key, 0, length, stations[slot], 0, stations[slot].length);
+    station = isFollowed && shownMicros != Timestamps.INVALID ? slot : -1;
+    clock = shownMicros;
+    if (station >= 0) {
+      clocks.add(station, clock, 0);
+    }
+  }
+
+  /**
+   * What the sample shows of a table that is refused anyway. Its columns must be one per variable.
+   */
+  public List<Question> sampleQuestions(@Nullable KeyField ids, @Nullable TimeField time) {
+    CellWriter cells = table.context().cells;
+    for (TableRow row : table.rows()) {
+      byte[] id = (ids == null ? "" : ids.id(row)).getBytes(StandardCharsets.UTF_8);
+      startRow(
+          id,
+          id.length,
+          time == null || time.needsZone() || time.read(row) == Timestamps.INVALID
+              ? Timestamps.INVALID
+              : time.shownMicros());
+      cells.startRow();
+      watches.forEach(watch -> watch.field.read(row, cells));
+    }
+    judgeTimes(clocks.misread(false));
+    judgeColumns();
+    return List.copyOf(questions.values());
+  }
+
+  /** Throws {@link FormatException} if the rows contradict a detected reading. */
+  void finish(TablePlan plan) {
+    judgeTimes(clocks.misread(plan.variableIndex >= 0));
+    judgeTimes(replacements.finding());
+    if (plan.series.get(0).fields().stream().anyMatch(SummaryDate.class::isInstance)) {
+      judgeTimes(clocks.asDaily());
+    } else if (watches.stream().anyMatch(watch -> isReading(watch.reading.column()))) {
+      judgeTimes(clocks.asReadings(plan.time.hasBareDates(), isTimeStated));
+    }
+    judgeColumns();
+    if (isContradicted) {
+      throw FormatException.asking(
+          questions.values().stream()
+              .map(Question::warning)
+              .collect(
+                  Collectors.joining(
+                      "\n",
+                      "the values contradict how the table was read; nothing was stored. A mapping with these answers begins with 'columns : detected'.\n",
+                      "")),
+          List.copyOf(questions.values()),
+          null);
+    }
+    questions
+        .values()
+        .forEach(question -> table.context().sink().proposed(table.names(), question));
+  }
+
+  private static boolean isReading(Column column) {
+    return column.intervalSeconds() == 0
+        && column.variable().matches("(air|dew|lwe|wind|relative)_.*");
+  }
+
+  private void judgeTimes(@Nullable Finding finding) {
+    if (finding != null && !timeLine.isEmpty()) {
+      report(finding, finding.question("", "", timeLine), isTimeStated);
+    }
+  }
+
+  private void judgeColumns() {
+    List<ValueCheck> checks = new ArrayList<>();
+    // Empty where several stations have a column each.
+    Map<Column, Optional<ValueCheck>> byColumn = new HashMap<>();
+    for (Watch watch : watches) {
+      var check = new ValueCheck(watch.reading, watch.values, clocks.days());
+      checks.add(check);
+      byColumn.merge(bare(watch.reading.column()), Optional.of(check), (a, b) -> Optional.empty());
+    }
+    for (Watch watch : watches) {
+      Finding finding = watch.steps == null ? null : watch.steps.finding(watch.reading);
+      if (finding == null) {
+        Column own = bare(watch.reading.column());
+        finding =
+            checks
+                .get(watch.number)
+                .finding(
+                    other ->
+                        byColumn
+                            .getOrDefault(own.withVariable(other), Optional.empty())
+                            .orElse(null));
+      }
+      if (finding != null
+          && (finding.isDecisive() || finding.proposes() || !watch.reading.isStated())) {
+        report(finding, watch.reading.question(finding), watch.reading.isStated());
+      }
+    }
+  }
+
+  private static Column bare(Column column) {
+    return column.withUnit("").withInterval(0);
+  }
+
+  private void report(Finding finding, Question question, boolean isStated) {
+    if (isStated) {
+      String remedy = finding.proposes() ? " with " + question.describe(question.proposal()) : "";
+      table.warn(
+          "%s; it was stored as stated: if that is wrong, correct it%s and put the file with --replace"
+              .formatted(question.reason(), remedy));
+    } else {
+      isContradicted |= finding.isDecisive();
+      questions.merge(
+          question.column(),
+          question,
+          (first, later) ->
+              finding.isDecisive() && first.proposal().isEmpty() && !later.column().isEmpty()
+                  ? later
+                  : first);
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package org.mesohub.format.table.evidence;
+
+import java.time.LocalDate;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.Question.Choice;
+import org.mesohub.observation.Day;
+
+/** Evidence from the successive times of each station, as the table's clock showed them. */
+public final class ClockSteps extends Steps {
+  private final long[] byHour = new long[24];
+  private long steps;
+  private long midnights;
+
+  // Within a date.
+  private long forward;
+  private long back;
+
+  // From one date to another.
+  private long nextDays;
+  private long nextMonths;
+  private long nextMonthsOvernight;
+
+  /** A bit for each day of the month that was followed by the same day of the next month. */
+  private int keptDays;
+
+  private int firstDay = Integer.MAX_VALUE;
+  private int lastDay = Integer.MIN_VALUE;
+
+  @Override
+  void step(Last last, long clock, double value) {
+    int day = Day.epochDayOf(clock);
+    int before = Day.epochDayOf(last.clock);
+    long time = clock - day * Day.MICROS;
+    steps++;
+    byHour[(int) (time / HOUR)]++;
+    midnights += time == 0 ? 1 : 0;
+    if (day == before) {
+      forward += clock > last.clock ? 1 : 0;
+      back += clock < last.clock ? 1 : 0;
+      return;
+    }
+    firstDay = Math.min(firstDay, Math.min(day, before));
+    lastDay = Math.max(lastDay, Math.max(day, before));
+    if (Math.abs(day - before) == 1) {
+      nextDays++;
+      return;
+    }
+    LocalDate earlier = LocalDate.ofEpochDay(Math.min(day, before));
+    if (earlier.getDayOfMonth() <= 12
+        && earlier.plusMonths(1).toEpochDay() == Math.max(day, before)) {
+      nextMonths++;
+      nextMonthsOvernight +=
+          Math.abs(time - (last.clock - before * Day.MICROS)) > 17 * HOUR ? 1 : 0;
+      keptDays |= 1 << earlier.getDayOfMonth();
+    }
+  }
+
+  /** From the first date to the last. */
+  public int days() {
+    return lastDay < firstDay ? 0 : lastDay - firstDay;
+  }
+
+  /** Whether hours or dates are misread. A long table may begin again for each variable. */
+  public @Nullable Finding misread(boolean isLong) {
+    long hours = Arrays.stream(byHour, 1, 13).filter(count -> count > 0).count();
+    long turns = isLong && days() == 0 ? 0 : Math.min(forward, back);
+    if (steps - Arrays.stream(byHour, 1, 13).sum() <= steps / 50
+        && byHour[12] > 0
+        && byHour[1] + byHour[2] + byHour[3] > 0
+        && (turns > 0 ? hours >= 4 : hours == 12 && days() > 1)) {
+      return Finding.proposal(
+          "the hours run only from 1 to 12, as on a twelve-hour clock, so afternoons would be among the mornings: add AM and PM, or write 24-hour times",
+          turns >= 3 && days() > 0);
+    }
+    // A spreadsheet swaps only the dates up to the 12th.
+    if (4 * nextMonths >= steps - forward - back
+        && (nextMonthsOvernight >= 2 || (nextMonths >= 12 && Integer.bitCount(keptDays) > 1))) {
+      return Finding.proposal(
+          "%d times the date advances by exactly a month, as if day and month were swapped: state the time format, or correct the dates"
+              .formatted(nextMonths),
+          nextMonthsOvernight >= 3);
+    }
+    return null;
+  }
+
+  /** Whether rows that are stored as daily summaries are readings. */
+  public @Nullable Finding asDaily() {
+    return steps >= 12 && 2 * (forward + back) >= steps
+        ? Finding.proposal(
+            "the rows were read as daily summaries, but most share their date with another time of day: put readings and summaries as separate files",
+            true)
+        : null;
+  }
+
+  /** Whether rows that are stored as readings are daily summaries. */
+  public @Nullable Finding asReadings(boolean hasBareDates, boolean isStated) {
+    boolean areDaily =
+        nextDays >= (hasBareDates ? 2 : 6) && 2 * nextDays > steps && 20 * midnights >= 19 * steps;
+    return areDaily || (hasBareDates && isStated && 2 * midnights >= steps)
+        ? Finding.proposal(
+            "the rows have only dates or midnights, like daily summaries, but were read as readings, which replace those of midnight",
+            hasBareDates || nextDays >= 27,
+            new Choice("interval : day", "each row summarizes its date"))
+        : null;
+  }
+}

@@ -1,0 +1,39 @@
+package org.mesohub.format.table.evidence;
+
+import java.math.BigDecimal;
+import org.mesohub.format.Question;
+import org.mesohub.format.Question.Choice;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.observation.Column;
+
+/**
+ * How a column is read, and the mapping lines that would read it otherwise.
+ *
+ * @param reference how a mapping names it
+ * @param isStated whether the sender has chosen this reading
+ */
+public record ColumnReading(
+    String name, String reference, Column column, BigDecimal factor, boolean isStated) {
+  public Question question(Finding finding) {
+    String subject =
+        "column '%s' was read as %s, but ".formatted(name, ColumnNames.describe(column));
+    return finding.question(reference, subject, lines(column, factor));
+  }
+
+  Choice as(Column other, String label) {
+    return new Choice(lines(other, factor), label);
+  }
+
+  Choice as(String variable, String label) {
+    return as(column.withVariable(variable), label);
+  }
+
+  Choice scaled(String by, String label) {
+    return new Choice(lines(column, factor.multiply(new BigDecimal(by))), label);
+  }
+
+  private String lines(Column target, BigDecimal by) {
+    String scale = by.equals(BigDecimal.ONE) ? "" : "\nscale " + reference + " : " + by;
+    return ColumnNames.describe(target) + " = " + reference + scale;
+  }
+}

@@ -1,0 +1,192 @@
+package org.mesohub.format.table.evidence;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.Question.Choice;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Units;
+
+/**
+ * Distinguishes amounts of precipitation from totals. The sum of the values divided by the sum of
+ * their rises is the number of rows for which rain stays in the column: up to about 3 for amounts.
+ * The times at which a total falls show its kind.
+ */
+final class RainSteps extends Steps {
+  private static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
+  private static final String DAILY = "precipitation_since_local_midnight";
+  private static final String RUNNING = "precipitation_gauge_total";
+  static final List<String> VARIABLES = List.of(AMOUNT, DAILY, RUNNING);
+
+  private static final int WET_STEPS_MIN = 12;
+
+  /** A weighing gauge jitters by less than this share. */
+  private static final double JITTER = 0.03;
+
+  private final Column column;
+  private final double millimetres;
+  private final long[] fallsByHour = new long[24];
+  private long previousGap = Long.MAX_VALUE;
+  private double sum;
+  private double risen;
+
+  // Of the steps that begin above zero.
+  private double wetHours;
+  private long wet;
+  private long rises;
+  private long falls;
+  private long overnight;
+
+  // Of the wet spells that ended.
+  private long spells;
+  private long hourSpells;
+  private long daySpells;
+
+  RainSteps(Column column) {
+    this.column = column;
+    this.millimetres = Units.convert(1, column.unit(), "mm");
+  }
+
+  @Override
+  void step(Last last, long clock, double value) {
+    long gap = Math.abs(clock - last.clock);
+    boolean isOutage = gap > 3 * HOUR && gap / 3 > previousGap;
+    previousGap = gap;
+    double before = millimetres * (clock > last.clock ? last.value : value);
+    double after = millimetres * (clock > last.clock ? value : last.value);
+    if (isOutage || before < 0 || after < 0) {
+      return;
+    }
+    risen += after > before ? after - before : 0;
+    if (before > 0.005) { // more than a trace
+      sum += before;
+      wet++;
+      wetHours += (double) gap / HOUR;
+      last.spell += gap;
+      rises += after > before ? 1 : 0;
+      if (after < before * (1 - JITTER)) {
+        falls++;
+        fallsByHour[Math.floorMod(Math.floorDiv(Math.max(clock, last.clock), HOUR), 24)]++;
+      } else if (Day.epochDayOf(clock) != Day.epochDayOf(last.clock)) {
+        overnight++;
+      }
+    }
+    if (value == 0 && last.spell > 0) {
+      spells++;
+      hourSpells += last.spell > HOUR * 0.8 ? 1 : 0;
+      daySpells += last.spell > HOUR * 22 ? 1 : 0;
+      last.spell = 0;
+    }
+  }
+
+  @Override
+  public @Nullable Finding finding(ColumnReading reading) {
+    if (wet < WET_STEPS_MIN) {
+      return null;
+    }
+    // Two adjacent hours, because of daylight saving time.
+    long resets =
+        IntStream.range(0, 24)
+            .mapToLong(h -> fallsByHour[h] + fallsByHour[(h + 1) % 24])
+            .max()
+            .orElse(0);
+    boolean fallsAtOneHour = 4 * resets >= 3 * falls;
+    boolean isDaily =
+        wetHours / wet <= 3
+            && falls > 0
+            && fallsAtOneHour
+            && wetHours <= 24 * (falls + 1) * 1.25
+            && wet >= 3 * falls;
+    Choice daily =
+        reading.as(column.withVariable(DAILY).withInterval(0), "a counter that restarts daily");
+    Choice running = reading.as(column.withVariable(RUNNING).withInterval(0), "a running total");
+    if (isDaily && resets >= 4 && rises > 0 && !column.variable().equals(DAILY)) {
+      return Finding.proposal(
+          "it falls only once a day, as a daily counter does", true, daily, running);
+    }
+    if (column.variable().equals(AMOUNT)) {
+      boolean overlaps = column.intervalSeconds() > 1.5 * 3600 * wetHours / wet;
+      return overlaps
+          ? null
+          : isDaily || (falls == 0 && overnight == 0 && risen >= sum / wet)
+              ? total(reading, true, daily, running)
+              : total(reading, wetHours > 24 * falls || rises > 5 * falls, running, daily);
+    }
+    if (sum < 3 * risen
+        && falls >= 6
+        && 3 * falls > wet
+        && (!fallsAtOneHour || column.variable().equals(RUNNING))) {
+      return Finding.proposal(
+          "it falls after most rises, as amounts do",
+          falls >= WET_STEPS_MIN,
+          reading.as(AMOUNT, "the amount of each row"));
+    }
+    return column.variable().equals(DAILY)
+            && overnight > 5 * (falls + 1)
+            && wetHours > 24 * 5 * (falls + 1)
+            && rises >= 3
+        ? Finding.proposal("it does not restart daily", true, running)
+        : null;
+  }
+
+  /** Whether a column of amounts holds totals or rates. */
+  private @Nullable Finding total(
+      ColumnReading reading, boolean fallsLikeCounter, Choice likelier, Choice other) {
+    double stepHours = wetHours / wet;
+    boolean hardlyFalls = 10 * falls <= wet;
+    // Steady drizzle does not fall either, but it neither climbs nor is high.
+    boolean climbs = rises >= 3 && rises >= 2 * falls;
+    boolean isHigh = sum / wet > 5 && sum / wetHours > 5 && wet >= 2 * WET_STEPS_MIN && spells == 0;
+    if (fallsLikeCounter && hardlyFalls && sum >= 4 * risen && (climbs || isHigh)) {
+      return Finding.proposal(
+          "its values hardly ever fall, as those of a daily counter or running total, whose sum would be far too high",
+          wetHours >= 6 && wet > 1.5 * WET_STEPS_MIN,
+          likelier,
+          other);
+    }
+    Choice hour = reading.as(column.withInterval(3600), "the total of the last hour");
+    Choice day = reading.as(column.withInterval(86_400), "the total of the last 24 hours");
+    boolean lastsDay =
+        stepHours <= 3 && 10 * daySpells >= 8 * spells && sum * stepHours > 18 * risen;
+    boolean lastsHour =
+        stepHours < 0.3
+            && 10 * hourSpells >= 9 * spells
+            && sum > 3 * risen
+            && sum * stepHours < 5 * risen;
+    if (spells >= 3 && falls > spells && (lastsDay || lastsHour)) {
+      Choice window = lastsDay ? day : hour;
+      return Finding.proposal(
+          "each rain stays in it as in %s, whose sum would be far too high"
+              .formatted(window.label()),
+          spells >= 6,
+          window);
+    }
+    Choice rate =
+        reading.as(
+            column
+                .withVariable("lwe_precipitation_rate")
+                .withUnit(column.unit() + "/h")
+                .withInterval(0),
+            "a rate per hour");
+    if (hardlyFalls || (sum > 8 * risen && wet >= 4 * WET_STEPS_MIN)) {
+      return Finding.doubt(
+          "its values persist like those of a running total or a rate, whose sum would be far too high",
+          likelier,
+          other,
+          hour,
+          day,
+          rate);
+    }
+    // Over many wet rows, the mean amount grows about as the root of a row's duration.
+    return wet >= 4 * WET_STEPS_MIN
+            && sum / wet > Math.max(1.5, 8 * Math.sqrt(stepHours))
+            && stepHours < 48
+        ? Finding.doubt(
+            "its wet rows average %.0f mm, which suggests a rate or another unit"
+                .formatted(sum / wet),
+            rate,
+            reading.scaled("0.1", "tenths"))
+        : null;
+  }
+}

@@ -1,0 +1,27 @@
+package org.mesohub.format.table.heading;
+
+import java.util.regex.Pattern;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.CustomNames;
+
+/** Recognizes the headings that fit two variables. */
+public final class AmbiguousHeadings {
+  private static final Pattern AT_STATION =
+      Pattern.compile(
+          ".*(station|stn|surface|abs|qfe|現地|%s).*".formatted(CustomNames.withoutAccents("현지")));
+
+  private AmbiguousHeadings() {}
+
+  /** Whether a heading of pressure leaves open whether it is reduced to sea level. */
+  public static boolean isAnyPressure(Heading heading, Column column) {
+    return column.variable().equals("surface_air_pressure")
+        && !AT_STATION.matcher(heading.key()).matches();
+  }
+
+  /** Whether a heading of gusts says only "maximum wind". */
+  public static boolean isMaximumWind(Heading heading) {
+    return heading.key().contains("wind")
+        && Synonyms.namesExtreme(heading)
+        && !heading.key().matches(".*(gust|boe|spitze).*");
+  }
+}
