@@ -255,9 +255,11 @@ class MapIT {
       // Both actions precede the hashchange event, and the second must not undo the first.
       browser.value(
           """
-          dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }));
-          document.querySelector('#variable').value = 'relative_humidity';
-          document.querySelector('#variable').dispatchEvent(new Event('change', { bubbles: true }))
+          (select => {
+            dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }));
+            select.value = 'relative_humidity';
+            select.dispatchEvent(new Event('change', { bubbles: true }));
+          })(document.querySelector('#variable'))
           """);
       assertThat(browser.value("location.hash"))
           .contains("relative_humidity")
