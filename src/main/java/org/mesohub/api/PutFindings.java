@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.format.Question;
 
 /**
  * Diagnostics of a put's input, besides rejected rows.
@@ -13,17 +14,37 @@ import org.mesohub.Internal;
  * @param warnings assumptions and alterations that the sender should check
  * @param preview null unless the put asked for one
  * @param extent null unless the put may be a download, and has changed rows
+ * @param questions those that are open
+ * @param otherReadings ids of the puts that read the same file differently
  */
 public record PutFindings(
     long rejectedCells,
     List<String> notes,
     List<String> warnings,
     @Internal(shared = true) @Nullable PutPreview preview,
-    @Internal(shared = true) @Nullable PutExtent extent) {
+    @Internal(shared = true) @Nullable PutExtent extent,
+    @Internal(shared = true) List<Question> questions,
+    @Internal(shared = true) List<String> otherReadings) {
   public static final PutFindings NONE = new PutFindings(0, List.of(), List.of());
 
   public PutFindings(long rejectedCells, List<String> notes, List<String> warnings) {
     this(rejectedCells, notes, warnings, null, null);
+  }
+
+  @Internal(shared = true)
+  public PutFindings(
+      long rejectedCells,
+      List<String> notes,
+      List<String> warnings,
+      @Nullable PutPreview preview,
+      @Nullable PutExtent extent) {
+    this(rejectedCells, notes, warnings, preview, extent, List.of(), List.of());
+  }
+
+  /** Returns a copy with what the sender may act on. */
+  @Internal(shared = true)
+  public PutFindings with(@Nullable PutPreview shown, List<Question> open, List<String> puts) {
+    return new PutFindings(rejectedCells, notes, warnings, shown, extent, open, puts);
   }
 
   @Internal(shared = true)
@@ -33,7 +54,9 @@ public record PutFindings(
         notes,
         Stream.concat(warnings.stream(), Stream.of(warning)).distinct().toList(),
         preview,
-        extent);
+        extent,
+        questions,
+        otherReadings);
   }
 
   @Internal(shared = true)

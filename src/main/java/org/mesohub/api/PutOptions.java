@@ -29,6 +29,7 @@ import org.mesohub.format.ReadSettings;
  * @param preview whether a dry run returns a {@link PutPreview}, also of input that it cannot read
  * @param series the series that the put belongs to; null for none
  * @param ownerCheck throws for a qualified network that must not be written here; null for none
+ * @param answering how the questions about the input are treated
  */
 public record PutOptions(
     @Nullable Token token,
@@ -44,7 +45,8 @@ public record PutOptions(
     String caller,
     @Internal(shared = true) boolean preview,
     @Internal(shared = true) @Nullable Series series,
-    @Internal(shared = true) @Nullable Consumer<String> ownerCheck) {
+    @Internal(shared = true) @Nullable Consumer<String> ownerCheck,
+    @Internal(shared = true) Answering answering) {
   @Internal
   public PutOptions {}
 
@@ -101,7 +103,8 @@ public record PutOptions(
         "",
         false,
         null,
-        null);
+        null,
+        Answering.DEFAULT);
   }
 
   /** For any network. */
@@ -182,7 +185,8 @@ public record PutOptions(
         .caller(caller)
         .preview(preview)
         .series(series)
-        .ownerCheck(ownerCheck);
+        .ownerCheck(ownerCheck)
+        .answering(answering);
   }
 
   /**
@@ -212,6 +216,7 @@ public record PutOptions(
     private boolean preview;
     private @Nullable Series series;
     private @Nullable Consumer<String> ownerCheck;
+    private Answering answering = Answering.DEFAULT;
 
     private Builder(String principal) {
       this.principal = principal;
@@ -291,6 +296,12 @@ public record PutOptions(
       return this;
     }
 
+    @Internal(shared = true)
+    public Builder answering(Answering answering) {
+      this.answering = answering;
+      return this;
+    }
+
     public PutOptions build() {
       return new PutOptions(
           token,
@@ -306,7 +317,8 @@ public record PutOptions(
           caller,
           preview,
           series,
-          ownerCheck);
+          ownerCheck,
+          answering);
     }
   }
 

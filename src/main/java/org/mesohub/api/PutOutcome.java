@@ -46,18 +46,6 @@ public record PutOutcome(
   /** An inclusive range of days. */
   public record Span(Day first, Day last) {}
 
-  /** Returns a copy whose findings have a preview. */
-  @Internal(shared = true)
-  public PutOutcome withPreview(PutPreview preview) {
-    return with(
-        new PutFindings(
-            findings.rejectedCells(),
-            findings.notes(),
-            findings.warnings(),
-            preview,
-            findings.extent()));
-  }
-
   @Internal(shared = true)
   public PutOutcome with(PutFindings other) {
     return new PutOutcome(

@@ -23,7 +23,8 @@ final class AskingReader extends ForwardingSink implements FormatReader {
                   current = List.copyOf(headings);
                   return options.answers().lines(network, headings);
                 });
-    reader = FormatReaders.readOnce(options.withAnswers(watched), this);
+    reader =
+        FormatReaders.readOnce(options.withAnswers(watched.withMode(Answers.Mode.DEFAULT)), this);
   }
 
   @Override

@@ -43,6 +43,7 @@ import org.mesohub.concurrent.Threads;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutMemory;
 import org.mesohub.ingest.buffer.PutRows;
@@ -70,6 +71,7 @@ import org.mesohub.ingest.station.EditReverts;
 import org.mesohub.ingest.station.EditService;
 import org.mesohub.ingest.station.EditWriter;
 import org.mesohub.ingest.undo.CommitService;
+import org.mesohub.ingest.undo.OtherReadings;
 import org.mesohub.ingest.undo.Reverter;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
@@ -157,6 +159,7 @@ public final class Ingest implements AutoCloseable {
   private final LongSupplier clockMicros;
   private final Space space;
   private final PutIds putIds;
+  private final OtherReadings readings = new OtherReadings();
   private final AtomicLong rowsInMemory = new AtomicLong();
   private final PutMemory memory;
   private final LargePutLimiter largePuts;
@@ -356,7 +359,8 @@ public final class Ingest implements AutoCloseable {
               ready.stations().size(),
               0,
               null,
-              PutFindings.NONE);
+              PutFindings.NONE,
+              Fingerprint.NONE);
       return puts.put(info, new PutRows.Stamped(new VersionBatch(ready, rows.origins(), origin)))
           .whenComplete((outcome, failure) -> slot.release());
     } catch (RuntimeException | Error e) {
@@ -505,6 +509,11 @@ public final class Ingest implements AutoCloseable {
             "the node has no disk space to buffer a large put until another cluster has stored it;"
                 + " nothing was stored: put it in parts, or free space");
       }
+    }
+
+    @Override
+    public List<String> otherReadings(PutInfo info) {
+      return readings.of(info, catalogue.state());
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.LogException;
 import org.mesohub.cluster.ReplicatedLog;
+import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.CommitPreparer;
 import org.mesohub.ingest.commit.PreparedCommit;
@@ -149,7 +150,18 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
     var options = new PutOptions(token, source, "", "", "", false, "somebody");
     ChunkId hash = ChunkId.of(content.getBytes(java.nio.charset.StandardCharsets.UTF_8));
     return new PutInfo(
-        "P".repeat(26), options, hash, "test", 0, List.of(), 0, 1, 1, null, PutFindings.NONE);
+        "P".repeat(26),
+        options,
+        hash,
+        "test",
+        0,
+        List.of(),
+        0,
+        1,
+        1,
+        null,
+        PutFindings.NONE,
+        Fingerprint.NONE);
   }
 
   @Override

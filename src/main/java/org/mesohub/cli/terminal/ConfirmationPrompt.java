@@ -1,9 +1,9 @@
 package org.mesohub.cli.terminal;
 
-import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.mesohub.cli.Console;
 import org.mesohub.format.ControlCodes;
 
@@ -13,18 +13,26 @@ public final class ConfirmationPrompt {
 
   /** Whether the answer is yes; no answer means no. */
   public static boolean ask(Console console, String question) {
-    console.err().print("mesohub: " + ControlCodes.inText(question) + " [y/N] ");
+    return line(console, "mesohub: " + question + " [y/N] ").orElse("").matches("(?i)y|yes");
+  }
+
+  /** Reads one line, and nothing that is typed ahead; empty at the end of input. */
+  public static Optional<String> line(Console console, String prompt) {
+    console.err().print(ControlCodes.inText(prompt));
     console.err().flush();
+    var line = new ByteArrayOutputStream();
     try {
-      String answer =
-          new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8))
-              .readLine();
-      if (answer == null) {
+      int next = console.in().read();
+      if (next < 0) {
         console.err().println(); // the question's line has no end of its own then
+        return Optional.empty();
       }
-      return answer != null && answer.strip().matches("(?i)y|yes");
+      for (; next >= 0 && next != '\n'; next = console.in().read()) {
+        line.write(next);
+      }
+      return Optional.of(line.toString(StandardCharsets.UTF_8).strip());
     } catch (IOException e) {
-      return false;
+      return Optional.empty();
     }
   }
 }

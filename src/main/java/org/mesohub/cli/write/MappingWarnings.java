@@ -30,7 +30,7 @@ final class MappingWarnings {
     }
   }
 
-  private static Stream<String> of(Column column) {
+  static Stream<String> of(Column column) {
     Variable variable = VariableDictionary.variable(column.variable()).orElse(null);
     if (variable == null) {
       return Stream.of(

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
@@ -65,6 +66,9 @@ public final class PutCommand extends ClientCommand {
   private final AtomicInteger filesDone = new AtomicInteger();
   private final SeenMessages printed = new SeenMessages();
 
+  /** Null unless a person can be asked. */
+  private @Nullable PutDialog dialog;
+
   @Mixin PutOptionsGroup options = new PutOptionsGroup();
   @Mixin IdempotencyOptions tokens = new IdempotencyOptions();
   @Mixin ObjectOptions objects = new ObjectOptions();
@@ -108,6 +112,13 @@ public final class PutCommand extends ClientCommand {
   @Option(names = "--dry-run", description = "Parse, validate and count rows without storing them.")
   boolean dryRun;
 
+  @Option(
+      names = "--save-mapping",
+      paramLabel = "FILE",
+      description =
+          "With --dry-run: write the complete mapping of the table to a new file; - shows it.")
+  @Nullable String savedMapping;
+
   @Option(names = "--strict", description = "Exit with 1 when rows or cells were rejected.")
   boolean strict;
 
@@ -132,6 +143,15 @@ public final class PutCommand extends ClientCommand {
     checkUrlOptions(urls);
     List<String> expanded = files.stream().flatMap(file -> expand(file).stream()).toList();
     objects.check(expanded.size());
+    if (savedMapping != null
+        && (!dryRun
+            || expanded.size() > 1
+            || every != null
+            || objects.wanted
+            || (json && savedMapping.equals("-")))) {
+      throw CliException.usage(
+          "--save-mapping needs --dry-run and one table, and with --json a file name");
+    }
     long total = urls.isEmpty() ? expanded.stream().mapToLong(PutCommand::size).sum() : 0;
     if (objects.wanted) {
       return putObjects(expanded, total);
@@ -158,6 +178,13 @@ public final class PutCommand extends ClientCommand {
                         seconds,
                         filesDone.get(),
                         expanded.size()))) {
+      boolean isTerminal = console.inTerminal() && console.outTerminal() && console.errTerminal();
+      // Answering sends a file again, which a pipe does not allow.
+      if (isTerminal
+          && !json
+          && expanded.stream().allMatch(file -> WebAddress.isUrl(file) || isRegularFile(file))) {
+        dialog = new PutDialog(console, client, meter, expanded.size() > 1);
+      }
       var codes = new ArrayList<Integer>();
       List<Input> inputs = expanded.stream().map(file -> new Input(file, meter, codes)).toList();
       if (parallel == null && !dryRun && !options.header("").getReplace()) {
@@ -210,7 +237,8 @@ public final class PutCommand extends ClientCommand {
 
     @Override
     public PutHeader header() {
-      return options.header(String.valueOf(path().getFileName())).setToken(token).build();
+      var header = options.header(String.valueOf(path().getFileName())).setToken(token);
+      return (dialog == null ? header : dialog.asking(header)).build();
     }
 
     @Override
@@ -235,7 +263,7 @@ public final class PutCommand extends ClientCommand {
       return;
     }
     int alone = 1;
-    while (codes.size() < inputs.size()) {
+    while (codes.size() < inputs.size() && (dialog == null || !dialog.hasEnded())) {
       List<Input> series =
           inputs.subList(codes.size(), inputs.size()).stream()
               .takeWhile(Input::fitsSeries)
@@ -356,13 +384,19 @@ public final class PutCommand extends ClientCommand {
     PutToken token = input.token;
     WebAddress url = WebAddress.isUrl(argument) ? WebAddress.parse(argument) : null;
     String file = url == null ? argument : url.toString();
+    String name =
+        url != null
+            ? url.name()
+            : isRegularFile(file) ? String.valueOf(input.path().getFileName()) : "stdin";
     try {
-      PutResponse done =
-          url == null
-              ? upload(client, meter, file, token, input.inDoubt)
-              : download(client, fetcher, meter, url, token);
-      undo.add(done, false);
-      return report(meter, file, done);
+      return put(
+          meter,
+          file,
+          options.header(name).setDryRun(dryRun).setToken(token),
+          header ->
+              url == null
+                  ? upload(client, meter, file, header, input.inDoubt)
+                  : download(client, fetcher, meter, url, header));
     } catch (CallException e) {
       String text =
           url == null
@@ -379,6 +413,33 @@ public final class PutCommand extends ClientCommand {
       meter.aside(() -> console.message(file + ": " + e.getMessage()));
       return e.exitCode();
     }
+  }
+
+  private int put(
+      ProgressMeter meter,
+      String file,
+      PutHeader.Builder header,
+      Function<PutHeader, PutResponse> send) {
+    PutDialog person = dialog;
+    header.setReportQuestions(json || person != null).setPreview(savedMapping != null);
+    PutResponse done = person == null ? send.apply(header.build()) : person.put(file, header, send);
+    String target = savedMapping;
+    String refusal = done.getPreview().getRefusal();
+    if (target != null && (refusal.isEmpty() || done.getPreview().getTablesCount() == 1)) {
+      meter.aside(() -> PutReport.saveMapping(console, done.getPreview(), target));
+    }
+    if (!refusal.isEmpty()) {
+      if (json) {
+        meter.aside(() -> PutReport.printRefusal(console, file, done));
+      }
+      throw new CliException(ExitCode.REFUSED, refusal);
+    }
+    undo.add(done, false);
+    int code = report(meter, file, done);
+    if (person != null && !dryRun) {
+      meter.aside(() -> person.followUp(file, header, done, send));
+    }
+    return code;
   }
 
   /** Prints the response to a file, and gives its exit code. */
@@ -402,8 +463,7 @@ public final class PutCommand extends ClientCommand {
   }
 
   private PutResponse download(
-      NodeClient client, Fetcher fetcher, ProgressMeter meter, WebAddress url, PutToken token) {
-    PutHeader header = options.header(url.name()).setDryRun(dryRun).setToken(token).build();
+      NodeClient client, Fetcher fetcher, ProgressMeter meter, WebAddress url, PutHeader header) {
     return new UrlPut(
             client,
             fetcher,
@@ -417,12 +477,10 @@ public final class PutCommand extends ClientCommand {
   }
 
   private PutResponse upload(
-      NodeClient client, ProgressMeter meter, String file, PutToken token, boolean inDoubt) {
+      NodeClient client, ProgressMeter meter, String file, PutHeader header, boolean inDoubt) {
     boolean repeatable = isRegularFile(file);
     double rowsPerByte =
         repeatable && meter.isVisible() ? RowEstimate.rowsPerByte(Path.of(file)) : 0;
-    String name = repeatable ? String.valueOf(Path.of(file).getFileName()) : "stdin";
-    PutHeader header = options.header(name).setDryRun(dryRun).setToken(token).build();
     var attempts =
         new Retries(
             repeatable ? retries : 0,
@@ -445,6 +503,9 @@ public final class PutCommand extends ClientCommand {
                           rows.addAndGet(some);
                         })
                     .send(header, in);
+            if (done.hasPreview() || !header.hasToken()) {
+              bytesSent.addAndGet(-sentNow.get()); // a file that is sent several times counts once
+            }
             rows.addAndGet(
                 done.getStored() + done.getUnchanged() + done.getCorrected() - rowsNow.get());
             return done;

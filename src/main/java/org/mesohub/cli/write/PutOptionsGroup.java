@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.OptionGuard;
 import org.mesohub.api.PutOptions;
-import org.mesohub.api.SheetGuard;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
@@ -109,6 +109,16 @@ final class PutOptionsGroup {
               + " Needs the delete right; try it with --dry-run.")
   boolean replace;
 
+  @Option(
+      names = "--accept",
+      description = "Take the proposed meaning of each unclear column instead of asking.")
+  boolean accept;
+
+  @Option(
+      names = "--remember",
+      description = "Keep the answers for later input of this network with the same headings.")
+  boolean remember;
+
   @Spec(Spec.Target.MIXEE)
   @Nullable CommandSpec command;
 
@@ -125,7 +135,9 @@ final class PutOptionsGroup {
         .setReplace(replace)
         .setLicence(licence)
         .setDefaultNetwork(network)
-        .setFormat(SheetGuard.mark(format, sheet))
+        .setFormat(OptionGuard.mark(format, sheet, accept || remember))
+        .setAccept(accept)
+        .setRemember(remember)
         .setSheet(sheet)
         .setZone(zone)
         .setStation(station)

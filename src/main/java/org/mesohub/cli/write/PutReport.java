@@ -1,7 +1,14 @@
 package org.mesohub.cli.write;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.grpc.MessageJson;
+import org.mesohub.proto.v1.Preview;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.Reject;
 
@@ -90,5 +97,35 @@ final class PutReport {
         + reject.getReason()
         + ": "
         + reject.getText();
+  }
+
+  static void printRefusal(Console console, String file, PutResponse refused) {
+    var object = MessageJson.object(refused.toBuilder().clearPreview().build());
+    object.addProperty("file", file);
+    object.addProperty("error", refused.getPreview().getRefusal());
+    console.report(object.toString());
+  }
+
+  /**
+   * Writes the mapping of the input's only table to a new file, or for {@code -} to the console.
+   */
+  static void saveMapping(Console console, Preview preview, String target) {
+    if (preview.getTablesCount() != 1 || preview.getTables(0).getDraft().isEmpty()) {
+      throw new CliException(
+          ExitCode.REFUSED,
+          "--save-mapping: the node gave no single mapping, because the format defines the columns, the tables differ or the node is older; omit it, or put one table or --sheet"
+              + (preview.getRefusal().isEmpty() ? "" : "; " + preview.getRefusal()));
+    }
+    String text = preview.getTables(0).getDraft().strip() + "\n";
+    try {
+      if (target.equals("-")) {
+        console.print(text);
+      } else {
+        Files.writeString(Path.of(target), text, StandardOpenOption.CREATE_NEW);
+      }
+    } catch (IOException e) {
+      throw CliException.usage(
+          "--save-mapping " + target + ": it exists or cannot be written; choose another name");
+    }
   }
 }

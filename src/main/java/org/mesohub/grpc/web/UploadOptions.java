@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.OptionGuard;
 import org.mesohub.api.PutOptions;
-import org.mesohub.api.SheetGuard;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.TimeExpression;
@@ -53,7 +53,9 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
           "dry-run",
           "preview",
           "strict",
-          "replace");
+          "replace",
+          "accept",
+          "remember");
 
   private static final Map<String, String> ALIASES =
       Map.of("timeFormat", "time-format", "tableInterval", "table-interval", "dryRun", "dry-run");
@@ -90,6 +92,8 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
     if (source.isEmpty() && flag(given, "replace")) {
       throw invalid("replace: name the source to replace, with source=NAME or /observations/NAME");
     }
+    boolean accept = flag(given, "accept");
+    boolean remember = flag(given, "remember");
     PutHeader.Builder header =
         PutHeader.newBuilder()
             .setSource(source.isEmpty() ? DEFAULT_SOURCE : source)
@@ -98,7 +102,11 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
             .setStation(text(given, "station"))
             .setZone(text(given, "zone").replace(' ', '+'))
             .setAboutUs(date(text(given, "date"), nowMicros))
-            .setFormat(SheetGuard.mark(text(given, "format"), text(given, "sheet")))
+            .setFormat(
+                OptionGuard.mark(text(given, "format"), text(given, "sheet"), accept || remember))
+            .setAccept(accept)
+            .setRemember(remember)
+            .setReportQuestions(true)
             .setSheet(text(given, "sheet"))
             .setMapping(text(given, "mapping"))
             .setTimeFormat(text(given, "time-format"))
@@ -234,6 +242,9 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
     // Without a sheet, a key has the token that older nodes derive from it.
     if (!text(given, "sheet").isEmpty()) {
       update(digest, text(given, "sheet"));
+    }
+    if (flag(given, "accept")) {
+      update(digest, "/accept");
     }
     String hash = Base64.getUrlEncoder().withoutPadding().encodeToString(digest.digest());
     return PutToken.newBuilder().setClient("http:" + hash).build();

@@ -27,6 +27,13 @@ final class UploadResponse extends TranscodedPutResponse {
   @Override
   void report(PutResponse done) {
     JsonObject report = MessageJson.object(done);
+    if (done.hasPreview() && !options.header().getPreview()) {
+      var refusal = new JsonObject();
+      refusal.addProperty("error", withHint(done.getPreview().getRefusal()));
+      refusal.add("questions", report.get("questions"));
+      reply.send(400, refusal);
+      return;
+    }
     report.addProperty("file", options.file());
     String error = error(done);
     if (error != null) {
@@ -80,7 +87,11 @@ final class UploadResponse extends TranscodedPutResponse {
     } else if (body.isEmpty()) {
       reply.error(400, "the body is empty: send the file, as in curl --data-binary @FILE URL");
     } else {
-      reply.error(400, body.isSingleLineForm() ? CURL_HINT + "\n" + text : text);
+      reply.error(400, withHint(text));
     }
+  }
+
+  private String withHint(String text) {
+    return body.isSingleLineForm() ? CURL_HINT + "\n" + text : text;
   }
 }

@@ -52,8 +52,10 @@ final class PreviewCodec {
     return key.network() + "/" + key.station();
   }
 
-  private static void question(Question question, Preview.Question.Builder out) {
+  static void question(Question question, Preview.Question.Builder out) {
     out.setOption(question.option()).setReason(question.reason());
+    out.setColumn(question.column()).setProposal(question.proposal());
+    out.addAllHeadings(question.headings());
     question
         .choices()
         .forEach(

@@ -5,12 +5,15 @@ import static org.mesohub.api.ApiException.invalid;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Answering;
+import org.mesohub.api.OptionGuard;
 import org.mesohub.api.PutOptions;
-import org.mesohub.api.SheetGuard;
 import org.mesohub.api.StationSearch;
+import org.mesohub.format.Answers.Mode;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -231,6 +234,7 @@ public final class RequestCodec {
   private static final int ZONE_BYTES_MAX = 64;
   private static final int SHEETS_BYTES_MAX = 4 << 10;
   private static final int MAPPING_BYTES_MAX = 64 << 10;
+  private static final int ANSWERS_BYTES_MAX = 1 << 20;
 
   public static PutOptions options(PutHeader header, String principal) {
     bytes("header.source", header.getSource(), SOURCE_BYTES_MAX);
@@ -245,11 +249,31 @@ public final class RequestCodec {
         .source(header.getSource())
         .licence(header.getLicence())
         .defaultNetwork(header.getDefaultNetwork())
-        .format(SheetGuard.unmark(header.getFormat()))
+        .format(OptionGuard.unmark(header.getFormat()))
         .dryRun(header.getDryRun())
         .hints(hints(header))
+        .answering(answering(header))
         .passedOn(header.getPassedOn())
         .build();
+  }
+
+  private static Answering answering(PutHeader header) {
+    if (header.getAccept() && header.getAsk()) {
+      throw invalid("header.ask: not with accept; set one of them");
+    }
+    if (header.getAnswersList().stream().mapToLong(PutHeader.Answer::getSerializedSize).sum()
+        > ANSWERS_BYTES_MAX) {
+      throw invalid("header.answers: more than 1 MiB; send only those for this input");
+    }
+    var given = new HashMap<List<String>, String>();
+    for (PutHeader.Answer answer : header.getAnswersList()) {
+      String lines =
+          given.merge(
+              List.copyOf(answer.getHeadingsList()), answer.getLines(), (a, b) -> a + "\n" + b);
+      bytes("header.answers.lines", lines, MAPPING_BYTES_MAX);
+    }
+    Mode mode = header.getAccept() ? Mode.ACCEPT : header.getAsk() ? Mode.ASK : Mode.DEFAULT;
+    return new Answering(mode, header.getRemember(), given, header.getReportQuestions());
   }
 
   private static PutOptions.Hints hints(PutHeader header) {

@@ -13,6 +13,7 @@ import org.mesohub.api.PutPreview;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.EditCodec;
+import org.mesohub.format.Question;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.VersionCodec;
 import org.mesohub.observation.Day;
@@ -50,6 +51,9 @@ public final class ResponseCodec {
     if (preview != null) {
       response.setPreview(PreviewCodec.of(preview));
     }
+    for (Question question : outcome.findings().questions()) {
+      PreviewCodec.question(question, response.addQuestionsBuilder());
+    }
     return response
         .setFirstDay(span == null ? "" : span.first().toString())
         .setLastDay(span == null ? "" : span.last().toString())
@@ -69,6 +73,7 @@ public final class ResponseCodec {
         .setWithoutPosition(outcome.withoutPosition())
         .setRejectedCells(outcome.findings().rejectedCells())
         .addAllNotes(outcome.findings().notes())
+        .addAllOtherReadings(outcome.findings().otherReadings())
         .addAllWarnings(outcome.findings().warnings())
         .build();
   }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,7 @@ import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.InputTable;
+import org.mesohub.format.Question;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
@@ -77,6 +79,7 @@ public final class PutCollector implements RowSink {
 
   private static final int NOTES_MAX = 200;
   private static final int WARNINGS_MAX = 20;
+  private static final int QUESTIONS_MAX = 500;
 
   /** The source name that the command line gives to standard input. */
   private static final String STANDARD_INPUT = "stdin";
@@ -100,6 +103,9 @@ public final class PutCollector implements RowSink {
   private EditInterner interner = new EditInterner();
   private final SpillWriter spills;
   private final Map<Column, Set<Column>> moves = new HashMap<>();
+  private final Set<Question> questions = new LinkedHashSet<>();
+  private final Map<List<String>, String> answers = new HashMap<>();
+  private final Fingerprint.Builder fingerprint = new Fingerprint.Builder();
   private int moveCount;
   private int listLines;
   private @Nullable WholeReports reports;
@@ -160,6 +166,7 @@ public final class PutCollector implements RowSink {
     reserveStations(Math.max(stations.size(), batch.stations().size()));
     trackColumns(batch);
     trackDays(batch);
+    fingerprint.add(batch);
     implausibleRows.add(batch);
     withoutPosition += withoutPosition(batch);
     rows += batch.rows();
@@ -310,6 +317,35 @@ public final class PutCollector implements RowSink {
   }
 
   @Override
+  public void proposed(List<String> headings, Question question) {
+    RowSink.super.proposed(headings, question);
+    if (questions.size() < QUESTIONS_MAX) {
+      questions.add(question);
+    }
+  }
+
+  @Override
+  public void accepted(Question question) {
+    RowSink.super.accepted(question);
+    if (question.option().equals("mapping")) {
+      answers.merge(question.headings(), question.proposal(), (a, b) -> a + "\n" + b);
+    }
+  }
+
+  public List<Question> questions() {
+    return List.copyOf(questions);
+  }
+
+  /** The accepted proposals: mapping lines by the headings of their table. */
+  public Map<List<String>, String> answers() {
+    return Map.copyOf(answers);
+  }
+
+  public Fingerprint.Builder fingerprint() {
+    return fingerprint;
+  }
+
+  @Override
   public void moved(Column former, Column current) {
     if (!former.equals(current) && moveCount < CellLimits.PUT_COLUMNS_MAX) {
       moveCount += moves.computeIfAbsent(former, column -> new HashSet<>()).add(current) ? 1 : 0;
@@ -329,6 +365,7 @@ public final class PutCollector implements RowSink {
 
   @Override
   public void table(Supplier<InputTable> table) {
+    fingerprint.startTable();
     if (preview != null) {
       preview.table(table);
     }

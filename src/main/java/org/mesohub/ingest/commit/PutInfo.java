@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
+import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.RejectStore.Rejected;
 
@@ -32,7 +33,8 @@ public record PutInfo(
     long stations,
     long days,
     PutOutcome.@Nullable Span span,
-    PutFindings findings) {
+    PutFindings findings,
+    Fingerprint fingerprint) {
 
   public PutInfo with(List<String> notes, List<String> warnings) {
     var all =
@@ -51,6 +53,7 @@ public record PutInfo(
         stations,
         days,
         span,
-        all);
+        all,
+        fingerprint);
   }
 }

@@ -115,14 +115,16 @@ public final class PutOutcomes {
   static CommitRecord.Builder record(List<PutJob> jobs, CommitRecord shares) {
     CommitRecord.Builder record = record(jobs.get(0).info()).mergeFrom(shares);
     List<String> sources = jobs.stream().map(job -> job.info().options().source()).toList();
-    if (sources.stream().allMatch(record.getSource()::equals)) {
-      return record;
-    }
+    boolean oneSource = sources.stream().allMatch(record.getSource()::equals);
     for (int i = 0; i < sources.size(); i++) {
+      PutInfo info = jobs.get(i).info();
       (i < shares.getPutsCount() ? record.getPutsBuilder(i) : record.addPutsBuilder())
-          .setSource(sources.get(i));
+          .setSource(oneSource ? "" : sources.get(i))
+          .setInputHash(info.fingerprint().input())
+          .setReadingHash(info.fingerprint().reading())
+          .setReplaces(info.options().hints().settings().replace());
     }
-    return record.clearSource();
+    return oneSource ? record : record.clearSource();
   }
 
   /** Returns a put's record in the log: its outcome and idempotency token. */

@@ -22,4 +22,7 @@ public interface PutTarget {
 
   /** Whether an outcome is recorded under an idempotency key. */
   boolean hasOutcome(PutOptions.Token token);
+
+  /** The ids of the puts that read the same file differently. Not for an event loop. */
+  List<String> otherReadings(PutInfo info);
 }

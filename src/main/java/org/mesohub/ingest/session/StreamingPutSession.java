@@ -7,7 +7,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -15,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
+import org.mesohub.api.PutPreview;
 import org.mesohub.api.PutSession;
 import org.mesohub.concurrent.Futures;
+import org.mesohub.format.Answers;
 import org.mesohub.format.ContractText;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
@@ -25,6 +29,7 @@ import org.mesohub.format.KnownStations;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.hash.Sha256;
+import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PreviewCollector;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutRows;
@@ -59,6 +64,9 @@ public final class StreamingPutSession implements PutSession {
   /** Estimated size of a cell in a batch. */
   private static final int CELL_BYTES = 9;
 
+  private static final String OTHER_READING =
+      "this file was stored before under other columns, stations or times, and that reading stays; to replace it, run 'mesohub revert --put %s --yes' and repeat this put";
+
   /**
    * The services that all puts of a node share.
    *
@@ -88,13 +96,14 @@ public final class StreamingPutSession implements PutSession {
   /** Null unless the put belongs to a series. */
   private final PutSeries.@Nullable Ticket ticket;
 
-  /** Why the input of a preview cannot be read; the remaining input is then skipped. */
+  /** A refusal that the response reports; the remaining input is then skipped. */
   private @Nullable FormatException refusal;
 
   private @Nullable KnownStations stations;
   private @Nullable FormatReader reader;
   private @Nullable ContractText contract;
   private String format = "";
+  private List<String> otherReadings = List.of();
   private List<Piece> buffered = new ArrayList<>();
   private int bufferedBytes;
   private Future<Void> running = Future.succeededFuture();
@@ -126,8 +135,12 @@ public final class StreamingPutSession implements PutSession {
     }
     this.slot = shared.largePuts.newSlot(caller, options.token());
     this.digest = options.token() == null ? null : Sha256.newDigest();
-    this.readerOptions = readerOptions;
-    this.preview = options.preview() && options.dryRun() ? collector.startPreview() : null;
+    this.readerOptions =
+        readerOptions.withAnswers(options.answering().addTo(readerOptions.answers()));
+    this.preview =
+        isPreview() || options.answering().mode() == Answers.Mode.ASK
+            ? collector.startPreview()
+            : null;
   }
 
   @Override
@@ -258,10 +271,7 @@ public final class StreamingPutSession implements PutSession {
 
   @Override
   public Future<PutOutcome> finish() {
-    PreviewCollector collected = preview;
-    if (collected == null) {
-      return commit();
-    }
+
     return commit()
         .recover(
             failure ->
@@ -269,7 +279,24 @@ public final class StreamingPutSession implements PutSession {
                     ? Future.failedFuture(failure)
                     : Future.succeededFuture(
                         new PutOutcome(0, 0, 0, 0, 0, 0, putId, "", false, 0, 0, List.of())))
-        .map(outcome -> outcome.withPreview(collected.finish(refusal)));
+        .map(this::withQuestions);
+  }
+
+  private boolean isPreview() {
+    return options.preview() && options.dryRun();
+  }
+
+  private PutOutcome withQuestions(PutOutcome outcome) {
+    if (outcome.replayed() && !isPreview()) {
+      return outcome;
+    }
+    var open = new LinkedHashSet<>(collector.questions());
+    PutPreview shown = null;
+    if (isPreview() || refusal != null) {
+      shown = Objects.requireNonNullElseGet(preview, PreviewCollector::new).finish(refusal);
+      open.addAll(shown.questions());
+    }
+    return outcome.with(outcome.findings().with(shown, List.copyOf(open), otherReadings));
   }
 
   private Future<PutOutcome> commit() {
@@ -437,7 +464,12 @@ public final class StreamingPutSession implements PutSession {
             collector.stations(),
             collector.days(),
             collector.span(),
-            collector.findings());
+            collector.findings(),
+            collector.fingerprint().build(options));
+    if (!replaces() && !info.fingerprint().equals(Fingerprint.NONE)) {
+      otherReadings = shared.target.otherReadings(info);
+      info = info.with(List.of(), otherReadings.stream().map(OTHER_READING::formatted).toList());
+    }
     return new Prepared(info, rows, ticket == null ? null : PutFootprint.of(info, rows));
   }
 
@@ -450,6 +482,7 @@ public final class StreamingPutSession implements PutSession {
       if (piece instanceof Piece.Bytes bytes) {
         digest(bytes.data(), bytes.from(), bytes.length());
         guard.received(bytes.length());
+        collector.fingerprint().add(bytes.data(), bytes.from(), bytes.length());
         if (reader == null) {
           reader = FormatReaders.detect(readerOptions(), guard);
         }
@@ -486,11 +519,16 @@ public final class StreamingPutSession implements PutSession {
     try {
       guard.read(call);
     } catch (ApiException e) {
-      if (preview == null || !(e.getCause() instanceof FormatException cause)) {
+      if (!(e.getCause() instanceof FormatException cause) || !reports(cause)) {
         throw e;
       }
       refusal = cause;
     }
+  }
+
+  private boolean reports(FormatException cause) {
+    return isPreview()
+        || (options.answering().report() && ticket == null && !cause.questions().isEmpty());
   }
 
   /**

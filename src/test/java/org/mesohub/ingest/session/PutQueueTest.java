@@ -36,6 +36,7 @@ import org.mesohub.catalog.Tombstones;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.IngestWorld.Row;
 import org.mesohub.ingest.Leases;
+import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.buffer.SpillRun;
 import org.mesohub.ingest.commit.PreparedCommit;
@@ -193,7 +194,8 @@ class PutQueueTest {
         1,
         1,
         null,
-        PutFindings.NONE);
+        PutFindings.NONE,
+        Fingerprint.NONE);
   }
 
   @Test

@@ -18,6 +18,7 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.IngestWorld.Row;
+import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.observation.Day;
@@ -56,7 +57,19 @@ class SharedSourcesTest {
                   .series(put.source.equals(OF_SERIES) ? new PutOptions.Series() : null)
                   .build();
       var info =
-          new PutInfo(put.id, options, null, "t", 0, List.of(), 0, 1, 1, null, PutFindings.NONE);
+          new PutInfo(
+              put.id,
+              options,
+              null,
+              "t",
+              0,
+              List.of(),
+              0,
+              1,
+              1,
+              null,
+              PutFindings.NONE,
+              Fingerprint.NONE);
       outcomes.add(at.world.committer.put(info, new PutRows.Few(IngestWorld.batch(put.row)), null));
     }
     queued.complete(true);

@@ -22,6 +22,7 @@ import org.mesohub.deletion.Deletion;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.ingest.Space;
+import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.observation.BatchBuilder;
@@ -93,7 +94,18 @@ final class UndoWorld implements AutoCloseable {
   private PutInfo info(String source, String format) {
     var options = new PutOptions(null, source, "", "", "", false, "feed");
     return new PutInfo(
-        "P" + ++puts, options, null, format, 0, List.of(), 0, 1, 1, null, PutFindings.NONE);
+        "P" + ++puts,
+        options,
+        null,
+        format,
+        0,
+        List.of(),
+        0,
+        1,
+        1,
+        null,
+        PutFindings.NONE,
+        Fingerprint.NONE);
   }
 
   private static ObservationBatch batch(Map<RowKey, Map<Column, String>> rows) {

@@ -1,0 +1,120 @@
+package org.mesohub.cli.write;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.terminal.ConfirmationPrompt;
+import org.mesohub.format.ControlCodes;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.MappedVariables;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.proto.v1.Preview;
+import org.mesohub.proto.v1.Preview.Question;
+
+/** Asks one question about a file on the terminal, until the answer is valid. */
+record QuestionPrompt(Console console, Question question) {
+  /** The option's value, which is blank if the question is skipped; empty at the end of input. */
+  Optional<String> ask(String file, Preview preview) {
+    console.message(file + ": " + question.getReason());
+    for (Preview.Table table : preview.getTablesList()) {
+      table.getColumnsList().stream()
+          .filter(this::concerns)
+          .forEach(
+              one -> print(one.getHeading() + ": " + String.join(" | ", one.getExamplesList())));
+    }
+    String proposed = question.getProposal();
+    for (int i = 0; i < question.getChoicesCount(); i++) {
+      print((i + 1) + ") " + question.getChoices(i).getLabel());
+      if (question.getChoices(i).getValue().equals(question.getProposal())) {
+        proposed = String.valueOf(i + 1);
+      }
+    }
+    String prompt =
+        "  %s%s [%s]: "
+            .formatted(
+                question.getChoicesCount() > 0 ? "a number, or " : "",
+                expected(),
+                proposed.isEmpty() ? "skip" : proposed);
+    while (true) {
+      try {
+        return ConfirmationPrompt.line(console, prompt).map(this::value);
+      } catch (FormatException | IllegalArgumentException e) {
+        print(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  private boolean concerns(Preview.Source column) {
+    return column.getExamplesCount() > 0
+        && (column.getReference().equals(question.getColumn())
+            || (column.getRole().equals("time")
+                && question.getOption().matches("zone|time-format")));
+  }
+
+  private String expected() {
+    return switch (question.getOption()) {
+      case "mapping" -> variable().isEmpty() ? "a line of a mapping" : "a unit, or variable[unit]";
+      case "station" -> "the station's id";
+      case "zone" -> "a zone such as UTC, -07:00 or America/Denver";
+      case "time-format" -> "a pattern such as dd.MM.yyyy HH:mm";
+      case "table-interval" -> "a duration such as 10m";
+      default -> "the " + question.getOption();
+    };
+  }
+
+  /** The target of the first choice, such as {@code wind_speed[m/s]@2}; empty if it has none. */
+  private String variable() {
+    String target =
+        question.getChoicesCount() == 0 ? "" : question.getChoices(0).getValue().split(" = ", 2)[0];
+    return question.getColumn().isEmpty() || !target.matches("\\S+\\[.*") ? "" : target;
+  }
+
+  private String value(String typed) {
+    if (typed.isEmpty()) {
+      return question.getProposal();
+    }
+    int number = typed.matches("\\d{1,3}") ? Integer.parseInt(typed) : 0;
+    if (number >= 1 && number <= question.getChoicesCount()) {
+      return question.getChoices(number - 1).getValue();
+    }
+    boolean isLine = typed.matches(".+[=:].+");
+    boolean isValid =
+        switch (question.getOption()) {
+          case "mapping" -> isLine || (number == 0 && !variable().isEmpty());
+          case "zone" -> TimeExpression.zone(typed).isPresent();
+          case "table-interval" ->
+              TimeExpression.seconds(typed).orElse(0) > 0
+                  && TimeExpression.seconds(typed).orElse(0) <= Integer.MAX_VALUE;
+          case "time-format" -> number == 0;
+          default -> true;
+        };
+    if (!isValid) {
+      throw new IllegalArgumentException("'" + typed + "' is not " + expected());
+    }
+    return question.getOption().equals("mapping") ? checked(isLine ? typed : line(typed)) : typed;
+  }
+
+  /** The mapping line for a target, or for a unit of the proposed variable. */
+  private String line(String typed) {
+    String target =
+        typed.matches("\\w+\\[.*")
+            ? typed
+            : variable().replaceFirst("\\[.*]", Matcher.quoteReplacement("[" + typed + "]"));
+    return target + " = " + question.getColumn();
+  }
+
+  private static String checked(String line) {
+    String mapping = "columns : detected\n" + line;
+    List<String> doubts =
+        MappedVariables.of(mapping).stream().flatMap(MappingWarnings::of).toList();
+    if (!doubts.isEmpty()) {
+      throw new IllegalArgumentException(doubts.get(0).replaceFirst(", (so|which) [^;]*", ""));
+    }
+    return line;
+  }
+
+  private void print(String text) {
+    console.err().println("  " + ControlCodes.inLine(text));
+  }
+}
