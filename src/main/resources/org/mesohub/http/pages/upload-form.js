@@ -8,7 +8,7 @@ import { h } from "./words.js";
 
 const OFFSETS = Array.from({ length: 27 }, (_, i) => i - 12).filter(Boolean).map((hours) => `${hours < 0 ? "-" : "+"}${String(Math.abs(hours)).padStart(2, "0")}:00`);
 
-/** @type {Record<string, {label: string, hint: string, suggest?: () => string[]}>} */
+/** @type {Record<string, {label: string, hint: string, isSwitch?: boolean, suggest?: () => string[]}>} */
 const FIELDS = {
   sheet: { label: "Sheet", hint: "" },
   network: { label: "Network", hint: "For rows that name none. Empty: the node's default." },
@@ -21,6 +21,8 @@ const FIELDS = {
   format: { label: "Format", hint: "The name of a format or profile. Empty: detected." },
   source: { label: "Source", hint: "Recorded with the rows. Empty: the file's name." },
   licence: { label: "Licence", hint: "Such as CC-BY-4.0." },
+  accept: { label: "Accept all proposals", hint: "For an archive or workbook with different tables.", isSwitch: true },
+  remember: { label: "Remember the answers", hint: "For later files of this network with the same headings.", isSwitch: true },
   mapping: { label: "Mapping", hint: "One that you saved earlier, or lines such as “missing : -99”." },
 };
 
@@ -50,7 +52,8 @@ export class OptionForm {
   constructor(onChange) {
     this.onChange = onChange;
     this.fields = Object.fromEntries(Object.keys(FIELDS).map((option) => [option, this.field(option)]));
-    const { sheet, network, ...others } = this.fields;
+    const { sheet, network, remember, ...others } = this.fields;
+    this.remember = h("div", { className: "options" }, remember.element);
     sheet.element.hidden = true;
     this.asked = h("div", { className: "options" }, sheet.element, network.element);
     this.more = h("details", {}, h("summary", {}, "More options"), h("div", { className: "options" }, Object.values(others).map(({ element }) => element)));
@@ -60,10 +63,11 @@ export class OptionForm {
 
   /** @param {string} option */
   field(option) {
-    const { label, hint, suggest } = FIELDS[option];
+    const { label, hint, isSwitch, suggest } = FIELDS[option];
     const id = `upload-${option}`;
     /** @type {HTMLInputElement} */
     const input = h({ sheet: "select", mapping: "textarea" }[option] ?? "input", { id, spellcheck: "", autocomplete: "off", "aria-describedby": `${id}-reason ${id}-hint`, onchange: () => this.onChange(option) });
+    if (isSwitch) Object.assign(input, { type: "checkbox", value: "true" });
     const suggestions = suggest && h("datalist", { id: `${id}-list` }, suggest().map((value) => h("option", { value })));
     if (suggestions) input.setAttribute("list", suggestions.id);
     const reason = h("p", { id: `${id}-reason` });
@@ -74,7 +78,7 @@ export class OptionForm {
 
   /** @returns {Options} those that are set */
   values() {
-    return Object.fromEntries(Object.entries(this.fields).map(([option, { input }]) => [option, input.value.trim()]).filter(([, value]) => value));
+    return Object.fromEntries(Object.entries(this.fields).map(([option, { input }]) => [option, input.type === "checkbox" && !input.checked ? "" : input.value.trim()]).filter(([, value]) => value));
   }
 
   /**
@@ -109,7 +113,10 @@ export class OptionForm {
       const question = option === "mapping" ? undefined : questions.find((one) => one.option === option);
       element.classList.toggle("open", Boolean(question));
       if (question) {
-        if (element.parentElement !== this.asked) this.asked.append(element);
+        if (element.parentElement !== this.asked) {
+          this.asked.append(element);
+          if (question.proposal) setTimeout(() => this.set(option, question.proposal));
+        }
         reason.textContent = sentence(question.reason);
         choices.hidden = !question.choices.length;
         choices.replaceChildren(...question.choices.map(({ value, label }) =>

@@ -8,7 +8,7 @@ import { authorized } from "./write.js";
  * @typedef {{variable: string, unit: string, level: string, sensor: number, intervalS: number, kind: string}} Column
  * @typedef {{heading: string, reference: string, examples: string[], role: string, part: number, target?: Column, own: Column, doubt: string}} Source
  * @typedef {{settings: string[], columns: Source[], draft: string}} Table
- * @typedef {{option: string, reason: string, choices: {value: string, label: string}[]}} Question
+ * @typedef {{option: string, reason: string, column: string, proposal: string, choices: {value: string, label: string}[]}} Question
  * @typedef {{id: string, kind: string, units: string[]}} Variable
  * @typedef {object} Preview
  * @property {string} refusal
@@ -36,6 +36,7 @@ import { authorized } from "./write.js";
  * @property {string} takenBy
  * @property {string[]} notes
  * @property {string[]} warnings
+ * @property {Question[]} [questions] all that are open; older nodes send none
  * @property {{line: number, reason: string, text: string}[]} firstRejects
  * @property {string} [error] why nothing can be stored
  * @property {Preview} preview only of a preview

@@ -5,6 +5,7 @@ import { codeBlock } from "./snippets.js";
 import { columnTable, unitSelect } from "./upload-columns.js";
 import { OptionForm, withFieldLinks } from "./upload-form.js";
 import { corrected, gaps, mappingText, stationListMapping, withOpenUnit, withPeriods } from "./upload-mapping.js";
+import { Proposals } from "./upload-proposals.js";
 import { counts, extent, firstRows, noteList, receipt, rejectList, warningList } from "./upload-report.js";
 import { command, mappingName, newKey, send } from "./upload-request.js";
 import { bytes, h, variable } from "./words.js";
@@ -31,9 +32,13 @@ class Upload {
   requests = new AbortController();
 
   form = new OptionForm((option) => {
-    if (["sheet", "format", "mapping"].includes(option)) this.corrections.clear();
+    if (["sheet", "format", "mapping"].includes(option)) {
+      this.corrections.clear();
+      this.proposals.drop();
+    }
     this.preview();
   });
+  proposals = new Proposals(() => this.preview());
   problems = h("div", { id: "upload-problems", role: "alert" });
   units = h("div", { className: "options" });
   columns = h("section", { id: "upload-columns", className: "card" });
@@ -54,7 +59,7 @@ class Upload {
     this.onStored = onStored;
     this.storing = false;
     this.inputs = h("div", {},
-      h("section", { className: "card" }, h("h2", {}, file.name, " ", h("small", {}, bytes(file.size))), this.problems, this.form.asked, this.units, this.form.more),
+      h("section", { className: "card" }, h("h2", {}, file.name, " ", h("small", {}, bytes(file.size))), this.problems, this.form.asked, this.units, this.proposals.element, this.form.remember, this.form.more),
       this.columns, this.result, this.nextTime);
     this.element = h("div", {}, this.inputs, h("div", { className: "card actions" }, this.status, this.progress, this.cancel, this.retry, this.button));
   }
@@ -98,7 +103,8 @@ class Upload {
     // A mapping without a time would describe a station list.
     const mapping = () => (this.table && this.corrections.size && !gaps(this.corrected()).length ? mappingText(this.table, this.corrections) : "");
     const sent = mapping();
-    if (sent) options.mapping = [typed, sent].filter(Boolean).join("\n");
+    const answered = this.proposals.addTo(sent);
+    if (answered) options.mapping = [typed, answered].filter(Boolean).join("\n");
     this.ready = null;
     this.showNextTime(options);
     await this.run("Reading the file…", async (how) => {
@@ -109,6 +115,9 @@ class Upload {
       if (variables.length) this.variables = variables;
       if (!sent && mapping()) return this.preview(); // detection has filled a gap, so the corrections apply now
       const columns = this.corrected();
+      /** @type {(question: import("./upload-request.js").Question) => boolean} Whether the column's own controls answer it. */
+      const hasControl = ({ column, proposal }) => this.corrections.has(column) || (!proposal && withOpenUnit(columns).some(({ reference }) => reference === column));
+      if (isCorrectable && this.proposals.add((report.questions ?? []).filter((one) => !hasControl(one)))) return this.preview();
       const lacking = this.table ? gaps(columns) : [];
       const isComplete = !lacking.length && !withOpenUnit(columns).length;
       if (isComplete && !report.error) this.ready = { answers, options, report, key: newKey() };
@@ -155,6 +164,7 @@ class Upload {
       for (const other of this.corrected()) if (other.role === change.role) this.corrections.set(other.reference, {});
     }
     this.corrections.set(reference, change);
+    this.proposals.drop([...this.corrections.keys()]);
     if (change.role === "station" || change.role === "network") this.form.set(change.role, "");
     else this.preview();
   }
@@ -168,7 +178,7 @@ class Upload {
   showReport(report, lacking, columns, given) {
     const { refusal } = report.preview;
     const questions = report.preview.questions.filter(({ option }) => !columns.some(({ role }) => role === option));
-    const aboutColumns = questions.filter(({ option }) => option === "mapping");
+    const aboutColumns = questions.filter(({ option, column, reason }) => option === "mapping" && !this.proposals.answers.has(column || reason));
     const unanswerable = report.error && !lacking && !questions.length;
     const reasons = lacking ? [...(lacking.length && !this.corrections.size ? aboutColumns.map(({ reason }) => reason) : []), ...lacking] : aboutColumns.map(({ reason }) => reason);
     const list = stationListMapping(columns) || null;
