@@ -47,6 +47,7 @@ import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutMemory;
 import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.ingest.buffer.StationSpellings;
 import org.mesohub.ingest.commit.CacheWarmerSchedule;
 import org.mesohub.ingest.commit.CommitPreparer;
 import org.mesohub.ingest.commit.FollowerCacheWarmer;
@@ -79,6 +80,7 @@ import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.IdleThreads;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.Retrieval;
+import org.mesohub.retrieval.StationDirectory;
 import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
@@ -151,6 +153,7 @@ public final class Ingest implements AutoCloseable {
   private final Committer committer;
   private final PutQueue puts;
   private final SpellingCheck spellings;
+  private volatile @Nullable StationSpellings stationSpellings;
   private final ReplacingPut replacing;
   private final FollowerCacheWarmer cacheWarmer;
   private final CacheWarmerSchedule warmerSchedule;
@@ -271,6 +274,19 @@ public final class Ingest implements AutoCloseable {
     overflow.setTargets(clusters);
   }
 
+  /** Sets the stations that the ids of puts are compared with. Call it once, before any put. */
+  @Internal(shared = true)
+  public void compareIdsWith(StationDirectory directory) {
+    stationSpellings =
+        new StationSpellings(
+            selection -> {
+              try (var pinned = pins.pin(catalogue::state)) {
+                return directory.readable(pinned.state(), selection).stations();
+              }
+            },
+            directory::lastListed);
+  }
+
   /** Returns the descriptions of the user's own format profiles, by name. */
   @Internal(shared = true)
   public Map<String, String> profiles() {
@@ -294,6 +310,7 @@ public final class Ingest implements AutoCloseable {
             settings.spillFolder,
             encoders,
             clockMicros);
+    collector.compareIds(stationSpellings, options.dryRun());
     var hints =
         new SourceHints(
             options.source(),

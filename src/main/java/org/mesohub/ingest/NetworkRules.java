@@ -1,6 +1,8 @@
 package org.mesohub.ingest;
 
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -10,6 +12,8 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.NameRegisters;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.query.Selection;
 
 /**
@@ -59,12 +63,17 @@ public record NetworkRules(
     return allAliases.get().getOrDefault(name, name);
   }
 
-  /** Returns the selection with its network aliases resolved. */
+  /** Returns the selection with its network aliases resolved, and its ids in each Unicode form. */
   public Selection canonical(Selection selection) {
-    if (allAliases.get().isEmpty()) {
-      return selection;
+    var stations = new LinkedHashSet<>(selection.stations());
+    boolean added = false;
+    for (StationSelector one : selection.stations()) {
+      for (String id : StationKey.unicodeForms(one.station())) {
+        added |= stations.add(new StationSelector(one.network(), id));
+      }
     }
-    return selection.mapNetworks(this::network);
+    Selection all = added ? selection.withStations(List.copyOf(stations)) : selection;
+    return allAliases.get().isEmpty() ? all : all.mapNetworks(this::network);
   }
 
   /** Returns the rows with their network aliases resolved. */

@@ -327,6 +327,7 @@ public final class Node {
     Engine engine = engine(catalogue, localStore, pins, disk, cluster);
     retrieval = engine.retrieval;
     ingest = ingest(engine);
+    ingest.compareIdsWith(engine.directory);
     ingest.committer().limitTo(engine.featureLevel);
     preparer = preparer(engine, cluster);
     ObjectModule objects = objects(engine);

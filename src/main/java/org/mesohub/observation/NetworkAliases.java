@@ -3,6 +3,8 @@ package org.mesohub.observation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.mesohub.Internal;
 
 /** Gives networks of rows the names that are stored. */
 public final class NetworkAliases {
@@ -18,11 +20,18 @@ public final class NetworkAliases {
         || batch.stations().stream().noneMatch(key -> aliases.containsKey(key.network()))) {
       return batch;
     }
+    return rekey(
+        batch,
+        key -> new StationKey(aliases.getOrDefault(key.network(), key.network()), key.station()));
+  }
+
+  /** The rows under other keys; the station dictionary keeps distinct keys. */
+  @Internal(shared = true)
+  public static ObservationBatch rekey(ObservationBatch batch, UnaryOperator<StationKey> keys) {
     var place = new int[batch.stations().size()];
     Map<StationKey, Integer> places = new LinkedHashMap<>();
     for (int i = 0; i < place.length; i++) {
-      StationKey key = batch.stations().get(i);
-      var meant = new StationKey(aliases.getOrDefault(key.network(), key.network()), key.station());
+      StationKey meant = keys.apply(batch.stations().get(i));
       place[i] = places.computeIfAbsent(meant, added -> places.size());
     }
     List<StationKey> stations = List.copyOf(places.keySet());

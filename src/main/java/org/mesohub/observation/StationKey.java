@@ -1,7 +1,11 @@
 package org.mesohub.observation;
 
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * A station as the store knows it: station ids are unique only within their network.
@@ -21,6 +25,23 @@ public record StationKey(String network, String station) implements Comparable<S
     boolean surelyNot = length <= ID_BYTES_MAX / UTF8_BYTES_PER_CHAR_MAX;
     return !surelyNot
         && (length > ID_BYTES_MAX || id.getBytes(StandardCharsets.UTF_8).length > ID_BYTES_MAX);
+  }
+
+  /** An id in its composed, its own and its decomposed Unicode form, without duplicates. */
+  @Internal(shared = true)
+  public static List<String> unicodeForms(String id) {
+    for (int i = 0; i < id.length(); i++) {
+      if (id.charAt(i) > 127 && !isTooLong(id)) {
+        return Stream.of(
+                Normalizer.normalize(id, Normalizer.Form.NFC),
+                id,
+                Normalizer.normalize(id, Normalizer.Form.NFD))
+            .filter(form -> !isTooLong(form))
+            .distinct()
+            .toList();
+      }
+    }
+    return List.of(id);
   }
 
   /** Orders by network, then station, both by UTF-16 code unit. */

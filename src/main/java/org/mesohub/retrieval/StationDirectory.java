@@ -236,6 +236,13 @@ public final class StationDirectory {
         : refresh(state);
   }
 
+  /** The last list of all stations, however old; empty if there is none. Does not block. */
+  @Internal(shared = true)
+  public List<StationInfo> lastListed() {
+    Listing known = last;
+    return known == null ? List.of() : known.stations;
+  }
+
   /** As {@link #list}, by the rows and records of a commit. */
   @Internal(shared = true)
   public List<StationInfo> listAsOf(CatalogueState state, Selection selection, long commit) {

@@ -280,11 +280,16 @@ public final class TimeField {
     return joiner.text(row);
   }
 
+  /** What the clock showed in a row, as if it were UTC, or {@link Timestamps#INVALID}. */
+  long clock(TableRow row) {
+    return parse(joiner.text(row)) ? parsed.shownMicros : Timestamps.INVALID;
+  }
+
   /** What the clock showed in the sampled rows, as if it were UTC; skips unreadable times. */
   public long[] sampledClockTimes() {
     requireAnswers();
     return table.rows().stream()
-        .mapToLong(row -> parse(joiner.text(row)) ? parsed.shownMicros : Timestamps.INVALID)
+        .mapToLong(this::clock)
         .filter(micros -> micros != Timestamps.INVALID)
         .toArray();
   }

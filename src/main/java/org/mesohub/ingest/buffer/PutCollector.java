@@ -3,6 +3,7 @@ package org.mesohub.ingest.buffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +18,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutFindings;
@@ -36,6 +39,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ConcatSize;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
@@ -81,6 +85,9 @@ public final class PutCollector implements RowSink {
   private static final int WARNINGS_MAX = 20;
   private static final int QUESTIONS_MAX = 500;
 
+  /** The ids of a put with more stations are not typed by hand, and too costly to compare. */
+  private static final int CASE_CHECKED_MAX = 2_000;
+
   /** The source name that the command line gives to standard input. */
   private static final String STANDARD_INPUT = "stdin";
 
@@ -115,6 +122,8 @@ public final class PutCollector implements RowSink {
   private @Nullable Consumer<String> ownerCheck;
   private String lastChecked = "";
   private List<ObservationBatch> batches = new ArrayList<>();
+  private @Nullable StationSpellings spellings;
+  private boolean isDryRun;
   private boolean staysInMemory;
   private boolean spilled;
   private final ConcatSize size = new ConcatSize();
@@ -156,10 +165,11 @@ public final class PutCollector implements RowSink {
 
   @Override
   public void batch(ObservationBatch parsed) {
-    ObservationBatch batch =
+    ObservationBatch named =
         networks.canonical(
             parsed.stations().size() > parsed.rows() ? Batches.withOwnStations(parsed) : parsed);
     requireInScope(parsed);
+    ObservationBatch batch = staysInMemory ? named : respelled(named);
     if (preview != null) {
       preview.add(batch);
     }
@@ -182,6 +192,46 @@ public final class PutCollector implements RowSink {
       return;
     }
     spill(canSpillInBackground());
+  }
+
+  /** Sets what the ids of stations are compared with; call it before any input. */
+  @Internal
+  public void compareIds(@Nullable StationSpellings known, boolean dryRun) {
+    spellings = known;
+    isDryRun = dryRun;
+  }
+
+  /** Whether {@link #rowsReady} may block although spilling is disabled. */
+  @Internal
+  public boolean mustLookUpIds() {
+    return Stream.concat(
+            batches.stream().flatMap(batch -> batch.stations().stream()),
+            stationEdits.stream().map(Edit::station))
+        .anyMatch(StationSpellings::hasOtherForms);
+  }
+
+  private ObservationBatch respelled(ObservationBatch batch) {
+    Map<StationKey, StationKey> stored =
+        spellings == null ? Map.of() : spellings.resolve(batch.stations().stream());
+    return stored.isEmpty()
+        ? batch
+        : NetworkAliases.rekey(batch, key -> stored.getOrDefault(key, key));
+  }
+
+  private void respellList() {
+    if (spellings != null && !stationEdits.isEmpty()) {
+      Map<StationKey, StationKey> stored =
+          spellings.resolve(stationEdits.stream().map(Edit::station));
+      stationEdits.replaceAll(
+          edit -> stored.containsKey(edit.station()) ? edit.of(stored.get(edit.station())) : edit);
+      checkCase(stationEdits.stream().map(Edit::station).distinct().toList());
+    }
+  }
+
+  private void checkCase(Collection<StationKey> keys) {
+    if (spellings != null && keys.size() <= CASE_CHECKED_MAX) {
+      spellings.checkCase(keys, isDryRun, this::warn);
+    }
   }
 
   private boolean fitsPool() {
@@ -490,6 +540,10 @@ public final class PutCollector implements RowSink {
    */
   public PutRows rowsReady(Origin origin) {
     readerMemory.release();
+    respellList();
+    if (staysInMemory) {
+      batches.replaceAll(this::respelled);
+    }
     if (!spilled) {
       if (stationEdits.isEmpty()) {
         stationMemory.release();
@@ -497,6 +551,7 @@ public final class PutCollector implements RowSink {
       interner = new EditInterner();
       ObservationBatch all = drainBatches();
       stationCount = all.stations().size();
+      checkCase(all.stations());
       return isFew(all)
           ? new PutRows.Few(all, withdrawals())
           : new PutRows.Sorted(Sorter.sort(all, origin).batch(), withdrawals());
@@ -505,6 +560,7 @@ public final class PutCollector implements RowSink {
     Set<String> named =
         stations.stream().map(StationKey::network).collect(Collectors.toUnmodifiableSet());
     stationCount = stations.size();
+    checkCase(stations);
     releaseStations();
     return new PutRows.Spilled(
         spills.finish(), spillOrigin, rows, named, Set.copyOf(columns), withdrawals(), false);

@@ -352,7 +352,13 @@ public final class StreamingPutSession implements PutSession {
 
   private Future<Prepared> prepareInline(List<Piece> remaining) {
     collector.disableSpilling();
-    return Futures.attempt(() -> Future.succeededFuture(prepare(remaining)));
+    return Futures.attempt(
+        () -> {
+          readToEnd(remaining);
+          return collector.mustLookUpIds()
+              ? schedule(this::collected)
+              : Future.succeededFuture(collected());
+        });
   }
 
   private Future<PutOutcome> commitLocally(Prepared prepared) {
@@ -426,6 +432,11 @@ public final class StreamingPutSession implements PutSession {
   private record Prepared(PutInfo info, PutRows rows, @Nullable PutFootprint footprint) {}
 
   private Prepared prepare(List<Piece> remaining) {
+    readToEnd(remaining);
+    return collected();
+  }
+
+  private void readToEnd(List<Piece> remaining) {
     read(remaining);
     if (reader != null) {
       parse(reader::finish);
@@ -451,6 +462,9 @@ public final class StreamingPutSession implements PutSession {
       stations = null;
       shared.stations.release(known);
     }
+  }
+
+  private Prepared collected() {
     PutRows rows = collector.rowsReady(Origin.local(options.source(), options.licence()));
     var info =
         new PutInfo(

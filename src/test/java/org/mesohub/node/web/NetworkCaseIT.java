@@ -120,4 +120,55 @@ class NetworkCaseIT {
     assertThat(puts.stream().map(NodeFixture::await).flatMap(p -> p.getWarningsList().stream()))
         .anyMatch(warning -> warning.contains("only by case"));
   }
+
+  private static byte[] stationRow(String network, String station, int hour) {
+    return "network,station,time,air_temperature[Cel]\n%s,%s,2024-06-01T%d:00:00Z,18.5\n"
+        .formatted(network, station, hour)
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void unicode_forms_of_an_id_are_one_station() {
+    node.put(stationRow("forms", "Pen\u0303a", 12));
+    node.put(stationRow("forms", "Peña", 13));
+    node.put(list("forms", "Pen\u0303a", "Rock", 40.5));
+
+    assertThat(stations("forms")).singleElement().asString().contains("Peña", "Rock");
+    for (String id : List.of("Peña", "Pen\u0303a")) {
+      assertThat(client.mesohub("get", "--station", id, "--count").strip()).isEqualTo("2");
+      assertThat(
+              client.mesohub(
+                  "stats",
+                  "--station",
+                  id,
+                  "--var",
+                  "air_temperature",
+                  "--stat",
+                  "max",
+                  "--every",
+                  "all"))
+          .contains("18.5");
+    }
+  }
+
+  @Test
+  void a_station_that_is_known_in_decomposed_form_keeps_it() {
+    client.mesohub("station", "set", "older/Leo\u0301n", "--name", "Lion");
+    node.put(stationRow("older", "Leo\u0301n", 12));
+    node.put(stationRow("older", "León", 13));
+
+    assertThat(stations("older")).singleElement().asString().contains("Leo\u0301n", "Lion");
+    assertThat(client.mesohub("get", "--station", "León", "--count").strip()).isEqualTo("2");
+  }
+
+  @Test
+  void a_new_station_that_differs_only_by_case_gets_a_warning() {
+    assertThat(node.put(stationRow("ponds", "POND", 12)).getWarningsList()).isEmpty();
+    assertThat(node.put(stationRow("lakes", "pond", 12)).getWarningsList()).isEmpty();
+
+    assertThat(node.put(stationRow("ponds", "pond", 13)).getWarningsList().toString())
+        .contains("'ponds/pond' differs from 'ponds/POND' only by case");
+    assertThat(node.put(list("lakes", "Pond", "Test", 40.5)).getWarningsList().toString())
+        .contains("'lakes/Pond' differs from 'lakes/pond'");
+  }
 }
