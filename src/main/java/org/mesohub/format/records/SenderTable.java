@@ -7,6 +7,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -32,6 +33,7 @@ import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
+import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 
 /**
@@ -240,10 +242,12 @@ final class SenderTable {
 
   private Profile profile(List<String> names) {
     Map<String, Column> values = new LinkedHashMap<>();
+    List<Target> targets = new ArrayList<>();
     for (String name : names) {
       Column column = columns.get(name);
       if (column != null) {
         values.put(name, column);
+        targets.add(new Target(name, column, Target.Style.USUAL));
       }
     }
     Map<ColumnMapping.Role, List<String>> roles = new HashMap<>();
@@ -270,7 +274,10 @@ final class SenderTable {
             mapping.lines(),
             mapping.timing(),
             mapping.codes(),
-            mapping.warnings()));
+            mapping.warnings(),
+            mapping.layout(),
+            targets,
+            List.of()));
   }
 
   /** The settings of the columns that a table has. */

@@ -2,6 +2,7 @@ package org.mesohub.format.table;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
@@ -15,7 +16,8 @@ import org.mesohub.observation.Day;
 /** The state of one input that all its tables share. */
 public final class TableContext {
   private final ReaderOptions options;
-  private final TableSettings settings;
+  private final TableSettings given;
+  private TableSettings settings;
   private final RowSink sink;
   private final RejectReporter rejects;
   private final NumberSyntax numbers;
@@ -31,6 +33,7 @@ public final class TableContext {
 
   public TableContext(ReaderOptions options, TableSettings settings, RowSink sink) {
     this.options = options;
+    this.given = settings;
     this.settings = settings;
     this.sink = sink;
     this.rejects = new RejectReporter(sink);
@@ -46,6 +49,27 @@ public final class TableContext {
 
   public TableSettings settings() {
     return settings;
+  }
+
+  /** Completes what the sender has stated with what is known of the current table. */
+  public void complete(
+      String station, @Nullable ZoneId zone, String timeFormat, List<String> missing) {
+    settings =
+        new TableSettings(
+            given.station().isEmpty() ? station : given.station(),
+            given.network(),
+            given.zone() == null ? zone : given.zone(),
+            given.timeFormat().isEmpty() ? timeFormat : given.timeFormat(),
+            given.decimal(),
+            given.missing().isEmpty() ? missing : given.missing(),
+            given.separator(),
+            given.encoding(),
+            given.lines());
+  }
+
+  /** Forgets what was known of the previous table. */
+  public void beginTable() {
+    settings = given;
   }
 
   public RowSink sink() {

@@ -23,7 +23,7 @@ import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TableSettings;
 import org.mesohub.format.table.layout.columns.FlagFields;
 import org.mesohub.format.table.layout.mapped.MappedPlanner;
-import org.mesohub.format.table.layout.plain.PlainPlanner;
+import org.mesohub.format.table.layout.plain.PlainTables;
 import org.mesohub.format.table.layout.providers.GhcnhLayout;
 import org.mesohub.format.table.layout.providers.IemLayout;
 import org.mesohub.format.table.layout.providers.IsdLayout;
@@ -42,10 +42,12 @@ import org.mesohub.format.text.LineCutter;
 
 /** Makes the reader of a delimited table: by its mapping, a known layout, or its headings. */
 public final class TableLayouts {
+  private static final TableLayout TOA5 = new Toa5Layout();
+
   /** The most specific first. */
   private static final List<TableLayout> KNOWN =
       List.of(
-          new Toa5Layout(),
+          TOA5,
           new SynopticCsvLayout(),
           new IemLayout(),
           new Wis2boxLayout(),
@@ -73,12 +75,27 @@ public final class TableLayouts {
         new TableContext(
             options, settings(options.hints(), mapping, mapping.settings().zone()), sink);
     sink.applied(ReadOption.MAPPING);
-    return new DelimitedReader(
-        context,
-        sample ->
-            mapping.describesColumns()
-                ? new MappedPlanner("", mapping, sample, KNOWN).open()
-                : detect(sample, mapping, notATable));
+    return new DelimitedReader(context, sample -> open(sample, mapping, notATable));
+  }
+
+  private static TableSection open(
+      TableSample sample, ColumnMapping mapping, Function<String, FormatException> notATable) {
+    sample.context().beginTable();
+    return switch (mapping.layout()) {
+      case UNSTATED ->
+          mapping.describesColumns()
+              ? MappedPlanner.open(mapping, sample, KNOWN)
+              : detect(sample, mapping, notATable);
+      case PLAIN -> plain(sample, mapping, notATable);
+      case TOA5 -> {
+        Table table = TOA5.find(sample);
+        if (table == null) {
+          throw new FormatException(
+              "the mapping has 'layout : toa5', but the table has no TOA5 header; nothing was stored: remove that line");
+        }
+        yield TOA5.open(table, mapping);
+      }
+    };
   }
 
   /** The reader of a producer's file; throws if the profile has a question for the sender. */
@@ -89,7 +106,8 @@ public final class TableLayouts {
     }
     var context = new TableContext(options, settings(options.hints(), mapping, null), sink);
     return new DelimitedReader(
-        context, sample -> new MappedPlanner(profile.name(), mapping, sample, List.of()).open());
+        context,
+        sample -> MappedPlanner.open(profile.name(), mapping, sample, ColumnMapping.parse("")));
   }
 
   private static FormatException profileRefusal(String text) {
@@ -115,12 +133,17 @@ public final class TableLayouts {
         return mapping.source().detectsColumns() ? layout.open(table, mapping) : layout.open(table);
       }
     }
+    return plain(sample, mapping, notATable);
+  }
+
+  private static TableSection plain(
+      TableSample sample, ColumnMapping mapping, Function<String, FormatException> notATable) {
     sample.context().checkEncoding();
-    Table table = PlainPlanner.find(sample);
+    Table table = PlainTables.find(sample);
     if (table == null) {
       throw notATable.apply(sample.rows().get(0).text());
     }
-    return new PlainPlanner(table, mapping).open();
+    return PlainTables.open(table, mapping);
   }
 
   /** Options go before the mapping, so that one mapping can serve many stations. */

@@ -27,6 +27,9 @@ import org.mesohub.observation.Column;
  * @param flags the verdicts of quality codes
  * @param settings how the table is written
  * @param warnings what the user should check
+ * @param layout whose header and cells the table has
+ * @param targets the lines of {@code values} in full
+ * @param written the lines without comments
  */
 public record ColumnMapping(
     Map<Role, List<String>> roles,
@@ -45,9 +48,19 @@ public record ColumnMapping(
     LineRules lines,
     TimeConvention timing,
     CellCodes codes,
-    List<String> warnings) {
+    List<String> warnings,
+    Layout layout,
+    List<Target> targets,
+    List<MappingLine> written) {
   /** Stands for the station's name in the headings of a table with one column per station. */
   public static final String WILDCARD = "*";
+
+  /** The kinds of table for which detection writes a mapping. */
+  public enum Layout {
+    UNSTATED,
+    PLAIN,
+    TOA5
+  }
 
   /** What a column can be besides a variable. */
   public enum Role {
@@ -86,7 +99,17 @@ public record ColumnMapping(
 
   /** Throws a {@code FormatException} that names the line. */
   public static ColumnMapping parse(String text) {
-    return new MappingParser().parse(text);
+    return parse(text, List.of());
+  }
+
+  /** The mapping of some lines, followed by those of the targets. */
+  public static ColumnMapping parse(String text, List<Target> targets) {
+    return new MappingParser().parse(text, targets);
+  }
+
+  /** Whether it has a line with this {@link MappingLine#key}. */
+  public boolean states(String key) {
+    return written.stream().anyMatch(line -> line.key().equals(key));
   }
 
   /** Whether it replaces the detection of the columns. */
@@ -106,5 +129,11 @@ public record ColumnMapping(
 
   public boolean isStationList() {
     return !roles.containsKey(Role.TIME);
+  }
+
+  /** Whether the table may lack the columns of a role. */
+  public boolean isOptional(Role role) {
+    return source.hasOptionalColumns()
+        && (role == Role.STATION ? !isStationList() : role.compareTo(Role.NAME) >= 0);
   }
 }

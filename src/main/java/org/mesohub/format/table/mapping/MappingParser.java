@@ -23,8 +23,10 @@ import org.mesohub.format.MappedVariables;
 import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.format.table.time.PatternTimeSyntax;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
 
 /** Parses the lines of one mapping: {@code TARGET = column} and {@code TARGET : constant}. */
@@ -43,6 +45,9 @@ final class MappingParser {
   private static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
   private static final Pattern OF_COLUMN =
       Pattern.compile("(?i)(missing|scale|where|require)\\s++(.+)");
+  private static final Pattern LINE_END = Pattern.compile("\\R");
+  private static final Pattern PLUS = Pattern.compile(" \\+ ");
+  private static final Pattern STYLED = Pattern.compile("(own|verbatim|foreign) ++(.+)");
   private static final Pattern LISTED = Pattern.compile("(?i)(from|to)|column\\s++(.+)");
   private static final Pattern VERDICT = Pattern.compile("(?i)(failed|passed)(?:\\s++(.+))?");
 
@@ -59,18 +64,26 @@ final class MappingParser {
   private final Map<String, String> settings = new HashMap<>();
   private final List<String> warnings = new ArrayList<>();
   private final RuleParser rules = new RuleParser(this::badLine);
+  private final List<Target> targets = new ArrayList<>();
+  private final List<MappingLine> written = new ArrayList<>();
+  private ColumnMapping.Layout layout = ColumnMapping.Layout.UNSTATED;
+
+  /** Of the last line {@code columnsOf}. */
+  private String station = "";
+
   private int number;
 
-  ColumnMapping parse(String text) {
+  ColumnMapping parse(String text, List<Target> further) {
     if (text.length() > CHARS_MAX) {
       throw invalid("the mapping is longer than " + CHARS_MAX + " characters");
     }
-    for (String line : text.replace("\uFEFF", "").split("\\R", -1)) {
+    for (String line : LINE_END.split(text.replace("\uFEFF", ""), -1)) {
       number++;
       if (!line.isBlank() && !line.strip().startsWith("#")) {
         line(line);
       }
     }
+    further.forEach(this::add);
     Map<String, List<String>> codes = new LinkedHashMap<>();
     columnMissing.forEach((column, list) -> codes.put(column, codes(list)));
     var mapping =
@@ -89,9 +102,12 @@ final class MappingParser {
             rules.source(settings.getOrDefault("header", "")),
             rules.titles(),
             rules.lines(),
-            rules.timing(),
+            rules.timing(layout != ColumnMapping.Layout.UNSTATED),
             rules.codes(),
-            warnings);
+            warnings,
+            layout,
+            targets,
+            written);
     check(mapping);
     return mapping;
   }
@@ -108,6 +124,7 @@ final class MappingParser {
     if (target.contains("[?]") || (source.equals("?") && !folded.startsWith("missing"))) {
       throw badLine("still has a ?: replace it with the answer, or remove the line");
     }
+    written.add(written(line.strip(), target, source, isConstant));
     if (rules.parse(target, source, isConstant)) {
       return;
     }
@@ -117,6 +134,13 @@ final class MappingParser {
     Role role = role(folded);
     if (SETTINGS.contains(folded)) {
       settings.put(folded, source);
+    } else if (folded.equals("layout")) {
+      if (!(source.equals("plain") || source.equals("toa5")) || !targets.isEmpty()) {
+        throw badLine("must be 'layout : plain' or 'layout : toa5', above the variables");
+      }
+      layout = ColumnMapping.Layout.valueOf(source.toUpperCase(Locale.ROOT));
+    } else if (folded.equals("columnsof") && layout == ColumnMapping.Layout.PLAIN) {
+      station = source;
     } else if (verdict.matches()) {
       flagCodes(
           Verdict.valueOf(verdict.group(1).toUpperCase(Locale.ROOT)), verdict.group(2), source);
@@ -132,8 +156,30 @@ final class MappingParser {
     } else if (isConstant) {
       roleConstants.put(role, source);
     } else {
-      roles.put(role, Arrays.stream(source.split(" \\+ ", -1)).map(String::strip).toList());
+      roles.put(role, parts(source));
     }
+  }
+
+  private static List<String> parts(String source) {
+    return Arrays.stream(PLUS.split(source, -1)).map(String::strip).toList();
+  }
+
+  private static MappingLine written(
+      String line, String target, String source, boolean isConstant) {
+    String key = target.toLowerCase(Locale.ROOT);
+    Matcher ofColumn = OF_COLUMN.matcher(target);
+    if (ofColumn.matches()) {
+      return new MappingLine(line, key, List.of(ofColumn.group(2)), false);
+    }
+    if (key.equals("ignore")) {
+      return new MappingLine(line, key, Glob.alternatives(source), true);
+    }
+    boolean assigns =
+        !isConstant
+            && !SETTINGS.contains(key)
+            && !RuleParser.NAMES.contains(key)
+            && !VERDICT.matcher(key).matches();
+    return new MappingLine(line, key, assigns ? parts(source) : List.of(), assigns);
   }
 
   private static @Nullable Role role(String folded) {
@@ -147,6 +193,10 @@ final class MappingParser {
 
   /** The first = or :, whichever comes first outside of the brackets of a unit. */
   private int cut(String line) {
+    // The name of a column may contain either, as in "Ch: 1".
+    if (line.indexOf(" : ") > "missing".length() && OF_COLUMN.matcher(line).matches()) {
+      return line.indexOf(" : ") + 1;
+    }
     int depth = 0;
     for (int i = 0; i < line.length(); i++) {
       char c = line.charAt(i);
@@ -189,10 +239,15 @@ final class MappingParser {
   }
 
   private void variable(String target, String source, boolean isConstant) {
+    Matcher styled = STYLED.matcher(target);
+    Style style =
+        styled.matches() ? Style.valueOf(styled.group(1).toUpperCase(Locale.ROOT)) : Style.USUAL;
     Column column;
     try {
       column =
-          MappedVariables.column(target)
+          (style == Style.USUAL
+                  ? MappedVariables.column(target)
+                  : VariableDictionary.byLabel(styled.group(2)))
               .orElseThrow(
                   () ->
                       badLine(
@@ -203,19 +258,22 @@ final class MappingParser {
     }
     boolean isPeriodic = rules.periodic.contains(source);
     if (constants.containsKey(column)
-        || values.entrySet().stream()
+        || targets.stream()
             .anyMatch(
                 other ->
-                    other.getValue().equals(column)
-                        && rules.periodic.contains(other.getKey()) == isPeriodic)) {
+                    other.column().equals(column)
+                        && other.station().equals(station)
+                        && rules.periodic.contains(other.reference()) == isPeriodic)) {
       throw badLine(
           "maps %s twice; distinguish sensors as in air_temperature[Cel]#1"
               .formatted(column.variable()));
     }
     if (isConstant) {
       constants.put(column, source);
-    } else if (values.put(source, column) != null) {
+    } else if (values.containsKey(source) && layout != ColumnMapping.Layout.TOA5) {
       throw badLine("uses the column '" + source + "' twice");
+    } else {
+      add(new Target(source, column, style, station));
     }
     if (ColumnNames.leavesUnitOpen(target, column)) {
       warnings.add(
@@ -224,12 +282,22 @@ final class MappingParser {
     }
   }
 
+  private void add(Target target) {
+    targets.add(target);
+    values.putIfAbsent(target.reference(), target.column());
+  }
+
   private void check(ColumnMapping mapping) {
     for (Role role : roleConstants.keySet()) {
       if (role == Role.TIME || role == Role.VALUE || role == Role.VARIABLE || role == Role.UNIT) {
         String name = role.name().toLowerCase(Locale.ROOT);
         throw invalid("the mapping needs a column for the %s: '%s = COLUMN'".formatted(name, name));
       }
+    }
+    boolean hasLayout = layout != ColumnMapping.Layout.UNSTATED;
+    if (hasLayout && (!mapping.describesColumns() || mapping.isStationList())) {
+      throw invalid(
+          "beside 'layout' a mapping names the time and all columns; add 'time = COLUMN', and remove 'columns : detected'");
     }
     if (!mapping.describesColumns()) {
       boolean corrects = mapping.source().detectsColumns();
@@ -265,7 +333,7 @@ final class MappingParser {
       if (!onlyPositions || mapping.isLong() || (values.isEmpty() && !describesStations)) {
         throw needsTimeAndVariable();
       }
-    } else if (values.isEmpty() && !mapping.isLong()) {
+    } else if (values.isEmpty() && !mapping.isLong() && !hasLayout) {
       throw needsTimeAndVariable();
     } else if (!listed.isEmpty()) {
       throw invalid(

@@ -23,7 +23,7 @@ import org.mesohub.observation.TimeExpression;
 
 /** Parses the lines of a mapping that describe a producer's conventions rather than columns. */
 final class RuleParser {
-  private static final Set<String> NAMES =
+  static final Set<String> NAMES =
       Set.of(
           "about",
           "match",
@@ -51,6 +51,10 @@ final class RuleParser {
           "traceflag",
           "trace");
 
+  private static final Set<String> TABLE_WIDE =
+      Set.of("about", "match", "ask", "skip", "only", "members", "skipmembers", "widths");
+  private static final Pattern CORRECTION =
+      Pattern.compile("(columns|ignore|clock):.*|interval:(day|month|none)");
   private static final Pattern OF_COLUMN = Pattern.compile("(?i)(trace|zero)\\s++(.+)");
   private static final Pattern FORMER_ZONE = Pattern.compile("(?i)zone before ([0-9]{4})");
   private static final Pattern WIDTHS =
@@ -64,6 +68,7 @@ final class RuleParser {
   private final List<Pattern> matches = new ArrayList<>();
   private final List<String> titles = new ArrayList<>();
   private final List<String> fileNames = new ArrayList<>();
+  private final List<String> allIgnored = new ArrayList<>();
   private final List<String> skipped = new ArrayList<>();
   private final Map<String, List<String>> traces = new LinkedHashMap<>();
   private final Map<String, List<String>> zeros = new LinkedHashMap<>();
@@ -107,9 +112,9 @@ final class RuleParser {
     } else {
       return false;
     }
-    boolean isTableWide = name.matches("about|match|ask|skip|only|(skip)?members|widths");
+    boolean isTableWide = TABLE_WIDE.contains(name);
     needsColumns |= !isTableWide;
-    needsAllColumns |= !isTableWide && !name.matches("columns|ignore");
+    needsAllColumns |= !isTableWide && !CORRECTION.matcher(name + ":" + value).matches();
     return true;
   }
 
@@ -119,12 +124,16 @@ final class RuleParser {
       case "warnif" -> warnIf = pattern(value);
       case "title" -> addTemplate(titles, value);
       case "filename" -> addTemplate(fileNames, value);
+      case "ignore" -> {
+        texts.put(name, value);
+        allIgnored.addAll(Glob.alternatives(value));
+      }
       case "skip" -> skip(value);
       case "widths" -> widths(value);
       case "stationdigits" -> stationDigits = numbers(value.replace('+', ' '));
       case "interval" -> interval(value, isConstant);
       case "columns" -> choose(name, value, "optional", "required", "detected");
-      case "stamp" -> choose(name, value, "start", "end");
+      case "stamp" -> choose(name, value, "start", "end", "date");
       case "clock" -> choose(name, value, "standard", "local");
       default -> texts.put(name, value);
     }
@@ -182,6 +191,9 @@ final class RuleParser {
     } else if (value.matches("(?i)day|month|1 *d(ays?)?")) {
       isDaily = true;
       seconds = value.equalsIgnoreCase("month") ? ColumnNames.MONTH_SECONDS : 86_400;
+    } else if (value.equals("none")) {
+      isDaily = false;
+      seconds = 0;
     } else if (duration > 0 && duration <= Integer.MAX_VALUE) {
       seconds = (int) duration;
     } else {
@@ -222,7 +234,8 @@ final class RuleParser {
         text("columns").equals("optional"),
         text("columns").equals("detected"),
         patterns("keep"),
-        patterns("ignore"),
+        // Corrections add up, while a variant of a profile replaces the shared line.
+        text("columns").equals("detected") ? allIgnored : patterns("ignore"),
         text("emptyafter"),
         stationDigits,
         text("stationprefix"),
@@ -238,14 +251,16 @@ final class RuleParser {
     return new LineRules(skippedFirst, skipped, patterns("only"), widths, repeats, groupWidths);
   }
 
-  TimeConvention timing() {
+  /** In a layout, a day ends by the local clock unless a line says otherwise. */
+  TimeConvention timing(boolean hasLayout) {
     return new TimeConvention(
         seconds,
         hoursColumn,
         periodic,
         isDaily,
+        isDaily || text("stamp").equals("date"),
         text("stamp").equals("start") && !isDaily,
-        text("clock").equals("standard") || isDaily,
+        text("clock").equals("standard") || (isDaily && !hasLayout),
         formerZone,
         formerUntilYear);
   }

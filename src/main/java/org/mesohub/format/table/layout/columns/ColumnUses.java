@@ -14,6 +14,7 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 
@@ -22,11 +23,14 @@ public final class ColumnUses {
   public static final String DETECTED = "columns : detected";
 
   /** Names that a mapping would read as its own syntax. */
-  private static final Pattern RESERVED = Pattern.compile("[\\p{Cntrl}*]| [+|] |^\\?$");
+  private static final Pattern RESERVED =
+      Pattern.compile(
+          "[\\p{Cntrl}\\v\\uFEFF*]| [+|:] |^\\?$|^\\p{javaWhitespace}|\\p{javaWhitespace}$");
 
   private static final int EXAMPLES = 3;
 
   private final Table table;
+  private final boolean hasWrittenNames;
   private final Map<Integer, Use> byIndex = new HashMap<>();
 
   /** The variables of a long or wide table, by reference. */
@@ -44,6 +48,7 @@ public final class ColumnUses {
 
   public ColumnUses(Table table) {
     this.table = table;
+    this.hasWrittenNames = table.hasWrittenNames();
   }
 
   /** How a mapping names a column. */
@@ -51,7 +56,7 @@ public final class ColumnUses {
     String name = table.name(index);
     boolean usable =
         !name.isEmpty()
-            && table.hasWrittenNames()
+            && hasWrittenNames
             && Collections.frequency(table.names(), name) == 1
             && !RESERVED.matcher(name).find();
     return usable ? name : "$" + (index + 1);
@@ -106,7 +111,7 @@ public final class ColumnUses {
       String name, String reference, Heading heading, List<String> cells, Use use) {
     boolean isText = CellKinds.content(cells) == CellKinds.Content.TEXT;
     Column own = ColumnGuess.unknown(heading).column();
-    if (ColumnGuess.isAlias(own)) {
+    if (Target.isAlias(own)) {
       own = ColumnNames.custom(own.variable() + "_column", heading.unit(), ValueKind.DECIMAL);
     }
     return new InputTable.Source(

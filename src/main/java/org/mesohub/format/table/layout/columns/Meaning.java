@@ -35,4 +35,21 @@ public record Meaning(
   public boolean lacksUnit() {
     return column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
   }
+
+  /** The same meaning for a column that must not change unasked. */
+  public Meaning atMostLikely() {
+    return certainty == Certainty.CERTAIN
+        ? new Meaning(
+            Certainty.LIKELY,
+            column,
+            factor,
+            reason.isEmpty() ? "its heading says so" : reason,
+            alternatives,
+            former)
+        : this;
+  }
+
+  public Meaning withFormer(Column stored) {
+    return new Meaning(certainty, column, factor, reason, alternatives, stored);
+  }
 }

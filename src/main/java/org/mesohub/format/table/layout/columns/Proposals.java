@@ -3,14 +3,13 @@ package org.mesohub.format.table.layout.columns;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.Answers;
-import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
+import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 
 /** Decides which {@link Meaning}s of one table or message are read, and asks about the others. */
@@ -78,10 +77,7 @@ public final class Proposals {
             label -> choices.add(new Question.Choice(label + " = " + reference + scale, label)));
     Column kept = period.removed(meaning.former());
     String label = ColumnNames.describe(kept);
-    var keep =
-        new Question.Choice(
-            (ColumnGuess.isAlias(kept) ? "own " : "") + label + " = " + reference,
-            "keep it as " + label);
+    var keep = new Question.Choice(Target.line(kept, reference), "keep it as " + label);
     choices.add(meaning.column().equals(meaning.former()) ? 0 : choices.size(), keep);
     String finding =
         meaning.lacksUnit()
@@ -104,20 +100,8 @@ public final class Proposals {
     return List.copyOf(open);
   }
 
-  public boolean refuses() {
-    return answers.mode() == Answers.Mode.ASK && !open.isEmpty();
-  }
-
-  /** Sends the questions to the sink, or throws them if they {@link #refuses refuse} the input. */
+  /** Sends the questions of an input that is not refused. */
   public void report() {
-    if (refuses()) {
-      throw FormatException.asking(
-          open.stream()
-              .map(Question::reason)
-              .collect(Collectors.joining("; ", "", "; nothing was stored: answer with --mapping")),
-          questions(),
-          null);
-    }
     open.forEach(question -> sink.proposed(headings, question));
     open.clear();
   }

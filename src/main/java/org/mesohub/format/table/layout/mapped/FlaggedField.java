@@ -80,7 +80,7 @@ final class FlaggedField implements FieldReader {
     String pattern = hasPart ? parted.group(1) : reference;
     int found =
         isLong || pattern.contains(ANY)
-            ? MappedPlanner.find(table, pattern.replace(ANY, table.name(index)))
+            ? References.find(table, pattern.replace(ANY, table.name(index)))
             : -1;
     if (found < 0
         && index + 1 < table.width()

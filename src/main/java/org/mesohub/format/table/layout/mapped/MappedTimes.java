@@ -47,28 +47,13 @@ final class MappedTimes {
    * @param defined the zone that a profile or a title line states
    */
   MappedTimes(Table table, TimeConvention timing, @Nullable ZoneId defined, int[] indexes) {
+    this(table, timing, inZone(table, timing, defined, indexes));
+  }
+
+  MappedTimes(Table table, TimeConvention timing, TimeField field) {
     this.table = table;
     this.timing = timing;
-    TableContext context = table.context();
-    ZoneId given = context.settings().zone();
-    ZoneId stated =
-        defined == null && given == null ? TimeColumns.statedZone(table, indexes) : defined;
-    if (stated == null && given == null && timing.isDaily()) {
-      stated = ZoneOffset.UTC;
-    }
-    if (given != null && stated != null && hasOffset(given, stated, context.yearMax() - 1)) {
-      context.sink().applied(ReadOption.ZONE);
-      given = null;
-    }
-    if (given != null
-        && !timing.isStandardTime()
-        && !given.getRules().isFixedOffset()
-        && StatedZones.isStandardTime(table, indexes)) {
-      context.warn(
-          "the heading of the time says standard time, but %s has daylight saving time; give a fixed offset such as -05:00"
-              .formatted(given));
-    }
-    field = new TimeField(table, TimeField.Known.zone(stated), given, indexes);
+    this.field = field;
     if (timing.isStandardTime()) {
       field.inStandardTime();
     }
@@ -88,6 +73,30 @@ final class MappedTimes {
       }
       field.shift(seconds);
     }
+  }
+
+  private static TimeField inZone(
+      Table table, TimeConvention timing, @Nullable ZoneId defined, int[] indexes) {
+    TableContext context = table.context();
+    ZoneId given = context.settings().zone();
+    ZoneId stated =
+        defined == null && given == null ? TimeColumns.statedZone(table, indexes) : defined;
+    if (stated == null && given == null && timing.isDaily()) {
+      stated = ZoneOffset.UTC;
+    }
+    if (given != null && stated != null && hasOffset(given, stated, context.yearMax() - 1)) {
+      context.sink().applied(ReadOption.ZONE);
+      given = null;
+    }
+    if (given != null
+        && !timing.isStandardTime()
+        && !given.getRules().isFixedOffset()
+        && StatedZones.isStandardTime(table, indexes)) {
+      context.warn(
+          "the heading of the time says standard time, which may only name the zone, so the times were read with the daylight saving time of %s; only if the clock ignored that, put the file again with --replace and a fixed offset"
+              .formatted(given));
+    }
+    return new TimeField(table, TimeField.Known.zone(stated), given, indexes);
   }
 
   /** Whether a zone has a fixed offset in winter or in summer. */

@@ -1,6 +1,6 @@
 package org.mesohub.format.table.layout.mapped;
 
-import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableContext;
+import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.layout.columns.ColumnUses;
+import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.mapping.MappingLine;
 import org.mesohub.observation.Column;
 
 /**
@@ -23,28 +27,34 @@ import org.mesohub.observation.Column;
  */
 public final class MappingOverrides {
   private final Table table;
-  private final ColumnMapping mapping;
+  public final ColumnMapping mapping;
   private final Map<Integer, Column> targets = new HashMap<>();
   private final Set<Integer> ignored = new HashSet<>();
   private final Set<Integer> named = new HashSet<>();
-  private final Map<Integer, List<String>> missing = new HashMap<>();
-  private final Map<Integer, BigDecimal> scales = new HashMap<>();
 
-  public MappingOverrides(Table table, ColumnMapping mapping) {
+  public final Proposals proposals;
+
+  /** Adds the remembered answers for the table to the sender's lines. */
+  public MappingOverrides(Table table, ColumnMapping given) {
     this.table = table;
-    this.mapping = mapping;
+    TableContext context = table.context();
+    this.proposals =
+        new Proposals(context.options().answers(), context.sink(), network(given), table.names());
+    String answered = proposals.answered();
+    this.mapping = answered.isBlank() ? given : merged(given, answered);
+    applySettings(mapping, context);
     mapping
         .values()
         .forEach(
             (reference, target) -> {
-              int index = MappedPlanner.findExact(table, reference);
+              int index = References.findExact(table, reference);
               if (index >= 0) {
                 targets.put(index, target);
               }
             });
     for (String name : mapping.source().ignored()) {
-      ignored.addAll(MappedPlanner.findAll(table, name));
-      targets.remove(MappedPlanner.findExact(table, name)); // a pattern spares those with a target
+      ignored.addAll(References.findAll(table, name));
+      targets.remove(References.findExact(table, name)); // a pattern spares those with a target
     }
     named.addAll(targets.keySet());
     named.addAll(ignored);
@@ -53,16 +63,72 @@ public final class MappingOverrides {
         .filter(name -> !name.equals(ColumnMapping.WILDCARD))
         .forEach(name -> named.add(index(name)));
     mapping.filters().keySet().forEach(this::index);
-    mapping.columnMissing().forEach((name, codes) -> missing.put(index(name), codes));
-    mapping.scales().forEach((name, factor) -> scales.put(index(name), factor));
+  }
+
+  /** The network of the first row. */
+  private String network(ColumnMapping given) {
+    List<String> stated = given.roles().get(Role.NETWORK);
+    int index = stated == null ? table.indexOfKey(KeyHeadings.NETWORK) : index(stated.get(0));
+    String first = index < 0 || table.rows().isEmpty() ? "" : table.rows().get(0).cell(index);
+    String id = first.isEmpty() ? table.context().settings().network() : first;
+    return id.isEmpty() ? table.context().options().defaultNetwork() : id;
+  }
+
+  /** An answer yields to a line of the sender for the same setting, target or column. */
+  private ColumnMapping merged(ColumnMapping given, String answered) {
+    List<String> lines = new ArrayList<>(List.of(ColumnUses.DETECTED));
+    ColumnMapping answers = ColumnMapping.parse(ColumnUses.DETECTED + "\n" + answered);
+    Set<String> settled = new HashSet<>();
+    for (MappingLine line : given.written()) {
+      lines.add(line.text());
+      if (line.assigns()) {
+        line.columns().stream().flatMap(this::positions).forEach(settled::add);
+      }
+    }
+    answers.targets().stream()
+        .filter(target -> given.values().containsValue(target.column()))
+        .flatMap(target -> positions(target.reference()))
+        .forEach(settled::add);
+    answers.written().stream()
+        .filter(line -> line.key().equals("ignore") || !given.states(line.key()))
+        .filter(
+            line -> line.columns().stream().flatMap(this::positions).noneMatch(settled::contains))
+        .forEach(line -> lines.add(line.text()));
+    return ColumnMapping.parse(String.join("\n", lines));
+  }
+
+  /** The references by position; a name in a long table stays as it is. */
+  private Stream<String> positions(String reference) {
+    List<Integer> found = References.findAll(table, reference);
+    return found.isEmpty() ? Stream.of(reference) : found.stream().map(i -> "$" + (i + 1));
+  }
+
+  static void applySettings(ColumnMapping mapping, TableContext context) {
+    ColumnMapping.Settings stated = mapping.settings();
+    context.complete(
+        mapping.roleConstants().getOrDefault(Role.STATION, ""),
+        stated.zone(),
+        stated.timeFormat(),
+        stated.missing());
+  }
+
+  /** The lines that a complete mapping takes over as they are. */
+  public List<String> settings() {
+    return mapping.written().stream()
+        .filter(line -> !line.assigns() && !line.key().equals("columns"))
+        .map(MappingLine::text)
+        .toList();
+  }
+
+  public boolean hasScale(int index) {
+    return mapping.scales().keySet().stream()
+        .anyMatch(name -> References.findAll(table, name).contains(index));
   }
 
   private int index(String reference) {
-    int index = MappedPlanner.findExact(table, reference);
+    int index = References.findExact(table, reference);
     if (index < 0) {
-      throw new FormatException(
-          "the table has no column '%s'; nothing was stored: correct the mapping"
-              .formatted(reference));
+      throw References.absent(reference);
     }
     return index;
   }
@@ -70,34 +136,6 @@ public final class MappingOverrides {
   /** Refuses a target for a column that the table lacks; not for long and wide tables. */
   public void requireColumns() {
     mapping.values().keySet().forEach(this::index);
-  }
-
-  /** Refuses 'missing COLUMN' and 'scale' for all but the columns that they can apply to. */
-  public void requireNumbers(IntPredicate applies) {
-    Stream.concat(missing.keySet().stream(), scales.keySet().stream())
-        .filter(index -> !applies.test(index))
-        .findFirst()
-        .ifPresent(
-            index -> {
-              throw new FormatException(
-                  "beside 'columns : detected', 'missing' and 'scale' do not apply to '%s'; nothing was stored: correct the name, or remove 'columns : detected' and name all columns"
-                      .formatted(table.name(index)));
-            });
-  }
-
-  /** Refuses all roles but the time in its own column, for a format that defines the others. */
-  public void requireOnlyTime(int index) {
-    requireNumbers(any -> false);
-    if (!mapping.filters().isEmpty() || !mapping.constants().isEmpty()) {
-      throw new FormatException(
-          "this format takes no 'where', 'require' or constant beside 'columns : detected'; nothing was stored: remove that line and name all columns");
-    }
-    if (!Set.of(Role.TIME).containsAll(mapping.roles().keySet())
-        || !Arrays.equals(role(Role.TIME, index), new int[] {index})) {
-      throw new FormatException(
-          "this format has its time in '%s' and its station in its header; nothing was stored: correct only its variables, or pass --station"
-              .formatted(table.name(index)));
-    }
   }
 
   /**
@@ -134,15 +172,6 @@ public final class MappingOverrides {
   /** The target of a variable of a long or wide table. */
   public @Nullable Column target(String reference) {
     return mapping.values().get(reference);
-  }
-
-  /** A column's own missing codes; null for none. */
-  public @Nullable List<String> missing(int index) {
-    return missing.get(index);
-  }
-
-  public @Nullable BigDecimal scale(int index) {
-    return scales.get(index);
   }
 
   /** Whether the mapping names any variable. */

@@ -1,38 +1,76 @@
 package org.mesohub.format.table.layout.plain;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.layout.columns.ColumnUses;
+import org.mesohub.format.table.layout.columns.ExportKind;
+import org.mesohub.format.table.layout.mapped.FoundTable;
+import org.mesohub.format.table.layout.mapped.MappedPlanner;
+import org.mesohub.format.table.layout.mapped.MappingOverrides;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.Target;
+import org.mesohub.observation.Column;
 
-/** The mapping that is offered for an unclear table: what is known, and a ? for each question. */
-final class MappingDraft {
+/**
+ * What detection has decided about a table. Without open questions it becomes a complete mapping,
+ * which is executed. Otherwise it is offered as corrections, with a proposal or a ? for each
+ * question.
+ */
+public final class MappingDraft {
   /** The same decisions as data. */
-  final ColumnUses uses;
+  public final ColumnUses uses;
 
-  private final List<String> lines = new ArrayList<>();
-  private final Set<String> questions = new LinkedHashSet<>();
+  public final MappingOverrides corrections;
+  final FoundTable found;
+
+  private final List<Supplier<String>> offered = new ArrayList<>();
+  private final Set<String> complete = new LinkedHashSet<>();
+  private final Set<String> options = new LinkedHashSet<>();
+  private final List<Target> targets = new ArrayList<>();
+  private final Set<String> reasons = new LinkedHashSet<>();
   private final Set<Question> asked = new LinkedHashSet<>();
   private boolean needsMapping;
 
+  public MappingDraft(FoundTable found, ColumnMapping given) {
+    this.found = found;
+    this.uses = new ColumnUses(found.table);
+    this.corrections = new MappingOverrides(found.table, given);
+    found.corrections = corrections;
+  }
+
   MappingDraft(Table table) {
-    this.uses = new ColumnUses(table);
+    this(new FoundTable(table, ExportKind.NONE), ColumnMapping.parse(""));
+  }
+
+  /** Begins the mapping of a table with headings. */
+  public void layout(String name) {
+    resolved("layout : " + name);
+    setting(ColumnUses.DETECTED);
+    List<String> ignored = corrections.mapping.source().ignored();
+    if (!ignored.isEmpty()) {
+      known("ignore : " + String.join(" | ", ignored));
+    }
+    corrections.settings().forEach(this::known);
   }
 
   /** How a mapping names a column. */
-  String reference(int index) {
+  public String reference(int index) {
     return uses.reference(index);
   }
 
   /** The columns of a role, such as {@code time}. */
-  void role(String role, int... indexes) {
+  public void role(String role, int... indexes) {
     uses.role(role, indexes);
     known(
         role
@@ -40,14 +78,49 @@ final class MappingDraft {
             + IntStream.of(indexes).mapToObj(this::reference).collect(Collectors.joining(" + ")));
   }
 
-  /** A line that every mapping of this table needs. */
+  /** A line that all corrections of this table need. */
   void setting(String line) {
     uses.setting(line);
-    known(line);
+    offer(line);
   }
 
-  void known(String line) {
-    lines.add(line);
+  /** A line of both the complete and the offered mapping. */
+  public void known(String line) {
+    if (complete.add(line)) {
+      offer(line);
+    }
+  }
+
+  /** A line of the complete mapping only. */
+  public void resolved(String line) {
+    complete.add(line);
+  }
+
+  /** A line of the offered mapping only. */
+  void offer(String line) {
+    offered.add(() -> line);
+  }
+
+  /** Most tables are not refused, so the line is written on demand. */
+  public void offer(Column column, String reference) {
+    offered.add(() -> Target.line(column, reference));
+  }
+
+  /** A line that repeats an option, so that a saved mapping needs none. */
+  public void option(String line) {
+    if (!complete.contains(line) && options.add(line)) {
+      offer(line);
+    }
+  }
+
+  public void store(Target target) {
+    targets.add(target);
+  }
+
+  public void scale(String reference, BigDecimal factor) {
+    if (factor.compareTo(BigDecimal.ONE) != 0) {
+      known("scale " + reference + " : " + factor.toPlainString());
+    }
   }
 
   /** A question that only the mapping can answer. */
@@ -58,40 +131,98 @@ final class MappingDraft {
 
   /** A reason why the table needs a mapping. */
   void question(String question) {
-    needsMapping = true;
     ask(Question.of(ReadOption.MAPPING, question));
-    questions.add(question);
+    refuse(question);
+  }
+
+  /** A question that mapping lines answer, and that refuses the table. */
+  void require(Question question) {
+    propose(question);
+    refuse(question.reason());
+  }
+
+  /** A question that mapping lines answer, and without which the table can be read. */
+  void propose(Question question) {
+    corrections.proposals.add(question);
+  }
+
+  /** Refuses the table for a reason that its questions cover. */
+  void refuse(String reason) {
+    needsMapping = true;
+    reasons.add(reason);
   }
 
   /** Adds a question for a form; the message has its own text for it. */
-  void ask(Question question) {
+  public void ask(Question question) {
     asked.add(question);
   }
 
   /** A question that an option answers too; its text names the option. */
-  void openToOption(String question, String hint, String line) {
-    questions.add(question);
+  public void openToOption(String question, String hint, String line) {
+    reasons.add(question);
     undecided(hint, line);
   }
 
   /** A line that is left to the user if the mapping is offered for another reason. */
   void undecided(String hint, String line) {
-    lines.add("# " + hint);
-    lines.add(line);
+    offer("# " + hint);
+    offer(line);
   }
 
   boolean hasQuestions() {
-    return !questions.isEmpty();
+    return !reasons.isEmpty();
   }
 
   FormatException refusal() {
+    corrections.proposals.questions().forEach(this::offerAnswer);
+    String text = offered.stream().map(Supplier::get).collect(Collectors.joining("\n"));
     return FormatException.asking(
-        String.join("; ", questions)
+        String.join("; ", reasons)
             + "; nothing was stored. "
             + (needsMapping ? "Save" : "Or save")
             + " these lines as a file, replace each ?, and pass it as --mapping:\n\n"
-            + String.join("\n", lines),
+            + text,
         List.copyOf(asked),
-        uses.build(String.join("\n", lines)));
+        uses.build(text));
+  }
+
+  /** Puts a question's proposal in the place of the lines that it would replace. */
+  private void offerAnswer(Question question) {
+    ask(question);
+    if (question.proposal().isEmpty() || !question.option().equals("mapping")) {
+      return;
+    }
+    String assignment = " = " + question.column();
+    if (question.proposal().contains(assignment)) {
+      offered.removeIf(line -> line.get().endsWith(assignment));
+    }
+    undecided("Proposed: " + question.reason().replaceAll("\\R", " ") + ".", question.proposal());
+  }
+
+  /** Has the complete mapping planned, or throws the {@link #refusal}. */
+  public TableSection execute() {
+    if (hasQuestions()) {
+      throw refusal();
+    }
+    TableSection section =
+        MappedPlanner.open(ColumnMapping.parse(String.join("\n", complete), targets), found);
+    corrections.mapping.warnings().forEach(found.table::warn);
+    found.table.context().sink().table(() -> uses.build(printed()));
+    corrections.proposals.report();
+    return section;
+  }
+
+  private String printed() {
+    List<String> lines = new ArrayList<>(complete);
+    lines.addAll(options);
+    String station = "";
+    for (Target target : targets) {
+      if (!target.station().equals(station)) {
+        station = target.station();
+        lines.add("columnsOf : " + station);
+      }
+      lines.add(target.line());
+    }
+    return String.join("\n", lines) + "\n";
   }
 }

@@ -1,45 +1,60 @@
 package org.mesohub.format.table.layout.providers;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.source.campbell.LoggerColumns;
 import org.mesohub.format.source.campbell.TableInterval;
-import org.mesohub.format.table.FieldReader;
-import org.mesohub.format.table.Fields;
-import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.NumberSyntax;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
-import org.mesohub.format.table.layout.columns.ColumnReport;
-import org.mesohub.format.table.layout.columns.ColumnUses;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.layout.columns.ColumnGuess;
+import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
+import org.mesohub.format.table.layout.columns.ColumnMeanings;
+import org.mesohub.format.table.layout.columns.Meaning;
+import org.mesohub.format.table.layout.columns.Meaning.Certainty;
+import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
+import org.mesohub.format.table.layout.mapped.FoundTable;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
+import org.mesohub.format.table.layout.plain.MappingDraft;
+import org.mesohub.format.table.mapping.Target;
+import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
-import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
 
-/** Plans the columns of one TOA5 table. */
+/** Detects the variables of one TOA5 table. */
 final class Toa5Columns {
   private static final String RECORD = "RECORD";
-
-  /** The overflow of two-byte numbers; the negative ones are missing in every table. */
-  private static final List<String> OVERFLOW = List.of("7999", "6999");
+  private static final int DAY_SECONDS = 86_400;
 
   private final Table table;
   private final RowSink sink;
   private final @Nullable TableRow processing;
-  private final ColumnReport report;
+  private final MappingDraft draft;
+
+  /** By position, the column of release 0.1.0, and the variable that has taken its place. */
+  private final Map<Integer, Column> moved = new HashMap<>();
+
+  private final Map<Integer, String> firstNames = new HashMap<>();
+
   private final SensorNumbers sensors = new SensorNumbers();
   private final Set<Column> formerColumns = new HashSet<>();
   private final int intervalSeconds;
@@ -47,11 +62,17 @@ final class Toa5Columns {
   /** Stands before the names of aggregates that nothing else keeps apart from another table. */
   private final String prefix;
 
-  Toa5Columns(Table table, @Nullable TableRow processing, String name, long[] clockMicros) {
-    this.table = table;
+  Toa5Columns(
+      FoundTable found,
+      MappingDraft draft,
+      @Nullable TableRow processing,
+      String name,
+      long[] clockMicros) {
+    this.table = found.table;
     this.sink = table.context().sink();
     this.processing = processing;
-    this.report = new ColumnReport(table);
+    this.draft = draft;
+    found.planned = this::planned;
     int given = table.context().options().hints().settings().intervalSeconds();
     this.intervalSeconds = given == 0 ? TableInterval.seconds(name, clockMicros) : given;
     sink.applied(ReadOption.INTERVAL);
@@ -77,11 +98,10 @@ final class Toa5Columns {
     return processing == null ? "" : processing.cell(index);
   }
 
-  List<FieldReader> fields(int timeIndex, MappingOverrides corrections) {
+  /** Writes the variables to the draft. */
+  void detect(int timeIndex) {
+    MappingOverrides corrections = draft.corrections;
     corrections.requireColumns();
-    corrections.requireOnlyTime(timeIndex);
-    report.uses.setting(ColumnUses.DETECTED);
-    report.uses.role("time", timeIndex);
     List<Integer> indexes =
         IntStream.range(0, table.width())
             .filter(
@@ -93,34 +113,124 @@ final class Toa5Columns {
                         && !table.name(i).isEmpty())
             .boxed()
             .toList();
-    List<FieldReader> fields = new ArrayList<>();
-    List<Integer> unusual = new ArrayList<>();
+    Map<Integer, ColumnGuess> guesses = new TreeMap<>();
     for (int index : indexes) {
       Column former = former(index);
-      Optional<Column> usual = usual(index);
       Column corrected = corrections.target(index);
-      if (corrected != null) {
-        fields.add(field(index, corrected, null));
-      } else if (usual.isPresent()) {
-        fields.add(field(index, atHeight(index, usual.get(), indexes), former));
+      Optional<Column> known =
+          Optional.ofNullable(corrected)
+              .or(() -> usual(index).map(one -> atHeight(index, one, indexes)));
+      Column column = distinct(index, known.orElseGet(() -> own(index, former)));
+      guesses.put(index, new ColumnGuess(column, known.isPresent() ? Basis.EXACT : Basis.NONE));
+      if (corrected == null) {
+        moved.put(index, former);
       } else {
-        // The kind of an empty column is decided later, or never.
-        report.uses.of(index).target = own(index, ValueKind.DECIMAL, former);
-        fields.add(
-            Fields.inferred(table, index, kind -> field(index, own(index, kind, former), former)));
-        unusual.add(index);
+        draft.offer(corrected, draft.reference(index));
       }
     }
     // An everyday name keeps its own column too, which is where queries have always found it.
-    for (int index : unusual) {
-      if (!isPrefixed(index)) {
-        LoggerColumns.everyday(table.name(index), table.unit(index), processing(index))
-            .filter(column -> isPlausible(index, column))
-            .ifPresent(column -> fields.add(field(index, column, null)));
+    Map<Integer, Column> everyday = new TreeMap<>();
+    List<ColumnMeanings.Field> fields = new ArrayList<>();
+    guesses.forEach(
+        (index, guess) -> {
+          if (guess.basis() == Basis.NONE && !isPrefixed(index)) {
+            LoggerColumns.everyday(table.name(index), table.unit(index), processing(index))
+                .filter(column -> isPlausible(index, column))
+                .ifPresent(column -> everyday.put(index, distinct(index, column)));
+          }
+          boolean isSettled = everyday.containsKey(index) || isPrefixed(index);
+          fields.add(
+              new ColumnMeanings.Field(
+                  heading(index),
+                  () -> table.values(index),
+                  isSettled
+                      ? new ColumnGuess(everyday.getOrDefault(index, guess.column()), Basis.EXACT)
+                      : guess));
+        });
+    List<Meaning> meanings =
+        ColumnMeanings.of(
+            fields, intervalSeconds == DAY_SECONDS ? RowPeriod.DAY : RowPeriod.INSTANT);
+    for (int i = 0; i < indexes.size(); i++) {
+      int index = indexes.get(i);
+      ColumnGuess guess = Objects.requireNonNull(guesses.get(index));
+      if (fields.get(i).former().basis() == Basis.EXACT || !takes(index, meanings.get(i))) {
+        store(index, guess.column(), guess.basis() == Basis.NONE ? Style.OWN : Style.USUAL);
       }
     }
-    report.send();
-    return fields;
+    everyday.forEach((index, column) -> store(index, column, Style.USUAL));
+  }
+
+  /** The name with its unit, and with a statistic that only the processing shows. */
+  private Heading heading(int index) {
+    String name = table.name(index);
+    String statistic = processing(index).toLowerCase(Locale.ROOT);
+    boolean isShown =
+        Set.of("", "smp", "avg", "wvc").contains(statistic)
+            || name.toLowerCase(Locale.ROOT).contains(statistic);
+    return Heading.of(isShown ? name : name + "_" + statistic, table.unit(index));
+  }
+
+  /** Stores a column by its meaning if that is certain. */
+  private boolean takes(int index, Meaning meaning) {
+    if (meaning.certainty() == Certainty.OWN) {
+      return false;
+    }
+    // Only aggregates cover the interval, also in a daily table.
+    UnaryOperator<Column> untimed =
+        column -> column.intervalSeconds() == intervalSeconds ? column.withInterval(0) : column;
+    Column column = distinct(index, untimed.apply(meaning.column()).withSensor(0));
+    var asked =
+        new Meaning(
+            meaning.certainty(),
+            untimed.apply(column),
+            meaning.factor(),
+            meaning.reason(),
+            meaning.alternatives().stream()
+                .map(untimed)
+                .map(
+                    one ->
+                        one.variable().equals(column.variable())
+                            ? one.withSensor(column.sensor())
+                            : one)
+                .toList(),
+            meaning.former());
+    String reference = draft.reference(index);
+    if (!draft.corrections.proposals.takes(reference, asked, RowPeriod.INSTANT)) {
+      return false;
+    }
+    if (!draft.corrections.hasScale(index)) {
+      draft.scale(reference, meaning.factor());
+    }
+    store(index, column, Style.USUAL);
+    return true;
+  }
+
+  private Column distinct(int index, Column meant) {
+    boolean takesInterval =
+        LoggerColumns.isAggregate(processing(index)) && meant.intervalSeconds() == 0;
+    return sensors.distinct(takesInterval ? meant.withInterval(intervalSeconds) : meant);
+  }
+
+  private void store(int index, Column column, Style style) {
+    draft.store(new Target(draft.reference(index), column, style));
+    draft.uses.of(index).target = column;
+    firstNames.putIfAbsent(index, column.variable());
+  }
+
+  private void planned(Column column, int index) {
+    draft.uses.of(index).target = column;
+    if (column.variable().equals("wind_from_direction")
+        && processing(index).equalsIgnoreCase("Avg")) {
+      sink.warn(
+          "column '%s' is an arithmetic mean of directions, which is wrong for winds around north; use WindVector in the logger"
+              .formatted(table.name(index)));
+    }
+    Column former = moved.get(index);
+    if (former != null
+        && !former.equals(column)
+        && column.variable().equals(firstNames.get(index))) {
+      sink.moved(former, column);
+    }
   }
 
   private Optional<Column> usual(int index) {
@@ -168,12 +278,12 @@ final class Toa5Columns {
     return !prefix.isEmpty() && LoggerColumns.isAggregate(processing(index));
   }
 
-  private Column own(int index, ValueKind kind, Column former) {
+  private Column own(int index, Column former) {
     return LoggerColumns.own(
         (isPrefixed(index) ? prefix : "") + table.name(index),
         table.unit(index),
         processing(index),
-        former.kind() == ValueKind.TEXT ? ValueKind.TEXT : kind);
+        former.kind() == ValueKind.TEXT ? ValueKind.TEXT : ValueKind.DECIMAL);
   }
 
   private Column former(int index) {
@@ -182,28 +292,5 @@ final class Toa5Columns {
       former = former.withSensor(former.sensor() + 1);
     }
     return former;
-  }
-
-  private FieldReader field(int index, Column meant, @Nullable Column former) {
-    boolean takesInterval =
-        LoggerColumns.isAggregate(processing(index)) && meant.intervalSeconds() == 0;
-    Column column = sensors.distinct(takesInterval ? meant.withInterval(intervalSeconds) : meant);
-    report.column(index, column);
-    if (column.variable().equals("wind_from_direction")
-        && processing(index).equalsIgnoreCase("Avg")) {
-      sink.warn(
-          "column '%s' is an arithmetic mean of directions, which is wrong for winds around north; use WindVector in the logger"
-              .formatted(table.name(index)));
-    }
-    if (former != null && !former.equals(column)) {
-      sink.moved(former, column);
-    }
-    FieldReader field = Fields.of(table, index, column);
-    boolean cannotReachOverflow =
-        List.of("K", "%", "m/s", "deg", "V", "W/m2").stream()
-            .anyMatch(unit -> Units.convertible(column.unit(), unit));
-    return field instanceof NumberField numbers && cannotReachOverflow
-        ? numbers.alsoMissing(OVERFLOW)
-        : field;
   }
 }

@@ -1,6 +1,7 @@
 package org.mesohub.format.table.layout.providers;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -9,17 +10,20 @@ import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.table.CellKinds;
-import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableLayout;
-import org.mesohub.format.table.TablePlan;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.TableSettings;
 import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.heading.KeyHeadings;
-import org.mesohub.format.table.layout.mapped.MappingOverrides;
+import org.mesohub.format.table.layout.columns.ExportKind;
+import org.mesohub.format.table.layout.mapped.FoundTable;
+import org.mesohub.format.table.layout.mapped.MappedPlanner;
+import org.mesohub.format.table.layout.plain.MappingDraft;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnMapping.Role;
 
 /**
  * TOA5 tables of Campbell Scientific loggers. Four header lines give the logger, and the names,
@@ -75,21 +79,67 @@ public final class Toa5Layout implements TableLayout {
     Table table = isHeaderRow(headed.next(), timeIndex) ? headed.takeUnitRow() : headed;
     TableRow processing = isHeaderRow(table.next(), timeIndex) ? table.next() : null;
     table = processing == null ? table : table.skipRow();
-    var time = new TimeField(table, TimeField.Known.NOTHING, timeIndex);
-    if (time.needsZone() && time.formatQuestion().isEmpty()) {
-      throw FormatException.asking(
-          "a TOA5 table uses its logger's clock and does not state the time zone: pass"
-              + " --zone=-07:00 or --zone=UTC; nothing was stored",
+    var found = new FoundTable(table, ExportKind.NONE);
+    if (mapping.describesColumns()) {
+      found.station = station(table);
+      return MappedPlanner.open(mapping, found);
+    }
+    var draft = new MappingDraft(found, mapping);
+    draft.layout("toa5");
+    draft.resolved("ignore : " + RECORD);
+    if (!Set.of(Role.TIME).containsAll(draft.corrections.mapping.roles().keySet())
+        || draft.corrections.column(Role.TIME, timeIndex) != timeIndex) {
+      throw new FormatException(
+          "this format has its time in '%s' and its station in its header; nothing was stored: correct only its variables, or pass --station"
+              .formatted(table.name(timeIndex)));
+    }
+    draft.role("time", timeIndex);
+    found.station = station(table);
+    if (!table.context().settings().station().isEmpty()) {
+      draft.option("station : " + found.station);
+    } else if (found.station.isEmpty()) {
+      draft.ask(Question.of(ReadOption.STATION, "the table names no station"));
+      draft.openToOption(
+          "the TOA5 table names no station; pass --station",
+          "The id of the station.",
+          "station : ?");
+    }
+    new Toa5Columns(
+            found,
+            draft,
+            processing,
+            item(logger(table), TABLE),
+            clockTimes(table, timeIndex, draft))
+        .detect(timeIndex);
+    return draft.execute();
+  }
+
+  /** The sampled times, which need no zone; none while their pattern is open. */
+  private static long[] clockTimes(Table table, int index, MappingDraft draft) {
+    var time = new TimeField(table, TimeField.Known.NOTHING, index);
+    TableSettings given = table.context().settings();
+    if (time.needsZone()) {
+      draft.ask(
           Question.of(
               ReadOption.ZONE,
               "the table uses its logger's clock, which often ignores daylight saving time"));
+      draft.openToOption(
+          "a TOA5 table uses its logger's clock and does not state the time zone: pass --zone=-07:00 or --zone=UTC",
+          "The offset of the logger's clock.",
+          "zone : ?");
+      time.orUtc();
+    } else if (given.zone() != null) {
+      draft.option("zone : " + given.zone());
     }
-    List<String> logger = logger(table);
-    KeyField station = station(table, logger);
-    var columns = new Toa5Columns(table, processing, item(logger, TABLE), time.sampledClockTimes());
-    return new TablePlan("toa5", table, time)
-        .rows(station, columns.fields(timeIndex, new MappingOverrides(table, mapping)))
-        .open();
+    if (!given.timeFormat().isEmpty()) {
+      draft.option("timeFormat : " + given.timeFormat());
+    }
+    if (time.formatQuestion().isEmpty()) {
+      return time.sampledClockTimes();
+    }
+    time.questions().forEach(draft::ask);
+    draft.openToOption(time.formatQuestion(), "The pattern of the times.", "timeFormat : ?");
+    return new long[0];
   }
 
   private static boolean isHeaderRow(@Nullable TableRow row, int timeIndex) {
@@ -102,16 +152,16 @@ public final class Toa5Layout implements TableLayout {
     return position < logger.size() ? logger.get(position) : "";
   }
 
-  private static KeyField station(Table table, List<String> logger) {
+  /** The sender's station, or else the logger's; empty for none. */
+  private static String station(Table table) {
+    List<String> logger = logger(table);
     if (!table.context().settings().station().isEmpty()) {
-      return KeyField.station(table.context());
+      return table.context().settings().station();
     }
     RowSink sink = table.context().sink();
     String name = item(logger, STATION);
     if (name.isEmpty()) {
-      throw FormatException.asking(
-          "the TOA5 table names no station; pass --station",
-          Question.of(ReadOption.STATION, "the table names no station"));
+      return "";
     }
     boolean isDefault =
         DEFAULT_NAME.matcher(name).matches() || name.equalsIgnoreCase(item(logger, MODEL));
@@ -135,6 +185,6 @@ public final class Toa5Layout implements TableLayout {
                       "the station is %s, the logger's name, although column '%s' says %s; pass --station to choose"
                           .formatted(id, table.name(column), value)));
     }
-    return KeyField.station(table.context(), id);
+    return id;
   }
 }

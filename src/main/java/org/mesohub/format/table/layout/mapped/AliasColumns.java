@@ -1,4 +1,4 @@
-package org.mesohub.format.table.layout.plain;
+package org.mesohub.format.table.layout.mapped;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,8 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.table.CellWriter;
 import org.mesohub.format.table.FieldReader;
+import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
+import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
@@ -22,12 +24,14 @@ final class AliasColumns {
   /** By plain column without its unit and kind, the positions of the columns that it may repeat. */
   private final Map<Column, List<Integer>> sources = new HashMap<>();
 
-  AliasColumns(Map<Integer, ColumnGuess> guesses) {
-    guesses.forEach(
-        (index, guess) -> {
-          Column plain = plain(guess.column());
+  AliasColumns(Table table, List<Target> targets) {
+    targets.forEach(
+        target -> {
+          Column plain = plain(target.column());
           if (plain != null) {
-            sources.computeIfAbsent(key(plain), any -> new ArrayList<>()).add(index);
+            sources
+                .computeIfAbsent(key(plain), any -> new ArrayList<>())
+                .add(References.find(table, target.reference()));
           }
         });
   }

@@ -1,0 +1,251 @@
+package org.mesohub.format.table.layout.mapped;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.FieldReader;
+import org.mesohub.format.table.Fields;
+import org.mesohub.format.table.KeyField;
+import org.mesohub.format.table.NumberField;
+import org.mesohub.format.table.SuspectCodes;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableContext;
+import org.mesohub.format.table.TableLayout;
+import org.mesohub.format.table.TextField;
+import org.mesohub.format.table.heading.UnitNames;
+import org.mesohub.format.table.layout.columns.ColumnGuess;
+import org.mesohub.format.table.layout.columns.FlagFields;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.mapping.Glob;
+import org.mesohub.format.table.mapping.Target;
+import org.mesohub.format.table.mapping.Target.Style;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Trace;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
+
+/** Makes the field of a mapped column. Cells are decoded as the table's layout writes them. */
+final class MappedFields {
+  /** The overflow of a logger's two-byte numbers; the negative ones are missing in every table. */
+  private static final List<String> OVERFLOW = List.of("7999", "6999");
+
+  private static final List<String> BELOW_OVERFLOW = List.of("K", "%", "m/s", "deg", "V", "W/m2");
+
+  final FlagFields flags;
+  private final FoundTable found;
+  private final Table table;
+  private final TableContext context;
+  private final ColumnMapping mapping;
+  private final UsedColumns columns;
+  private final @Nullable TableLayout layout;
+  private final AliasColumns aliases;
+  private final boolean hasLayout;
+
+  /**
+   * @param layout the provider's, if the table has one
+   */
+  MappedFields(
+      FoundTable found, ColumnMapping mapping, UsedColumns columns, @Nullable TableLayout layout) {
+    this.found = found;
+    this.table = found.table;
+    this.context = table.context();
+    this.mapping = mapping;
+    this.columns = columns;
+    this.layout = layout;
+    this.hasLayout = mapping.layout() != ColumnMapping.Layout.UNSTATED;
+    this.aliases =
+        new AliasColumns(table, found.export.mayBeHttpTable() ? mapping.targets() : List.of());
+    this.flags =
+        new FlagFields(
+            table,
+            mapping.flags(),
+            KeyField.network(context, columns.indexes(Role.NETWORK)),
+            name -> References.find(table, name));
+  }
+
+  FieldReader field(int index, Target target) {
+    Column column = target.column();
+    String reference = target.reference();
+    if (found.corrections == null && setting(mapping.scales(), index, reference) == null) {
+      checkUnit(index, column);
+    }
+    boolean isCustomized = columnSettings().anyMatch(one -> setting(one, index, reference) != null);
+    FieldReader ofLayout =
+        layout == null || isCustomized ? null : layout.mappedField(table, index, column);
+    if (ofLayout != null) {
+      return ofLayout;
+    }
+    boolean mayBeText =
+        column.kind() == ValueKind.DECIMAL
+            && VariableDictionary.variable(column.variable()).isEmpty()
+            && (target.style() == Style.OWN
+                || (!hasLayout
+                    && !isCustomized
+                    && column.unit().isEmpty()
+                    && table.values(index).stream().noneMatch(CellKinds::isNumber)));
+    return aliases.withoutCopies(
+        index,
+        column,
+        mayBeText
+            ? Fields.inferred(
+                table, index, kind -> planned(index, target.with(ofKind(column, kind))))
+            : planned(index, target));
+  }
+
+  private void checkUnit(int index, Column column) {
+    UnitNames.code(table.heading(index).unit(), column.unit())
+        .filter(unit -> !Units.conversion(unit, column.unit()).isIdentity())
+        .ifPresent(
+            unit ->
+                context.warn(
+                    "the header of '%s' says %s, but the mapping says %s, which is used"
+                        .formatted(table.name(index), unit, column.unit())));
+  }
+
+  /** In a plain table, text does not cover the rows' period. */
+  private Column ofKind(Column column, ValueKind kind) {
+    boolean isTimeless = kind == ValueKind.TEXT && isPlain() && mapping.timing().isDaily();
+    return ColumnGuess.ofKind(isTimeless ? column.withInterval(0) : column, kind);
+  }
+
+  private boolean isPlain() {
+    return mapping.layout() == ColumnMapping.Layout.PLAIN;
+  }
+
+  private FieldReader planned(int index, Target target) {
+    if (hasLayout && target.style() != Style.VERBATIM) {
+      found.report.column(index, target.column());
+    }
+    found.planned.accept(target.column(), index);
+    if (target.column().kind() != ValueKind.TEXT) {
+      context.numbers().observe(table.values(index));
+    }
+    return named(table.name(index), index, target);
+  }
+
+  /** The field of a target whose kind is settled, with a name for messages. */
+  FieldReader named(String name, int index, Target target) {
+    return target.column().kind() == ValueKind.TEXT
+        ? texts(name, index, target)
+        : numbers(name, index, target);
+  }
+
+  private FieldReader texts(String name, int index, Target target) {
+    if (hasLayout
+        && !mapping.isLong()
+        && columnSettings().anyMatch(one -> setting(one, index, target.reference()) != null)) {
+      throw new FormatException(
+          "'missing' and 'scale' do not apply to '%s', which holds text; nothing was stored: correct the name, or map it to a variable"
+              .formatted(name));
+    }
+    Column column =
+        hasLayout
+            ? target.column()
+            : FlagFields.aligned(target.column(), mapping.values().values());
+    var texts = new TextField(context, name, index, column);
+    boolean mayBeExported =
+        target.style() == Style.VERBATIM || (found.export.mayBeHttpTable() && !mapping.isLong());
+    if (mayBeExported) {
+      texts.verbatim();
+    }
+    if (target.style() == Style.FOREIGN) {
+      flags.markForeign(index);
+    }
+    return FlagFields.holdsFlags(column) && mapping.layout() != ColumnMapping.Layout.TOA5
+        ? flags.field(index, texts, mayBeExported)
+        : texts;
+  }
+
+  private FieldReader numbers(String name, int index, Target target) {
+    Column column = target.column();
+    String reference = target.reference();
+    var numbers = new NumberField(context, name, index, column);
+    List<String> missing = setting(mapping.columnMissing(), index, reference);
+    BigDecimal scale = setting(mapping.scales(), index, reference);
+    if (missing != null) {
+      numbers.missing(missing);
+    } else if (mapping.layout() == ColumnMapping.Layout.TOA5
+        && BELOW_OVERFLOW.stream().anyMatch(unit -> Units.convertible(column.unit(), unit))) {
+      numbers.alsoMissing(OVERFLOW);
+    }
+    if (scale != null) {
+      numbers.scale(scale);
+    }
+    List<String> traces = setting(mapping.codes().traces(), index, reference);
+    if (traces != null && !Trace.occursIn(column.variable())) {
+      throw new FormatException(
+          "the mapping has 'trace' for '%s', which is not precipitation, snow or ice; use 'zero' or 'missing'"
+              .formatted(name));
+    }
+    numbers.codes(
+        Objects.requireNonNullElse(traces, List.of()),
+        Objects.requireNonNullElse(setting(mapping.codes().zeros(), index, reference), List.of()));
+    if (found.export.mayBeHttpTable() && !mapping.isLong()) {
+      numbers.missingAsAbsent();
+    }
+    if (!mapping.codes().flag().isEmpty() || !mapping.codes().traceFlag().isEmpty()) {
+      var flagged = new FlaggedField(mapping, table, index, column, numbers);
+      flagged.indexes().forEach(columns::mention);
+      if (!flagged.indexes().isEmpty()) {
+        return flagged;
+      }
+    }
+    if (missing != null || scale != null || mapping.isLong()) {
+      return numbers;
+    }
+    if (target.style() == Style.VERBATIM) {
+      return numbers.verbatim();
+    }
+    return isPlain() && !found.export.isCertain()
+        ? SuspectCodes.around(table, index, column, numbers)
+        : numbers;
+  }
+
+  private Stream<Map<String, ?>> columnSettings() {
+    return Stream.of(
+        mapping.columnMissing(),
+        mapping.scales(),
+        mapping.codes().traces(),
+        mapping.codes().zeros());
+  }
+
+  /** A column's entry in {@code missing} or {@code scale}, however the mapping refers to it. */
+  private <T> @Nullable T setting(Map<String, T> byColumn, int index, String reference) {
+    T direct = byColumn.get(reference);
+    return direct != null || byColumn.isEmpty()
+        ? direct
+        : byColumn.entrySet().stream()
+            .filter(
+                entry ->
+                    Glob.alternatives(entry.getKey()).contains(reference)
+                        || References.findAll(table, entry.getKey()).contains(index))
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse(null);
+  }
+
+  void checkColumnSettings(List<Integer> mapped) {
+    columnSettings()
+        .flatMap(byColumn -> byColumn.keySet().stream())
+        .filter(name -> !mapping.source().hasOptionalColumns() && !name.startsWith("{"))
+        .filter(name -> Glob.alternatives(name).stream().noneMatch(mapping.values()::containsKey))
+        .filter(
+            name ->
+                !mapped.contains(References.find(table, name))
+                    && !mapping.values().containsKey(name))
+        .findFirst()
+        .ifPresent(
+            name -> {
+              throw new FormatException(
+                  "the mapping has 'missing', 'scale', 'trace' or 'zero' for '%s', but maps no such column to a variable; correct the name"
+                      .formatted(name));
+            });
+  }
+}
