@@ -51,6 +51,9 @@ public final class MappedPlanner {
   private final MappedFields fields;
   private final boolean hasLayout;
 
+  /** Without a layout, the constants are the first columns of a batch. */
+  private List<FieldReader> leading = List.of();
+
   private MappedPlanner(
       String profile, ColumnMapping mapping, FoundTable found, @Nullable TableLayout layout) {
     this.profile = profile;
@@ -111,6 +114,7 @@ public final class MappedPlanner {
         timing.periodic().isEmpty() || !timing.hoursColumn().isEmpty()
             ? timing.seconds()
             : clock.seconds();
+    leading = hasLayout ? List.of() : constants();
     var values = new MappedValues(found, mapping, columns, fields, seconds);
     if (mapping.isLong() && !isWide) {
       FieldReader value =
@@ -217,8 +221,8 @@ public final class MappedPlanner {
 
   /** The fields of the values, with the constants and the date of a summary. */
   private List<FieldReader> completed(List<FieldReader> values, MappedTimes clock) {
-    List<FieldReader> all = constants();
-    all.addAll(hasLayout ? 0 : all.size(), values);
+    List<FieldReader> all = new ArrayList<>(values);
+    all.addAll(hasLayout ? constants() : leading);
     if (mapping.timing().isDated()) {
       all.add(new SummaryDate(clock.field));
     }

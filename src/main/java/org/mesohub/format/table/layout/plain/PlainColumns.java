@@ -199,12 +199,15 @@ final class PlainColumns {
     guesses.replaceAll(
         (index, guess) -> {
           Meaning meaning = meanings.next();
+          if (unitless.containsKey(index) && isEmpty(index)) {
+            return guess;
+          }
           String reference = draft.reference(index);
           ColumnGuess decided = decide(reference, names.headings.heading(index), guess, meaning);
           if (!decided.equals(guess) && !corrections.hasScale(index)) {
             draft.scale(reference, meaning.factor());
           }
-          if (!decided.equals(guess) || proposed.containsKey(reference)) {
+          if (!decided.equals(guess)) {
             unitless.remove(index);
           }
           return decided;
@@ -272,14 +275,23 @@ final class PlainColumns {
         new Target(
             reference, period.removed(column), isForeignFlag ? Style.FOREIGN : style(guess)));
     ColumnUses.Use use = draft.uses.of(index);
-    if (unitless.containsKey(index)) {
+    if (!use.doubt.isEmpty()) {
+      use.target = column;
+      draft.undecided(
+          "Perhaps " + ColumnNames.describe(column) + ", but " + use.doubt + ".",
+          "?[?] = " + reference);
+    } else if (unitless.containsKey(index)) {
       use.doubt = "it has no unit, so it is not stored as a known variable";
-    }
-    if (corrections.target(index) == null && FlagFields.holdsFlags(column)) {
+      use.target = isPeriodCertain ? column : period.removed(column);
+      draft.offer(
+          "# With its unit: "
+              + ColumnNames.describe(period.removed(unitless.get(index).column()))
+              + " = "
+              + reference);
+    } else if (corrections.target(index) == null && FlagFields.holdsFlags(column)) {
       // Detected flags follow their values, so they get no line.
       use.target = column;
     } else if (guess.basis() == Basis.NONE
-        && !unitless.containsKey(index)
         && !proposed.containsKey(reference)
         && isText(index, column)) {
       use.target = ColumnGuess.ofKind(period.removed(column), ValueKind.TEXT);
@@ -331,7 +343,7 @@ final class PlainColumns {
   }
 
   private void planned(Column column, int index) {
-    if (unitless.containsKey(index)) {
+    if (unitless.containsKey(index) && !proposed.containsKey(draft.reference(index))) {
       table.warn(
           "column '%s' has no unit, and was stored as %s rather than as a known variable: add the unit to its heading, or use --mapping"
               .formatted(table.name(index), ColumnNames.describe(column)));
