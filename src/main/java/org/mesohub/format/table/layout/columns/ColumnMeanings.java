@@ -1,11 +1,22 @@
 package org.mesohub.format.table.layout.columns;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingReading.Use;
+import org.mesohub.format.table.heading.UnitNames;
+import org.mesohub.format.table.heading.UnitScale;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
+import org.mesohub.observation.Column;
 
 /** Decides what the value columns of a table or message mean. */
 public final class ColumnMeanings {
@@ -26,23 +37,118 @@ public final class ColumnMeanings {
     }
   }
 
+  private static final String GUST = "wind_speed_of_gust";
+
+  /** Who gets the first sensor. The name comes last, so the order of columns does not matter. */
+  private static final Comparator<Candidate> PRECEDENCE =
+      Comparator.comparing((Candidate one) -> !one.isSettled())
+          .thenComparing(one -> one.field.former().basis())
+          .thenComparing(one -> !one.reason.isEmpty())
+          .thenComparing(one -> !one.isSettled() && Double.isNaN(one.sample().high))
+          .thenComparing(one -> one.reading.use())
+          .thenComparing(one -> !one.reading.isOutdoor())
+          .thenComparing(one -> !one.reading.isNamed())
+          .thenComparing(one -> one.reading.unexplained().size())
+          .thenComparing(one -> one.reading.columns().size())
+          .thenComparing(one -> one.field.heading().text());
+
   private ColumnMeanings() {}
 
   /** The meaning of each field, in the same order. */
   public static List<Meaning> of(List<Field> fields, RowPeriod period) {
-    return fields.stream()
-        .map(Field::former)
-        .map(
-            guess ->
-                new Meaning(
-                    guess.basis() == Basis.NONE
-                        ? Certainty.OWN
-                        : guess.lacksUnit() ? Certainty.LIKELY : Certainty.CERTAIN,
-                    period.applied(guess.column()),
-                    BigDecimal.ONE,
-                    guess.lacksUnit() ? "its heading names the variable but no unit" : "",
-                    List.of(),
-                    guess.column()))
+    List<Candidate> all = fields.stream().map(field -> new Candidate(field, period)).toList();
+    if (all.stream().anyMatch(one -> !one.isOwn && !one.isSettled())) {
+      List<Candidate> known =
+          new ArrayList<>(all.stream().filter(one -> !one.isOwn).sorted(PRECEDENCE).toList());
+      compare(known);
+      known.removeIf(one -> one.isOwn);
+      MissingUnits.find(known);
+      var sensors = new SensorNumbers();
+      for (Candidate one : known) {
+        if (!one.isSettled()) {
+          one.weighValues();
+        }
+        one.column = sensors.distinct(period.applied(one.column));
+      }
+    }
+    Set<Column> taken = new HashSet<>();
+    all.forEach(one -> taken.add(one.column.withUnit("")));
+    return all.stream().map(one -> meaning(one, period, taken)).toList();
+  }
+
+  /** Compares each newly recognized column with the most trusted one of its quantity. */
+  private static void compare(List<Candidate> known) {
+    Map<String, Candidate> best = new HashMap<>();
+    for (Candidate one : known) {
+      Candidate better = best.putIfAbsent(one.quantity(), one);
+      if (better == null || one.field.former().basis() != Basis.NONE) {
+        continue;
+      }
+      if (one.reading.use() == Use.SPARE) {
+        one.isOwn = better.reading.use() != Use.SPARE || one.quantity().equals("rain");
+      } else if (one.is(GUST)
+          && PlainHeadings.isMaximumWind(one.field.heading())
+          && better.field.heading().key().contains("gust")) {
+        one.column = one.column.withVariable("wind_speed_maximum");
+      } else if (one.is(Candidate.AMOUNT) && better.is(Candidate.AMOUNT)) {
+        // Beside precipitation, rain is only a part of it.
+        one.isOwn =
+            one.field.heading().key().contains("rain")
+                && better.field.heading().key().contains("precip");
+      }
+    }
+  }
+
+  private static Meaning meaning(Candidate one, RowPeriod period, Set<Column> taken) {
+    Column former = one.field.former().column();
+    if (one.isOwn || one.isSettled()) {
+      Certainty certainty = one.isOwn ? Certainty.OWN : Certainty.CERTAIN;
+      return new Meaning(certainty, period.applied(former), BigDecimal.ONE, "", List.of(), former);
+    }
+    if (one.reason.isEmpty() && one.isUnitCertain) {
+      return new Meaning(
+          Certainty.CERTAIN, one.column, one.factor, one.unitReason, List.of(), former);
+    }
+    one.doubt("its heading names that");
+    String unit =
+        one.lacksUnit()
+            ? "; nothing shows its unit"
+            : one.unitReason.isEmpty() ? "" : ", and " + one.unitReason;
+    return new Meaning(
+        Certainty.LIKELY,
+        one.column,
+        one.factor,
+        one.reason + unit,
+        alternatives(one, period, taken),
+        former);
+  }
+
+  /** Other variables and units, each on a sensor that no other column has. */
+  private static List<Column> alternatives(Candidate one, RowPeriod period, Set<Column> taken) {
+    String like = Candidate.like(one.column);
+    List<String> units =
+        one.isUnitCertain
+            ? List.of(one.column.unit())
+            : Stream.concat(
+                    UnitNames.usual(like).stream()
+                        .map(name -> UnitNames.code(name, like).orElse(name)),
+                    UnitScale.of(like).stream().map(UnitScale::unit))
+                .distinct()
+                .toList();
+    List<Column> targets = new ArrayList<>(List.of(one.column));
+    for (Column other : one.reading.columns()) {
+      Column free = period.applied(other).withUnit("");
+      if (!free.withSensor(one.column.sensor()).equals(one.column.withUnit(""))) {
+        while (taken.contains(free)) {
+          free = free.withSensor(free.sensor() + 1);
+        }
+        targets.add(free);
+      }
+    }
+    return targets.stream()
+        .flatMap(target -> units.stream().map(target::withUnit))
+        .filter(target -> !target.equals(one.column))
+        .distinct()
         .toList();
   }
 }

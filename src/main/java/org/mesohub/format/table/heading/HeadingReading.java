@@ -1,0 +1,164 @@
+package org.mesohub.format.table.heading;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.mesohub.Resources;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.VariableDictionary;
+
+/**
+ * A variable that the parts of a heading may name: meanings.tsv.
+ *
+ * @param columns the target and then its alternatives, possibly with an unknown unit
+ * @param reason why the target is likely; empty if the parts name it
+ * @param unexplained the words that the reading does not account for
+ * @param isNamed whether a word names the quantity, rather than a letter or the unit
+ */
+public record HeadingReading(
+    List<Column> columns,
+    BigDecimal factor,
+    Use use,
+    String reason,
+    List<String> unexplained,
+    boolean isNamed,
+    boolean isOutdoor) {
+  /** How far a reading is trusted, the best first. */
+  public enum Use {
+    SURE,
+    /** Never proposed. */
+    OPTIONAL,
+    LIKELY,
+    /** Proposed only if no other column has the quantity. */
+    SPARE
+  }
+
+  private record Rule(
+      List<String> needs, List<String> allows, String use, List<String> targets, String reason) {}
+
+  private record Key(Heading heading, int rowSeconds) {}
+
+  private static final List<String> QUANTITIES =
+      list("temp dew hum wind speed dir gust press rain");
+
+  private static final List<Rule> RULES =
+      Resources.lines(HeadingReading.class, "meanings.tsv")
+          .map(line -> line.split("\t", -1))
+          .map(
+              row ->
+                  new Rule(
+                      list(row[0]),
+                      list(row[0] + " " + row[1] + " air outdoor probe"),
+                      row[2],
+                      list(row[3]),
+                      row[4]))
+          .toList();
+
+  private static final HeadingMemo<Key, List<HeadingReading>> READINGS =
+      new HeadingMemo<>(HeadingReading::find);
+
+  private static List<String> list(String words) {
+    return List.of(words.split(" ", -1));
+  }
+
+  /**
+   * The readings of a heading, the best first.
+   *
+   * @param rowSeconds what a row summarizes; 0 for readings
+   */
+  public static List<HeadingReading> of(Heading heading, int rowSeconds) {
+    return heading.words().isEmpty()
+        ? List.of()
+        : READINGS.get(new Key(heading, rowSeconds), heading.text(), heading.unit());
+  }
+
+  private static List<HeadingReading> find(Key key) {
+    var parts = new HeadingParts(key.heading);
+    Set<String> tags = new HashSet<>();
+    if (key.rowSeconds > 0) {
+      boolean isMonthly = key.rowSeconds == ColumnNames.MONTH_SECONDS;
+      tags.addAll(list(isMonthly ? "summary monthly" : "summary"));
+      parts.tags.remove(isMonthly ? "month" : "day");
+    }
+    tags.addAll(parts.tags.keySet());
+    Set<String> named = Set.copyOf(tags);
+    parts.abbreviations.values().forEach(tags::addAll);
+    if (!parts.unit.isEmpty() && !parts.unit.equals("deg")) {
+      tags.add("unit");
+    }
+    List<HeadingReading> readings = new ArrayList<>();
+    for (Rule rule : RULES) {
+      if (tags.containsAll(rule.needs)) {
+        if (rule.use.equals("-")) {
+          break;
+        }
+        read(
+                rule,
+                parts,
+                rule.needs.stream()
+                    .anyMatch(tag -> named.contains(tag) && QUANTITIES.contains(tag)))
+            .ifPresent(readings::add);
+      }
+    }
+    readings.sort(Comparator.comparing(reading -> !reading.isNamed));
+    return List.copyOf(readings);
+  }
+
+  private static Optional<HeadingReading> read(Rule rule, HeadingParts parts, boolean isNamed) {
+    List<Column> columns =
+        rule.targets.stream().flatMap(target -> column(target, parts).stream()).toList();
+    Set<String> unexplained = new LinkedHashSet<>(parts.unknown);
+    parts.tags.forEach(
+        (tag, word) -> {
+          if (!rule.allows.contains(tag)) {
+            unexplained.add(word);
+          }
+        });
+    parts.abbreviations.forEach(
+        (word, tags) -> {
+          if (Collections.disjoint(tags, rule.allows)) {
+            unexplained.add(word);
+          }
+        });
+    boolean isSpare =
+        parts.tags.containsKey("extra")
+            || (!isNamed && parts.unit.isEmpty() && !unexplained.isEmpty());
+    Use use = Use.valueOf(rule.use.toUpperCase(Locale.ROOT));
+    return columns.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new HeadingReading(
+                columns,
+                parts.factor,
+                isSpare && use != Use.OPTIONAL ? Use.SPARE : use,
+                rule.reason.equals("-") ? "" : rule.reason,
+                List.copyOf(unexplained),
+                isNamed,
+                parts.tags.containsKey("outdoor") || parts.tags.containsKey("air")));
+  }
+
+  /** Empty if the heading's unit is one of another quantity. */
+  private static Optional<Column> column(String target, HeadingParts parts) {
+    String[] id = target.split("/", -1);
+    String like = VariableDictionary.variable(id[0]).orElseThrow().unit();
+    String usual = VariableDictionary.usualLevel(id[0]);
+    String level = usual.isEmpty() || usual.equals(parts.height) ? "" : parts.height;
+    int seconds = id.length > 1 ? Integer.parseInt(id[1]) : parts.seconds;
+    // Consoles give a rain rate the unit of an amount.
+    boolean lacksHour =
+        like.equals("mm/h") && parts.tags.containsKey("rate") && !parts.unit.contains("/");
+    Optional<String> unit =
+        parts.unit.isEmpty() || (parts.unit.equals("deg") && like.equals("Cel"))
+            ? Optional.of(HeadingVocabulary.UNKNOWN_UNIT)
+            : UnitNames.code(parts.unit + (lacksHour ? "/h" : ""), like)
+                .filter(code -> UnitScale.isUsual(code, like));
+    return unit.map(code -> Column.decimal(id[0], seconds, code).withLevel(level));
+  }
+}

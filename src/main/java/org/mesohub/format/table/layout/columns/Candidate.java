@@ -1,0 +1,197 @@
+package org.mesohub.format.table.layout.columns;
+
+import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.table.heading.HeadingReading;
+import org.mesohub.format.table.heading.HeadingReading.Use;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.UnitNames;
+import org.mesohub.format.table.heading.UnitScale;
+import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
+import org.mesohub.format.table.layout.columns.ColumnMeanings.Field;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.Variable;
+import org.mesohub.observation.VariableDictionary;
+
+/** The reading of one column while its values and the other columns are weighed. */
+final class Candidate {
+  static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
+  private static final String DAILY_COUNTER = "precipitation_since_local_midnight";
+  private static final String COUNTER = "precipitation_gauge_total";
+
+  /** The pressure at sea level does not stay below this. */
+  private static final double SEA_LEVEL_HPA_MIN = 940;
+
+  /** A counter falls after few of its wet rows, an amount after many. */
+  private static final double COUNTER_FALLS_MAX = 0.1;
+
+  private static final double AMOUNT_FALLS_MIN = 0.3;
+
+  final Field field;
+  HeadingReading reading;
+  Column column;
+  BigDecimal factor = BigDecimal.ONE;
+  boolean isOwn;
+
+  /** Why the variable is likely; empty if it is certain. */
+  String reason = "";
+
+  /** Where the unit comes from, unless it is stated. */
+  String unitReason = "";
+
+  boolean isUnitCertain;
+  private @Nullable ColumnSample sample;
+
+  Candidate(Field field, RowPeriod period) {
+    this.field = field;
+    column = field.former().column();
+    reading = new HeadingReading(List.of(column), factor, Use.SURE, "", List.of(), true, false);
+    isOwn = field.former().basis() == Basis.NONE;
+    if (!isSettled()) {
+      List<HeadingReading> all =
+          HeadingReading.of(
+              field.heading(), period.applied(Column.decimal(AMOUNT, 0, "")).intervalSeconds());
+      all.stream().filter(this::fits).findFirst().ifPresent(this::take);
+    }
+    isUnitCertain = !lacksUnit();
+  }
+
+  /** Whether the reader knew both variable and unit. */
+  boolean isSettled() {
+    return field.former().basis() != Basis.NONE && !field.former().lacksUnit();
+  }
+
+  ColumnSample sample() {
+    if (sample == null) {
+      sample = new ColumnSample(field.cells().get());
+    }
+    return sample;
+  }
+
+  /** A letter or a unit needs values that bear it out. */
+  private boolean fits(HeadingReading other) {
+    Column target = other.columns().get(0);
+    if (sample().isText) {
+      return like(target).equals("deg")
+          && (sample().isCompass || (other.isNamed() && isNamedDirection(other)));
+    }
+    return other.isNamed()
+        || (isPlausible(target, other.factor())
+            && !(Double.isNaN(sample().high) && other.use() == Use.SPARE));
+  }
+
+  private boolean isNamedDirection(HeadingReading other) {
+    return HeadingReading.of(field.heading(), 0).indexOf(other) == 0;
+  }
+
+  private boolean isPlausible(Column target, BigDecimal by) {
+    boolean isOpen = target.unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
+    return Double.isNaN(sample().high)
+        || UnitScale.of(like(target)).stream()
+            .anyMatch(
+                scale ->
+                    isOpen
+                        ? sample().fits(scale)
+                        : scale.is(target.unit())
+                            && scale.factor().equals(BigDecimal.ONE)
+                            && scale.range().contains(sample().high * by.doubleValue()));
+  }
+
+  private void take(HeadingReading taken) {
+    Column target = taken.columns().get(0);
+    // A whole name that lacks only its unit keeps its variable, unless the values rule that out.
+    if (!isOwn && !like(target).equals(like(column)) && taken.isNamed()) {
+      return;
+    }
+    boolean keepsColumn = !isOwn && like(target).equals(like(column));
+    column = keepsColumn ? column : target;
+    reading = taken;
+    factor = taken.factor();
+    reason = taken.reason();
+    if (lacksUnit()) {
+      column = column.withUnit(UnitNames.code(sample().suffix, like(column)).orElse(column.unit()));
+    }
+    if (!taken.unexplained().isEmpty()) {
+      doubt(
+          "its heading suggests that, but '%s' may change the meaning"
+              .formatted(String.join(" ", taken.unexplained())));
+    } else if (!taken.isNamed() && lacksUnit() && !keepsColumn) {
+      doubt("its heading is a usual abbreviation of that");
+    } else if ((sample().isText && !sample().isCompass)
+        || (isOwn && field.heading().text().equals("RH") && lacksUnit())) {
+      // Words may be in any language, and a legend may define RH as rain.
+      doubt("its heading suggests that");
+    }
+    if (!lacksUnit() && !isPlausible(column, factor)) {
+      doubt("its heading names that, though its values do not fit the unit " + column.unit());
+      column = column.withUnit(HeadingVocabulary.UNKNOWN_UNIT);
+    }
+    isOwn &= taken.use() == Use.OPTIONAL && (lacksUnit() || !reason.isEmpty());
+  }
+
+  void doubt(String why) {
+    reason = reason.isEmpty() ? why : reason;
+  }
+
+  /** Chooses among the kinds of pressure or rain by the values, once the unit is known. */
+  void weighValues() {
+    if (quantity().equals("pressure") && !lacksUnit()) {
+      boolean isLow =
+          Units.convert(sample().high * factor.doubleValue(), column.unit(), "hPa")
+              < SEA_LEVEL_HPA_MIN;
+      if (isLow
+          && reading.use() == Use.LIKELY
+          && reading.isNamed()
+          && reading.unexplained().isEmpty()) {
+        propose("surface_air_pressure", "");
+      } else if (isLow && !is("surface_air_pressure")) {
+        propose("surface_air_pressure", "its values are too low for sea level");
+      }
+    } else if (quantity().equals("rain") && column.intervalSeconds() == 0) {
+      double falls = sample().falls();
+      if (falls >= AMOUNT_FALLS_MIN && !is(AMOUNT)) {
+        propose(AMOUNT, "its values fall too often for a running total");
+      } else if (falls <= COUNTER_FALLS_MAX && (is(AMOUNT) || reading.use() == Use.LIKELY)) {
+        propose(
+            sample().returnsToZero() ? DAILY_COUNTER : COUNTER,
+            "its values hardly ever fall, as those of a running total");
+      }
+    }
+  }
+
+  private void propose(String variable, String why) {
+    column = column.withVariable(variable);
+    reason = why;
+  }
+
+  void setUnit(String unit, boolean isCertain, String why) {
+    column = column.withUnit(unit);
+    isUnitCertain = isCertain;
+    unitReason = why;
+  }
+
+  boolean is(String variable) {
+    return column.variable().equals(variable);
+  }
+
+  boolean lacksUnit() {
+    return column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
+  }
+
+  /** The variable, or the name of a group whose variables can stand in for each other. */
+  String quantity() {
+    return switch (column.variable()) {
+      case AMOUNT, DAILY_COUNTER, COUNTER -> "rain";
+      case "surface_air_pressure", "air_pressure_at_mean_sea_level", "altimeter_setting" ->
+          "pressure";
+      default -> column.variable();
+    };
+  }
+
+  /** The dictionary's unit of a column's variable. */
+  static String like(Column column) {
+    return VariableDictionary.variable(column.variable()).map(Variable::unit).orElse("");
+  }
+}
