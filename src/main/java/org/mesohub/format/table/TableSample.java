@@ -4,11 +4,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.heading.Synonyms;
 
 /** The first records of a table, from which a layout makes its plan. */
 public final class TableSample {
@@ -108,11 +110,14 @@ public final class TableSample {
       TableRow row = rows.get(i);
       if (mayBeHeading(row) || (i + 1 < rows.size() && isAboveTime(row, rows.get(i + 1)))) {
         int score = score(row);
-        if (score > bestScore) {
+        if (score > bestScore || (best >= 0 && best == i - 1 && isBelowGroups(i))) {
           best = i;
-          bestScore = score;
+          bestScore = Math.max(score, bestScore);
         }
-      } else if (best >= 0 && isRowOf(rows.get(best), row) && isHeading(rows.get(best))) {
+      } else if (best >= 0
+          && isRowOf(rows.get(best), row)
+          && isHeading(rows.get(best))
+          && !isPaddedTitle(rows.get(best))) {
         break;
       }
     }
@@ -133,6 +138,21 @@ public final class TableSample {
     return KeyHeadings.isOnlyTime(heading)
         || KeyHeadings.STATION.contains(heading.key())
         || YEARS.contains(heading.key());
+  }
+
+  /** As "High, Low" below a merged "Temperature". */
+  private boolean isBelowGroups(int index) {
+    TableRow row = rows.get(index);
+    return IntStream.range(1, row.count())
+        .anyMatch(
+            i ->
+                rows.get(index - 1).cell(i).isEmpty()
+                    && Synonyms.namesExtreme(Heading.of(row.cell(i))));
+  }
+
+  /** A spreadsheet pads a line such as "Station, Lund" to the width of the table below it. */
+  private static boolean isPaddedTitle(TableRow row) {
+    return row.count() > 2 && row.isEmptyFrom(2);
   }
 
   private static boolean isRowOf(TableRow heading, TableRow row) {

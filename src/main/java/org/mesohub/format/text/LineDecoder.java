@@ -5,12 +5,15 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Resources;
 
 /**
- * Converts lines to UTF-8: from a given encoding, or from Windows-1252 if a line is not valid
- * UTF-8. Drops the byte order marks that concatenated files have at the start of a line.
+ * Converts lines to UTF-8: from a given encoding, or from one of encodings.tsv or Windows-1252 if a
+ * line is not valid UTF-8. Drops the byte order marks that concatenated files have at the start of
+ * a line.
  */
 public final class LineDecoder {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
@@ -21,8 +24,14 @@ public final class LineDecoder {
   private static final Pattern JAPANESE =
       Pattern.compile("[\\p{IsHan}\\p{IsHiragana}\\u30A1-\\u30FC]{3}");
 
-  private final @Nullable Charset encoding;
+  private static final List<String[]> ENCODINGS =
+      Resources.lines(LineDecoder.class, "encodings.tsv").map(line -> line.split("\t")).toList();
+  private static final int TRIALS_MAX = 10;
+
+  private @Nullable Charset encoding;
   private final CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
+
+  private long trials;
   private boolean fellBack;
   private boolean isImplausible;
   private boolean isJapanese;
@@ -46,12 +55,30 @@ public final class LineDecoder {
       var text = utf8.decode(ByteBuffer.wrap(b, off, len));
       return text.get() == '\uFEFF' ? text.toString().getBytes(StandardCharsets.UTF_8) : null;
     } catch (CharacterCodingException e) {
+      if (trials++ < TRIALS_MAX) {
+        encoding = recognize(b, off, len);
+      }
+      if (encoding != null) {
+        return decode(b, off, len);
+      }
       fellBack = true;
       if (!isJapanese) {
         examine(b, off, len);
       }
       return new String(b, off, len, WINDOWS).getBytes(StandardCharsets.UTF_8);
     }
+  }
+
+  private static @Nullable Charset recognize(byte[] b, int off, int len) {
+    for (String[] line : ENCODINGS) {
+      if (Charset.isSupported(line[0])
+          && Pattern.compile(line[1])
+              .matcher(new String(b, off, len, Charset.forName(line[0])))
+              .find()) {
+        return Charset.forName(line[0]);
+      }
+    }
+    return null;
   }
 
   private void examine(byte[] b, int off, int len) {

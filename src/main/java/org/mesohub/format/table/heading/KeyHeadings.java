@@ -49,6 +49,11 @@ public final class KeyHeadings {
 
   private static final Pattern ZONE_NAME = Pattern.compile("[A-Z][a-z]+/[A-Za-z_/]+");
 
+  private static final HeadingMemo<Heading, List<StationHint>> HINTS =
+      new HeadingMemo<>(
+          heading ->
+              Stream.of(StationHint.values()).filter(hint -> hint.isSpelledBy(heading)).toList());
+
   private KeyHeadings() {}
 
   /** A list of keys.tsv, as {@link Heading#key}s. */
@@ -69,6 +74,44 @@ public final class KeyHeadings {
     return hasWord(heading, part)
         && heading.words().stream()
             .allMatch(word -> list(part).contains(word) || list("time-filler").contains(word));
+  }
+
+  /** How clearly a heading names the station, in any language; the clearest first. */
+  @Internal
+  public enum StationHint {
+    ID("station-word", "id-word"),
+    STATION("station-word", ""),
+    NAME("station-word", "name-word"),
+    PLACE_ID("place-word", "id-word"),
+    PLACE("place-word", ""),
+    PLACE_NAME("place-word", "name-word"),
+    CODE("id-word", ""),
+    ANY_NAME("name-word", "");
+
+    private final Set<String> nouns;
+    private final Set<String> attributes;
+
+    StationHint(String nouns, String attributes) {
+      this.nouns = Set.copyOf(list(nouns));
+      this.attributes = attributes.isEmpty() ? Set.of("") : Set.copyOf(list(attributes));
+    }
+
+    public boolean matches(Heading heading) {
+      return HINTS.get(heading, heading.text(), heading.unit()).contains(this);
+    }
+
+    private boolean isSpelledBy(Heading heading) {
+      String key =
+          heading.words().stream()
+              .filter(word -> !list("station-filler").contains(word))
+              .collect(Collectors.joining());
+      return nouns.stream()
+          .anyMatch(
+              noun ->
+                  (key.startsWith(noun) && attributes.contains(key.substring(noun.length())))
+                      || (key.endsWith(noun)
+                          && attributes.contains(key.substring(0, key.length() - noun.length()))));
+    }
   }
 
   /** Whether a heading speaks of a date or a time. */

@@ -202,7 +202,9 @@ public final class TimeScanner {
       parts[i] = (int) number;
       widths[i] = width;
     }
-    return separator != ',' || namedMonth >= 0;
+    // In "May 1 10:00" the third number is no year.
+    boolean endsInHour = width < 4 && at < end && b[at] == ':' && b[at - width - 1] == ' ';
+    return !endsInHour && (separator != ',' || namedMonth >= 0);
   }
 
   /** {@code yyyyMMdd[HH[mm[ss]]]}. */

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +47,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
   private static final Pattern ZONED_CLOCK = Pattern.compile("[0-9]{4} ?(?:UTC|GMT|Z)");
   private static final Pattern HAS_CLOCK = Pattern.compile("[0-9][:h][0-9]|^[0-9.,]{9,}$|^.{12}");
   private static final Pattern OTHER_EVENT =
-      Pattern.compile("max|min(?!ute)|high|low|peak|gust|sun|moon");
+      Pattern.compile("max|min(?!ute|g)|extrem|high|low|peak|gust|sun|moon");
 
   private enum Kind {
     TIMESTAMP,
@@ -59,7 +60,21 @@ public record TimeColumns(List<Integer> indexes, String format) {
 
   public static TimeColumns find(Table table) {
     List<Kind> kinds = kinds(table);
-    return completed(table, dateAndClock(table, kinds)).orWithOffset(table, kinds);
+    TimeColumns found = completed(table, dateAndClock(table, kinds)).orWithOffset(table, kinds);
+    // Two columns that are equally likely may show the same times.
+    for (int i = 0;
+        i < kinds.size()
+            && found.indexes.isEmpty()
+            && Collections.frequency(kinds, Kind.TIMESTAMP) == 2;
+        i++) {
+      TimeColumns exact = kinds.get(i) == Kind.TIMESTAMP ? of(i).orWithOffset(table, kinds) : NONE;
+      found =
+          exact.indexes.contains(i)
+                  || String.join(" ", table.names()).matches("(?i).*(start|begin|from).*")
+              ? NONE
+              : exact;
+    }
+    return found;
   }
 
   private static List<Kind> kinds(Table table) {
@@ -98,9 +113,10 @@ public record TimeColumns(List<Integer> indexes, String format) {
                 .thenComparing(time -> !table.heading(time.indexes.get(0)).words().contains("end"))
                 .thenComparing(
                     time ->
-                        TimeSample.instant(
-                                time.texts(table).findFirst().orElse(""), table.context().yearMax())
-                            == null))
+                        table.isMostly(
+                                time.indexes.get(0),
+                                cell -> TimeSample.instant(cell, table.context().yearMax()) != null)
+                            == (table.context().settings().zone() != null)))
         .toList();
   }
 

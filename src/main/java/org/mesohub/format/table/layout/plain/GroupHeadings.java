@@ -9,6 +9,7 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.heading.Synonyms;
 
 /** Headings of two lines, such as "Indoor" and "Outdoor" above two columns "Temperature". */
 final class GroupHeadings {
@@ -26,6 +27,8 @@ final class GroupHeadings {
     List<String> words = groups.cells().stream().filter(cell -> !cell.isEmpty()).toList();
     boolean misleads =
         new HashSet<>(table.names()).size() < table.width()
+            || table.headings().stream()
+                .anyMatch(one -> one.words().size() == 1 && Synonyms.namesExtreme(one))
             || words.stream().anyMatch(INDOOR.asMatchPredicate());
     if (!misleads
         || words.size() < 2
@@ -35,11 +38,11 @@ final class GroupHeadings {
     }
     List<String> names = new ArrayList<>();
     String group = "";
-    for (int i = 0; i < table.width(); i++) {
+    for (int i = 0; i < table.width() || !groups.isEmptyFrom(i) && i < table.paddedWidth(); i++) {
       // A merged cell is written once, in its first column.
       group = groups.cell(i).isEmpty() ? group : groups.cell(i);
-      boolean isTime = KeyHeadings.isOnlyTime(Heading.of(table.name(i)));
-      names.add(isTime ? table.name(i) : (group + " " + table.name(i)).strip());
+      String name = i < table.width() ? table.name(i) : "";
+      names.add(KeyHeadings.isOnlyTime(Heading.of(name)) ? name : (group + " " + name).strip());
     }
     return table.withNames(names);
   }

@@ -18,8 +18,10 @@ import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.heading.KeyHeadings.StationHint;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnReport;
+import org.mesohub.format.table.layout.columns.TimeColumns;
 import org.mesohub.observation.Column;
 import org.mesohub.station.Description.Field;
 
@@ -67,7 +69,7 @@ public final class StationListLayout implements TableLayout {
   @Override
   public @Nullable Table find(TableSample sample) {
     Table table = sample.likeliest();
-    if (table == null || table.indexOfKey(IDS) < 0) {
+    if (table == null || idColumn(table) < 0) {
       return null;
     }
     int positions = 0;
@@ -75,20 +77,49 @@ public final class StationListLayout implements TableLayout {
     boolean hasValues = table.indexOfKey(List.of("value")) >= 0;
     for (Heading heading : table.headings()) {
       ColumnGuess guess = ColumnGuess.of(heading, false, false);
-      if (POSITION.contains(guess.column().variable())) {
+      if (POSITION.contains(guess.column().variable()) || position(heading).isPresent()) {
         positions++;
       } else if (!hasValues && isOfStation(heading)) {
         continue;
       } else if (guess.basis() != ColumnGuess.Basis.NONE
-          || Set.of("year", "yyyy", "yr").contains(heading.key())
-          || (KeyHeadings.isTime(heading) && !LIFETIME.matcher(heading.key()).matches())) {
+          || KeyHeadings.list("year").contains(heading.key())
+          || (KeyHeadings.isTime(heading) && !isLifetime(heading))) {
         return null;
       }
+    }
+    boolean isEnglish =
+        table.indexOfKey(IDS) >= 0
+            && table.headings().stream()
+                .filter(one -> position(one).isPresent())
+                .allMatch(one -> HeadingVocabulary.column(one).isPresent());
+    if (!isEnglish && (positions < 2 || mayHoldObservations(table))) {
+      return null;
     }
     boolean namesStations =
         table.indexOfKey(List.of("network")) >= 0
             && table.indexOfKey(List.of("name", "timezone")) >= 0;
     return positions >= 2 || namesStations || hasOnlyRecords(table) ? withUnits(table) : null;
+  }
+
+  private static int idColumn(Table table) {
+    int id = table.indexOfKey(IDS);
+    for (StationHint hint : StationHint.values()) {
+      id = id < 0 ? table.indexWhere(i -> hint.matches(table.heading(i))) : id;
+    }
+    return id;
+  }
+
+  private static boolean isLifetime(Heading heading) {
+    return LIFETIME.matcher(heading.key()).matches() || KeyHeadings.hasWord(heading, "lifetime");
+  }
+
+  /** Whether ids repeat, or a column whose heading may be in any language has times. */
+  private static boolean mayHoldObservations(Table table) {
+    List<String> ids = table.values(idColumn(table));
+    return 10 * Set.copyOf(ids).size() < 9 * ids.size()
+        || TimeColumns.find(table).indexes().stream()
+            .map(table::heading)
+            .anyMatch(one -> !isLifetime(one) && !isOfStation(one));
   }
 
   /** Whether a heading is about a station, although it may name a time or a variable. */
@@ -101,7 +132,7 @@ public final class StationListLayout implements TableLayout {
    * "id", "code" or "name" may be that of anything, as in a legend of flags.
    */
   private static boolean hasOnlyRecords(Table table) {
-    int id = table.indexOfKey(IDS);
+    int id = idColumn(table);
     if (Set.of("id", "code", "name").contains(table.heading(id).key())) {
       return false;
     }
@@ -118,13 +149,19 @@ public final class StationListLayout implements TableLayout {
   }
 
   private static Optional<Column> position(Heading heading) {
-    return HeadingVocabulary.column(heading).filter(column -> POSITION.contains(column.variable()));
+    Heading english =
+        POSITION.stream()
+            .filter(name -> KeyHeadings.list(name).contains(heading.key()))
+            .findAny()
+            .map(name -> Heading.of(name.replace("surface_", ""), heading.unit()))
+            .orElse(heading);
+    return HeadingVocabulary.column(english).filter(column -> POSITION.contains(column.variable()));
   }
 
   /** A station without a position has no values either, but it has an id. */
   private static Table withUnits(Table table) {
     TableRow next = table.next();
-    boolean hasId = next != null && next.cell(table.indexOfKey(IDS)).matches(".*[\\p{L}0-9].*");
+    boolean hasId = next != null && next.cell(idColumn(table)).matches(".*[\\p{L}0-9].*");
     return hasId ? table : table.withUnitRowIfAny();
   }
 
@@ -136,7 +173,7 @@ public final class StationListLayout implements TableLayout {
           "this table has a line for each property of a station, as 'mesohub station show' writes;"
               + " a station list needs a column for each, as 'mesohub stations -f csv' writes");
     }
-    int id = table.indexOfKey(IDS);
+    int id = idColumn(table);
     int network = table.indexOfKey(KeyHeadings.NETWORK);
     var list =
         new StationListSection(
@@ -147,7 +184,19 @@ public final class StationListLayout implements TableLayout {
                 : KeyField.network(table.context(), network));
     var report = new ColumnReport(table);
     report.role("the station", id);
-    TEXTS.forEach((field, keys) -> list.text(field, table.indexOfKey(keys), ""));
+    TEXTS.forEach(
+        (field, keys) -> {
+          int index = table.indexOfKey(keys);
+          list.text(
+              field,
+              index < 0 && field == Field.NAME
+                  ? table.indexWhere(
+                      i ->
+                          StationHint.NAME.matches(table.heading(i))
+                              || StationHint.ANY_NAME.matches(table.heading(i)))
+                  : index,
+              "");
+        });
     for (int i = 0; i < table.width(); i++) {
       Optional<Column> column = position(table.heading(i));
       if (column.isPresent()) {
