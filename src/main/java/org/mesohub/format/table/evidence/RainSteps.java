@@ -30,6 +30,7 @@ final class RainSteps extends Steps {
   private long previousGap = Long.MAX_VALUE;
   private double sum;
   private double risen;
+  private boolean hasFractions;
 
   // Of the steps that begin above zero.
   private double wetHours;
@@ -61,6 +62,7 @@ final class RainSteps extends Steps {
     risen += after > before ? after - before : 0;
     if (before > 0.005) { // more than a trace
       sum += before;
+      hasFractions |= value != Math.rint(value);
       wet++;
       wetHours += (double) gap / HOUR;
       last.spell += gap;
@@ -82,7 +84,7 @@ final class RainSteps extends Steps {
 
   @Override
   public @Nullable Finding finding(ColumnReading reading) {
-    if (wet < WET_STEPS_MIN) {
+    if (wet < WET_STEPS_MIN && !holdsLevels()) {
       return null;
     }
     // Two adjacent hours, because of daylight saving time.
@@ -107,11 +109,14 @@ final class RainSteps extends Steps {
     }
     if (column.variable().equals(AMOUNT)) {
       boolean overlaps = column.intervalSeconds() > 1.5 * 3600 * wetHours / wet;
-      return overlaps
-          ? null
-          : isDaily || (falls == 0 && overnight == 0 && risen >= sum / wet)
-              ? total(reading, true, daily, running)
-              : total(reading, wetHours > 24 * falls || rises > 5 * falls, running, daily);
+      if (overlaps) {
+        return null;
+      }
+      boolean restarts =
+          isDaily || (falls == 0 ? overnight == 0 && risen >= sum / wet : wetHours <= 24 * falls);
+      return restarts
+          ? total(reading, isDaily || rises > 5 * falls, daily, running)
+          : total(reading, true, running, daily);
     }
     if (sum < 3 * risen
         && falls >= 6
@@ -128,6 +133,12 @@ final class RainSteps extends Steps {
             && rises >= 3
         ? Finding.proposal("it does not restart daily", true, running)
         : null;
+  }
+
+  /** Amounts seldom repeat unless they are small. */
+  private boolean holdsLevels() {
+    long repeats = wet - rises - falls;
+    return repeats >= 4 && 2 * repeats > wet && sum > 1.5 * wet;
   }
 
   /** Whether a column of amounts holds totals or rates. */
@@ -169,7 +180,7 @@ final class RainSteps extends Steps {
                 .withUnit(column.unit() + "/h")
                 .withInterval(0),
             "a rate per hour");
-    if (hardlyFalls || (sum > 8 * risen && wet >= 4 * WET_STEPS_MIN)) {
+    if (hardlyFalls || holdsLevels() || ((sum > 5 * risen || climbs) && wet >= 4 * WET_STEPS_MIN)) {
       return Finding.doubt(
           "its values persist like those of a running total or a rate, whose sum would be far too high",
           likelier,
@@ -180,7 +191,7 @@ final class RainSteps extends Steps {
     }
     // Over many wet rows, the mean amount grows about as the root of a row's duration.
     return wet >= 4 * WET_STEPS_MIN
-            && sum / wet > Math.max(1.5, 8 * Math.sqrt(stepHours))
+            && sum / wet > Math.max(1.5, (hasFractions ? 8 : 5) * Math.sqrt(stepHours))
             && stepHours < 48
         ? Finding.doubt(
             "its wet rows average %.0f mm, which suggests a rate or another unit"

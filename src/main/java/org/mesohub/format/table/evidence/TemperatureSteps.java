@@ -5,7 +5,7 @@ import org.mesohub.observation.Timestamps;
 
 /** Finds a switch between °C and °F: a jump to the converted value, between two smooth spells. */
 final class TemperatureSteps extends Steps {
-  private static final double JUMP_MIN = 25;
+  private static final double JUMP_MIN = 28;
   private static final int SPELL_STEPS = 12;
 
   private @Nullable Last jumped;
@@ -27,7 +27,7 @@ final class TemperatureSteps extends Steps {
     // Within a day, weather can take a winter's value in °F to its conversion.
     if (last.spell >= SPELL_STEPS
         && (isSudden ? low != 0 : hours <= 24 && low > 15)
-        && Math.abs(low * 1.8 + 32 - (low + jump)) < (isSudden ? 4 : 8)) {
+        && Math.abs(low * 1.8 + 32 - (low + jump)) < (isSudden ? 3 : 8)) {
       jumped = last;
       suspected =
           Finding.proposal(
