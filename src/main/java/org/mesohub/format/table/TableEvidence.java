@@ -21,6 +21,8 @@ import org.mesohub.format.table.evidence.ValueCheck;
 import org.mesohub.format.table.evidence.ValueSample;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 
 /**
  * Gathers evidence from all rows of a table, and judges their reading at its end. A contradiction
@@ -64,6 +66,7 @@ public final class TableEvidence {
   private boolean isContradicted;
   private String timeLine = "";
   private boolean isTimeStated;
+  private boolean isIntervalStated;
 
   /** The slot of the current row's station; -1 if it is not followed. */
   private int station = -1;
@@ -77,14 +80,18 @@ public final class TableEvidence {
   /** Checks a column, whose scale must be set. A mapping names it by {@code reference}. */
   public void watch(NumberField field, String reference, boolean isStated) {
     field.sample = table;
-    if (watches.size() < COLUMNS_MAX) {
-      field.watch = new Watch(field, field.reading(reference, isStated));
+    ColumnReading reading = field.reading(reference, isStated);
+    if (watches.size() < COLUMNS_MAX
+        && reading.column().kind() != ValueKind.TEXT
+        && VariableDictionary.variable(reading.column().variable()).isPresent()) {
+      field.watch = new Watch(field, reading);
       watches.add(field.watch);
     }
   }
 
   /** Checks the times, whose columns a mapping names by {@code references}. */
-  public void watchTime(List<String> references, boolean isStated) {
+  public void watchTime(List<String> references, boolean isStated, boolean hasInterval) {
+    isIntervalStated = hasInterval;
     timeLine = "time = " + String.join(" + ", references);
     isTimeStated = isStated;
   }
@@ -114,16 +121,11 @@ public final class TableEvidence {
     CellWriter cells = table.context().cells;
     for (TableRow row : table.rows()) {
       byte[] id = (ids == null ? "" : ids.id(row)).getBytes(StandardCharsets.UTF_8);
-      startRow(
-          id,
-          id.length,
-          time == null || time.needsZone() || time.read(row) == Timestamps.INVALID
-              ? Timestamps.INVALID
-              : time.shownMicros());
+      startRow(id, id.length, time == null ? Timestamps.INVALID : time.clock(row));
       cells.startRow();
       watches.forEach(watch -> watch.field.read(row, cells));
     }
-    judgeTimes(clocks.misread(false));
+
     judgeColumns();
     return List.copyOf(questions.values());
   }
@@ -133,8 +135,10 @@ public final class TableEvidence {
     judgeTimes(clocks.misread(plan.variableIndex >= 0));
     judgeTimes(replacements.finding());
     if (plan.series.get(0).fields().stream().anyMatch(SummaryDate.class::isInstance)) {
+      isTimeStated |= isIntervalStated;
       judgeTimes(clocks.asDaily());
-    } else if (watches.stream().anyMatch(watch -> isReading(watch.reading.column()))) {
+    } else if (!isIntervalStated
+        && watches.stream().anyMatch(watch -> isReading(watch.reading.column()))) {
       judgeTimes(clocks.asReadings(plan.time.hasBareDates(), isTimeStated));
     }
     judgeColumns();

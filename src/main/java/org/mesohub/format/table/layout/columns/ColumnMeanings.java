@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.mesohub.format.table.heading.AmbiguousHeadings;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingReading.Use;
 import org.mesohub.format.table.heading.UnitNames;
@@ -87,7 +88,7 @@ public final class ColumnMeanings {
       if (one.reading.use() == Use.SPARE) {
         one.isOwn = better.reading.use() != Use.SPARE || one.quantity().equals("rain");
       } else if (one.is(GUST)
-          && PlainHeadings.isMaximumWind(one.field.heading())
+          && AmbiguousHeadings.isMaximumWind(one.field.heading())
           && better.field.heading().key().contains("gust")) {
         one.column = one.column.withVariable("wind_speed_maximum");
       } else if (one.is(Candidate.AMOUNT) && better.is(Candidate.AMOUNT)) {

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.heading.AmbiguousHeadings;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.Synonyms;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.CustomNames;
 
 /** What the rest of a plain table adds to the meaning of one of its headings. */
 public final class PlainHeadings {
@@ -24,9 +24,6 @@ public final class PlainHeadings {
 
   private static final Pattern FLUXNET =
       Pattern.compile("(?:P|PA|WS|VPD|[SL]W_IN)_F(?:_.*)?|TA_F_.*|TIMESTAMP_START");
-  private static final Pattern AT_STATION =
-      Pattern.compile(
-          ".*(station|stn|surface|abs|qfe|現地|%s).*".formatted(CustomNames.withoutAccents("현지")));
   private static final Set<String> UNIT_ROW = Set.of("unit", "units", "einheit");
   static final Set<String> MEAN = Set.of("avg", "average", "mean", "media", "moyenne", "mittlere");
   private static final Set<String> ABSOLUTE = Set.of("highest", "lowest");
@@ -91,7 +88,7 @@ public final class PlainHeadings {
     if (isOtherStatistic(heading, column)) {
       return ColumnGuess.unknown(heading);
     }
-    if (column.variable().equals(GUST) && isMaximumWind(heading) && hasGusts()) {
+    if (column.variable().equals(GUST) && AmbiguousHeadings.isMaximumWind(heading) && hasGusts()) {
       return guess.with(column.withVariable("wind_speed_maximum"));
     }
     return guess;
@@ -121,24 +118,11 @@ public final class PlainHeadings {
         : heading.words().stream().anyMatch(MEAN::contains);
   }
 
-  /** Whether a heading of pressure leaves open whether it is reduced to sea level. */
-  public static boolean isAnyPressure(Heading heading, Column column) {
-    return column.variable().equals("surface_air_pressure")
-        && !AT_STATION.matcher(heading.key()).matches();
-  }
-
-  /** Whether a heading of gusts says only "maximum wind". */
-  public static boolean isMaximumWind(Heading heading) {
-    return heading.key().contains("wind")
-        && Synonyms.namesExtreme(heading)
-        && !heading.key().matches(".*(gust|boe|spitze).*");
-  }
-
   private boolean hasGusts() {
     if (hasGusts == null) {
       hasGusts =
           table.headings().stream()
-              .filter(other -> !isMaximumWind(other))
+              .filter(other -> !AmbiguousHeadings.isMaximumWind(other))
               .flatMap(other -> Synonyms.column(other, period != RowPeriod.INSTANT).stream())
               .anyMatch(column -> column.variable().equals(GUST));
     }

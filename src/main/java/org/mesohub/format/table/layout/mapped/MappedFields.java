@@ -15,6 +15,7 @@ import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.SuspectCodes;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
+import org.mesohub.format.table.TableEvidence;
 import org.mesohub.format.table.TableLayout;
 import org.mesohub.format.table.TextField;
 import org.mesohub.format.table.heading.UnitNames;
@@ -39,6 +40,7 @@ final class MappedFields {
   private static final List<String> BELOW_OVERFLOW = List.of("K", "%", "m/s", "deg", "V", "W/m2");
 
   final FlagFields flags;
+  final TableEvidence evidence;
   private final FoundTable found;
   private final Table table;
   private final TableContext context;
@@ -59,6 +61,7 @@ final class MappedFields {
     this.mapping = mapping;
     this.columns = columns;
     this.layout = layout;
+    this.evidence = new TableEvidence(table);
     this.hasLayout = mapping.layout() != ColumnMapping.Layout.UNSTATED;
     this.aliases =
         new AliasColumns(table, found.export.mayBeHttpTable() ? mapping.targets() : List.of());
@@ -178,6 +181,7 @@ final class MappedFields {
     if (scale != null) {
       numbers.scale(scale);
     }
+    watch(numbers, index, target);
     List<String> traces = setting(mapping.codes().traces(), index, reference);
     if (traces != null && !Trace.occursIn(column.variable())) {
       throw new FormatException(
@@ -206,6 +210,20 @@ final class MappedFields {
     return isPlain() && !found.export.isCertain()
         ? SuspectCodes.around(table, index, column, numbers)
         : numbers;
+  }
+
+  /** Exports and the columns that a profile documents need no check. */
+  private void watch(NumberField numbers, int index, Target target) {
+    MappingOverrides given = found.corrections;
+    boolean isStated =
+        given == null
+            || (mapping.isLong()
+                    ? given.target(target.reference())
+                    : setting(given.mapping.values(), index, target.reference()))
+                != null;
+    if (!found.export.isCertain() && (isStated || hasLayout || target.style() == Style.OWN)) {
+      evidence.watch(numbers, target.reference(), isStated);
+    }
   }
 
   private Stream<Map<String, ?>> columnSettings() {

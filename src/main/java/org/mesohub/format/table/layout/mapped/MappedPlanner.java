@@ -108,7 +108,7 @@ public final class MappedPlanner {
       return MappedStationList.open(table, mapping, columns, station);
     }
     MappedTimes clock = clock();
-    TablePlan plan = rows(clock.field);
+    TablePlan plan = checked(rows(clock.field));
     TimeConvention timing = mapping.timing();
     int seconds =
         timing.periodic().isEmpty() || !timing.hoursColumn().isEmpty()
@@ -136,6 +136,17 @@ public final class MappedPlanner {
             ? plan
             : plan.lastUsedIndex(columns.last()))
         .open();
+  }
+
+  private TablePlan checked(TablePlan plan) {
+    MappingOverrides given = found.corrections;
+    if (profile.isEmpty()) {
+      fields.evidence.watchTime(
+          mapping.roles().getOrDefault(Role.TIME, List.of()),
+          given == null || given.has(Role.TIME),
+          (given == null ? mapping : given.mapping).states("interval"));
+    }
+    return found.export.isCertain() ? plan : plan.checked(fields.evidence);
   }
 
   private MappedTimes clock() {

@@ -8,16 +8,22 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
+import org.mesohub.format.table.KeyField;
+import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableEvidence;
 import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.ExportKind;
 import org.mesohub.format.table.layout.mapped.FoundTable;
 import org.mesohub.format.table.layout.mapped.MappedPlanner;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
+import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
@@ -169,8 +175,35 @@ public final class MappingDraft {
     offer(line);
   }
 
-  boolean hasQuestions() {
+  public boolean hasQuestions() {
     return !reasons.isEmpty();
+  }
+
+  /** If the table is refused anyway, also asks about the readings that its sample contradicts. */
+  public void checkSample(@Nullable KeyField station, @Nullable TimeField time) {
+    if (!hasQuestions() || found.export.isCertain()) {
+      return;
+    }
+    var evidence = new TableEvidence(found.table);
+    for (Target target : targets) {
+      String reference = target.reference();
+      int index = References.find(found.table, reference);
+      if (index >= 0
+          && corrections.target(index) == null
+          && complete.stream().noneMatch(line -> line.startsWith("scale " + reference + " :"))
+          && corrections.proposals.questions().stream()
+              .noneMatch(one -> one.column().equals(reference))) {
+        evidence.watch(NumberField.of(found.table, index, target.column()), reference, false);
+      }
+    }
+    for (Question question : evidence.sampleQuestions(station, time)) {
+      propose(question);
+      uses.of(References.find(found.table, question.column())).doubt = question.reason();
+      if (question.proposal().isEmpty()) {
+        offered.removeIf(line -> line.get().endsWith(" = " + question.column()));
+        undecided(question.reason().replaceAll("\\R", " ") + ".", "?[?] = " + question.column());
+      }
+    }
   }
 
   FormatException refusal() {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
+import org.mesohub.format.table.heading.AmbiguousHeadings;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
@@ -85,18 +86,7 @@ final class PlainColumns {
       weigh(guesses);
     }
     Set<Integer> flags = new FlagColumns(table).assign(guesses, inexact);
-    if (!export.isCertain()) {
-      ColumnDoubts.of(table, guesses)
-          .forEach(
-              (index, doubt) -> {
-                draft.uses.of(index).doubt = doubt;
-                table.warn(
-                    ColumnDoubts.warning(
-                        table.name(index),
-                        Objects.requireNonNull(guesses.get(index)).column(),
-                        doubt));
-              });
-    }
+
     guesses.forEach((index, guess) -> store(index, guess, flags.contains(index)));
     if (corrections.hasTargets() || export.hasKeys()) {
       return;
@@ -275,12 +265,7 @@ final class PlainColumns {
         new Target(
             reference, period.removed(column), isForeignFlag ? Style.FOREIGN : style(guess)));
     ColumnUses.Use use = draft.uses.of(index);
-    if (!use.doubt.isEmpty()) {
-      use.target = column;
-      draft.undecided(
-          "Perhaps " + ColumnNames.describe(column) + ", but " + use.doubt + ".",
-          "?[?] = " + reference);
-    } else if (unitless.containsKey(index)) {
+    if (unitless.containsKey(index)) {
       use.doubt = "it has no unit, so it is not stored as a known variable";
       use.target = isPeriodCertain ? column : period.removed(column);
       draft.offer(
@@ -329,7 +314,7 @@ final class PlainColumns {
     }
     if (!open.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)) {
       draft.offer(period.removed(guess.column()), reference);
-    } else if (PlainHeadings.isAnyPressure(heading, open)) {
+    } else if (AmbiguousHeadings.isAnyPressure(heading, open)) {
       use.doubt = "it may be the pressure at the station or at sea level";
       draft.undecided(
           "surface_air_pressure or air_pressure_at_mean_sea_level, in Pa, hPa, kPa or inHg.",

@@ -67,6 +67,7 @@ final class TableShape {
       new LongNames(draft, columns).detect(variable, value, unit);
     } else {
       columns.detect(keys.used);
+      draft.checkSample(station, time);
     }
     if (station != null && time != null) {
       keys.checkRepeats(time, station, variable);

@@ -111,6 +111,9 @@ public final class Toa5Layout implements TableLayout {
             item(logger(table), TABLE),
             clockTimes(table, timeIndex, draft))
         .detect(timeIndex);
+    if (draft.hasQuestions()) {
+      draft.checkSample(null, new TimeField(table, TimeField.Known.NOTHING, timeIndex));
+    }
     return draft.execute();
   }
 

@@ -121,18 +121,12 @@ class UnclearTableTest {
 
   @Test
   void values_that_contradict_a_heading_are_reported() {
-    assertThat(hours("RH (%)", hour -> "0." + (50 + hour)).read().warnings)
-        .singleElement()
-        .asString()
-        .contains("fraction");
+    assertThat(hours("RH (%)", hour -> "0." + (50 + hour)).refusal()).contains("fraction");
     assertThat(hours("wind_dir", hour -> "" + (hour + 9)).read().warnings)
         .singleElement()
         .asString()
         .contains("tens");
-    assertThat(hours("rain_mm", hour -> "" + hour / 3).read().warnings)
-        .singleElement()
-        .asString()
-        .contains("running total");
+    assertThat(hours("rain_mm", hour -> "" + hour / 3).refusal()).contains("running total");
     assertThat(hours("temp_c,dew_c", hour -> "20,50").read().warnings)
         .anyMatch(text -> text.contains("exceed those of 'temp_c'"));
     assertThat(
