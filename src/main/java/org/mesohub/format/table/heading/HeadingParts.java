@@ -33,12 +33,18 @@ final class HeadingParts {
 
   HeadingParts(Heading heading) {
     read(heading.name());
+    if (abbreviations.containsKey("pa")
+        && (!heading.unit().isEmpty() || heading.words().get(0).equals("pa"))) {
+      // Here PA is the pressure, not its unit.
+      unknown.remove("Pa");
+      unit = unit.equals("Pa") ? "" : unit;
+    }
     // "in" is the inch, introduces a unit, or means indoors.
     if (tags.remove("in") != null) {
       if (mayHave("rain") || mayHave("press")) {
         unit = unit.isEmpty() && heading.unit().isEmpty() ? "[in_i]" : unit;
       } else if (unit.isEmpty() || (!heading.name().contains(" in ") && !mayHave("wind"))) {
-        tags.put("other", "in");
+        tags.put("indoor", "in");
       }
     }
     // UnitNames drops other scripts, and would read °С with a Cyrillic letter as an angle.
@@ -99,8 +105,9 @@ final class HeadingParts {
         double metres = number.doubleValue() * METRES.get(tag);
         height =
             BigDecimal.valueOf(Math.round(metres * 100), 2).stripTrailingZeros().toPlainString();
-        // Below a metre, it may be a depth.
-        tags.put(metres < 1 ? "extra" : "height", digits + word);
+        // Below a metre it may be a depth, and the wind's avg2m is a mean of two minutes.
+        boolean mayBeMinutes = mayHave("wind") && tags.containsKey("mean") && metres == 2;
+        tags.put(metres < 1 ? "extra" : mayBeMinutes ? "vague" : "height", digits + word);
         return true;
       }
       // Temp_2_min is the minimum of a second sensor.
@@ -108,6 +115,10 @@ final class HeadingParts {
           && !(word.equals("min") && (mayHave("temp") || mayHave("hum")))) {
         seconds = (int) (number.doubleValue() * SECONDS.get(tag));
         tags.put("period", digits + word);
+        // Other hours are rather times of day.
+        if (seconds == 0 || (seconds > 3_600 && !(mayHave("rain") && 86_400 % seconds == 0))) {
+          unknown.add(digits + word);
+        }
         return true;
       }
       if (tag.startsWith("=") && number.scale() > 0 && number.unscaledValue().intValue() == 1) {

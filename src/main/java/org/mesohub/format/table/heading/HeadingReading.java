@@ -48,6 +48,8 @@ public record HeadingReading(
   private static final List<String> QUANTITIES =
       list("temp dew hum wind speed dir gust press rain");
 
+  private static final List<String> DOUBTFUL_UNITS = list("Cel [degF] K m/s mm m");
+
   private static final List<Rule> RULES =
       Resources.lines(HeadingReading.class, "meanings.tsv")
           .map(line -> line.split("\t", -1))
@@ -86,6 +88,9 @@ public record HeadingReading(
       boolean isMonthly = key.rowSeconds == ColumnNames.MONTH_SECONDS;
       tags.addAll(list(isMonthly ? "summary monthly" : "summary"));
       parts.tags.remove(isMonthly ? "month" : "day");
+      if (parts.seconds > 0 && parts.seconds != key.rowSeconds) {
+        parts.unknown.add(parts.tags.getOrDefault("period", ""));
+      }
     }
     tags.addAll(parts.tags.keySet());
     Set<String> named = Set.copyOf(tags);
@@ -93,6 +98,20 @@ public record HeadingReading(
     if (!parts.unit.isEmpty() && !parts.unit.equals("deg")) {
       tags.add("unit");
     }
+    List<HeadingReading> readings = readings(parts, tags, named);
+    // The unit may be a slip, or a letter that means something else, as in FLUXNET's WS_F.
+    if (DOUBTFUL_UNITS.contains(parts.unit)) {
+      parts.tags.put("extra", parts.unit);
+      parts.unit = "";
+      tags.remove("unit");
+      readings.addAll(readings(parts, tags, named));
+    }
+    readings.sort(Comparator.comparing(reading -> !reading.isNamed));
+    return List.copyOf(readings);
+  }
+
+  private static List<HeadingReading> readings(
+      HeadingParts parts, Set<String> tags, Set<String> named) {
     List<HeadingReading> readings = new ArrayList<>();
     for (Rule rule : RULES) {
       if (tags.containsAll(rule.needs)) {
@@ -107,8 +126,7 @@ public record HeadingReading(
             .ifPresent(readings::add);
       }
     }
-    readings.sort(Comparator.comparing(reading -> !reading.isNamed));
-    return List.copyOf(readings);
+    return readings;
   }
 
   private static Optional<HeadingReading> read(Rule rule, HeadingParts parts, boolean isNamed) {
@@ -117,21 +135,23 @@ public record HeadingReading(
     Set<String> unexplained = new LinkedHashSet<>(parts.unknown);
     parts.tags.forEach(
         (tag, word) -> {
-          if (!rule.allows.contains(tag)) {
+          // HR is the hour only if it is not the humidity.
+          if (!rule.allows.contains(tag) && !(word.equals("hr") && !isNamed)) {
             unexplained.add(word);
           }
         });
     parts.abbreviations.forEach(
         (word, tags) -> {
-          if (Collections.disjoint(tags, rule.allows)) {
+          if (Collections.disjoint(tags, rule.allows) && !parts.tags.containsValue(word)) {
             unexplained.add(word);
           }
         });
     boolean isSpare =
         parts.tags.containsKey("extra")
             || (!isNamed && parts.unit.isEmpty() && !unexplained.isEmpty());
-    Use use = Use.valueOf(rule.use.toUpperCase(Locale.ROOT));
-    return columns.isEmpty()
+    boolean isBare = rule.use.equals("bare");
+    Use use = isBare ? Use.SPARE : Use.valueOf(rule.use.toUpperCase(Locale.ROOT));
+    return columns.isEmpty() || (isBare && !(unexplained.isEmpty() && parts.unit.isEmpty()))
         ? Optional.empty()
         : Optional.of(
             new HeadingReading(

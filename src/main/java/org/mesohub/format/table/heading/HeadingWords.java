@@ -15,8 +15,11 @@ import org.mesohub.observation.CustomNames;
 
 /** Divides a heading into the words of parts.tsv, numbers and unknown words. */
 final class HeadingWords {
-  private static final Pattern CAMEL = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
+  private static final Pattern CAMEL =
+      Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})|(?=Avg|Max|Min|Std|Tot|Dir|Spd|Hum)");
   private static final Pattern TOKEN = Pattern.compile("[0-9]+(?:[.,p][0-9]+)?|\\p{L}+|%");
+  private static final Pattern JOINING =
+      Pattern.compile("\\??(temp|dew|hum)|wind|dir|gust|press|rain|mean|max|min");
   private static final int JOINED_TOKENS_MAX = 4;
   private static final int WORD_CHARS_MAX = 40;
 
@@ -43,8 +46,10 @@ final class HeadingWords {
   }
 
   static List<String> of(String text) {
-    String folded = fold(CAMEL.matcher(repaired(text)).replaceAll(" "));
-    List<String> tokens = TOKEN.matcher(folded).results().map(MatchResult::group).toList();
+    // A capital S after a height is the side of a mast, as in Spd80mS.
+    String spaced =
+        CAMEL.matcher(repaired(text).replaceAll("(?<=[0-9]m)S", " south ")).replaceAll(" ");
+    List<String> tokens = TOKEN.matcher(fold(spaced)).results().map(MatchResult::group).toList();
     List<String> words = new ArrayList<>();
     for (int from = 0; from < tokens.size(); ) {
       int to = Math.min(tokens.size(), from + JOINED_TOKENS_MAX);
@@ -72,25 +77,52 @@ final class HeadingWords {
         .replace("°", " deg ");
   }
 
-  /** Splits at the longest known word that is distinct, or has only a known word beside it. */
+  /** Splits a text into known words, or else at its longest distinct word. */
   private static List<String> divided(String text) {
-    for (int length = text.length(); length > 0; length--) {
+    List<String> words = fewestWords(text);
+    if (text.isEmpty() || words.size() == 1 || isCompound(words)) {
+      return words;
+    }
+    for (int length = text.length() - 1; length > 0; length--) {
       for (int at = 0; at + length <= text.length(); at++) {
         String word = text.substring(at, at + length);
-        if (!TAGS.containsKey(word)) {
-          continue;
-        }
-        List<String> rest = List.of(text.substring(0, at), text.substring(at + length));
-        if (length >= DISTINCT_LETTERS
-            || Character.isIdeographic(word.charAt(0))
-            || (length > 1
-                && rest.stream().allMatch(one -> one.isEmpty() || TAGS.containsKey(one)))) {
-          return Stream.of(divided(rest.get(0)), List.of(word), divided(rest.get(1)))
+        if (TAGS.containsKey(word) && letters(word) >= DISTINCT_LETTERS) {
+          return Stream.of(
+                  divided(text.substring(0, at)),
+                  List.of(word),
+                  divided(text.substring(at + length)))
               .flatMap(List::stream)
               .toList();
         }
       }
     }
-    return text.isEmpty() ? List.of() : List.of(text);
+    return List.of(text);
+  }
+
+  /** The fewest known words that make up a text; empty if there are none. */
+  private static List<String> fewestWords(String text) {
+    Map<Integer, List<String>> byEnd = new HashMap<>(Map.of(0, List.of()));
+    for (int from = 0; from < text.length(); from++) {
+      List<String> before = byEnd.get(from);
+      for (int to = from + 1; before != null && to <= text.length(); to++) {
+        String word = text.substring(from, to);
+        if (TAGS.containsKey(word)) {
+          List<String> words = Stream.concat(before.stream(), Stream.of(word)).toList();
+          byEnd.merge(to, words, (one, other) -> one.size() < other.size() ? one : other);
+        }
+      }
+    }
+    return byEnd.getOrDefault(text.length(), List.of());
+  }
+
+  /** Short words add up to almost any text, so they need a quantity or a statistic among them. */
+  private static boolean isCompound(List<String> words) {
+    return words.stream().filter(word -> letters(word) == 1).count() <= 1
+        && words.stream().filter(word -> letters(word) <= 2).count() <= 2
+        && words.stream().flatMap(word -> tags(word).stream()).anyMatch(JOINING.asMatchPredicate());
+  }
+
+  private static int letters(String word) {
+    return Character.isIdeographic(word.charAt(0)) ? DISTINCT_LETTERS : word.length();
   }
 }

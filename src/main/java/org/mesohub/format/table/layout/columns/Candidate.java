@@ -2,6 +2,7 @@ package org.mesohub.format.table.layout.columns;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.table.heading.HeadingReading;
 import org.mesohub.format.table.heading.HeadingReading.Use;
@@ -19,7 +20,7 @@ import org.mesohub.observation.VariableDictionary;
 final class Candidate {
   static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
   private static final String DAILY_COUNTER = "precipitation_since_local_midnight";
-  private static final String COUNTER = "precipitation_gauge_total";
+  static final String COUNTER = "precipitation_gauge_total";
 
   /** The pressure at sea level does not stay below this. */
   private static final double SEA_LEVEL_HPA_MIN = 940;
@@ -28,6 +29,8 @@ final class Candidate {
   private static final double COUNTER_FALLS_MAX = 0.1;
 
   private static final double AMOUNT_FALLS_MIN = 0.3;
+
+  private static final int DAYS_MAX = 31;
 
   final Field field;
   HeadingReading reading;
@@ -53,7 +56,22 @@ final class Candidate {
       List<HeadingReading> all =
           HeadingReading.of(
               field.heading(), period.applied(Column.decimal(AMOUNT, 0, "")).intervalSeconds());
-      all.stream().filter(this::fits).findFirst().ifPresent(this::take);
+      all.stream()
+          .filter(one -> fits(one, one.equals(all.get(0))))
+          .findFirst()
+          .or(
+              () ->
+                  all.stream()
+                      .filter(one -> one.isNamed() && one.use() != Use.SPARE && !sample().isText)
+                      .findFirst())
+          .ifPresent(one -> take(one, one.equals(all.get(0))));
+    }
+    // As a whole name, RH_1 is a fraction; with such values, the 1 numbers a sensor.
+    if (field.former().basis() == Basis.NAME
+        && column.unit().equals("1")
+        && like(column).equals("%")
+        && sample().high > 2) {
+      column = column.withUnit("%");
     }
     isUnitCertain = !lacksUnit();
   }
@@ -70,20 +88,16 @@ final class Candidate {
     return sample;
   }
 
-  /** A letter or a unit needs values that bear it out. */
-  private boolean fits(HeadingReading other) {
+  /** Whether the values bear out a reading. Text can only be a direction. */
+  private boolean fits(HeadingReading other, boolean isBest) {
     Column target = other.columns().get(0);
     if (sample().isText) {
-      return like(target).equals("deg")
-          && (sample().isCompass || (other.isNamed() && isNamedDirection(other)));
+      return like(target).equals("deg") && (sample().isCompass || (other.isNamed() && isBest));
     }
-    return other.isNamed()
-        || (isPlausible(target, other.factor())
-            && !(Double.isNaN(sample().high) && other.use() == Use.SPARE));
-  }
-
-  private boolean isNamedDirection(HeadingReading other) {
-    return HeadingReading.of(field.heading(), 0).indexOf(other) == 0;
+    // H, HR and D are also the hour and the day.
+    boolean mayBeDate = Set.of("%", "deg").contains(like(target)) && sample().high <= DAYS_MAX;
+    boolean lacksEvidence = mayBeDate || (Double.isNaN(sample().high) && other.use() == Use.SPARE);
+    return (other.isNamed() || !lacksEvidence) && isPlausible(target, other.factor());
   }
 
   private boolean isPlausible(Column target, BigDecimal by) {
@@ -99,10 +113,10 @@ final class Candidate {
                             && scale.range().contains(sample().high * by.doubleValue()));
   }
 
-  private void take(HeadingReading taken) {
+  private void take(HeadingReading taken, boolean isBest) {
     Column target = taken.columns().get(0);
-    // A whole name that lacks only its unit keeps its variable, unless the values rule that out.
-    if (!isOwn && !like(target).equals(like(column)) && taken.isNamed()) {
+    // A whole name that lacks only its unit keeps its variable, but P may be precipitation.
+    if (!isOwn && !like(target).equals(like(column)) && !quantity().equals("pressure")) {
       return;
     }
     boolean keepsColumn = !isOwn && like(target).equals(like(column));
@@ -119,7 +133,7 @@ final class Candidate {
               .formatted(String.join(" ", taken.unexplained())));
     } else if (!taken.isNamed() && lacksUnit() && !keepsColumn) {
       doubt("its heading is a usual abbreviation of that");
-    } else if ((sample().isText && !sample().isCompass)
+    } else if (((sample().isText || !isBest) && !sample().isCompass)
         || (isOwn && field.heading().text().equals("RH") && lacksUnit())) {
       // Words may be in any language, and a legend may define RH as rain.
       doubt("its heading suggests that");
@@ -152,6 +166,7 @@ final class Candidate {
     } else if (quantity().equals("rain") && column.intervalSeconds() == 0) {
       double falls = sample().falls();
       if (falls >= AMOUNT_FALLS_MIN && !is(AMOUNT)) {
+        column = column.withInterval(is(DAILY_COUNTER) ? 86_400 : 0);
         propose(AMOUNT, "its values fall too often for a running total");
       } else if (falls <= COUNTER_FALLS_MAX && (is(AMOUNT) || reading.use() == Use.LIKELY)) {
         propose(

@@ -91,6 +91,9 @@ public final class ColumnMeanings {
           && AmbiguousHeadings.isMaximumWind(one.field.heading())
           && better.field.heading().key().contains("gust")) {
         one.column = one.column.withVariable("wind_speed_maximum");
+      } else if (one.is(Candidate.AMOUNT) && one.reading.use() == Use.LIKELY) {
+        // As amounts, a running total would prevail over the other column.
+        one.column = one.column.withVariable(Candidate.COUNTER);
       } else if (one.is(Candidate.AMOUNT) && better.is(Candidate.AMOUNT)) {
         // Beside precipitation, rain is only a part of it.
         one.isOwn =
@@ -104,7 +107,8 @@ public final class ColumnMeanings {
     Column former = one.field.former().column();
     if (one.isOwn || one.isSettled()) {
       Certainty certainty = one.isOwn ? Certainty.OWN : Certainty.CERTAIN;
-      return new Meaning(certainty, period.applied(former), BigDecimal.ONE, "", List.of(), former);
+      Column kept = one.isOwn ? former : former.withUnit(one.column.unit());
+      return new Meaning(certainty, period.applied(kept), BigDecimal.ONE, "", List.of(), former);
     }
     if (one.reason.isEmpty() && one.isUnitCertain) {
       return new Meaning(

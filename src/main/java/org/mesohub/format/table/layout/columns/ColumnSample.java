@@ -36,6 +36,7 @@ final class ColumnSample {
   final String suffix;
 
   private final double[] numbers;
+  private final boolean isSteady;
 
   ColumnSample(List<String> cells) {
     byRow = new double[cells.size()];
@@ -55,12 +56,9 @@ final class ColumnSample {
     texts.removeIf(
         cell -> cell.isEmpty() || CellKinds.isMissingWord(cell) || CellKinds.isNumber(cell));
     numbers = Arrays.stream(byRow).filter(Double::isFinite).toArray();
-    high =
-        Arrays.stream(numbers)
-            .sorted()
-            .skip(numbers.length * 9L / 10)
-            .findFirst()
-            .orElse(Double.NaN);
+    double[] sorted = Arrays.stream(numbers).sorted().toArray();
+    high = sorted.length == 0 ? Double.NaN : sorted[sorted.length * 9 / 10];
+    isSteady = sorted.length == 0 || sorted[sorted.length / 2] > 0.9 * high;
     isText = texts.size() > 4 * numbers.length;
     isCompass = isText && texts.stream().allMatch(COMPASS.asMatchPredicate());
     suffix = suffixes.size() == 1 ? suffixes.iterator().next() : "";
@@ -72,6 +70,9 @@ final class ColumnSample {
 
   /** Only a series of whole numbers is taken for tenths or for a code. */
   boolean fits(UnitScale scale) {
+    if (scale.like().equals("Pa") && !isSteady) {
+      return false;
+    }
     return scale.factor().equals(BigDecimal.ONE)
         ? Double.isNaN(high) || scale.range().contains(high)
         : scale.range().contains(high) && numbers.length >= SERIES_MIN && areWhole();

@@ -41,7 +41,8 @@ final class MissingUnits {
 
   private static void register(Candidate one, Map<String, Candidate> examples) {
     for (UnitScale scale : UnitScale.of(Candidate.like(one.column))) {
-      if (scale.is(one.column.unit())) {
+      if (scale.is(one.column.unit())
+          && (one.reading.isNamed() || one.reading.unexplained().isEmpty())) {
         examples.putIfAbsent(scale.like(), one);
         examples.putIfAbsent(scale.system(), one);
       }

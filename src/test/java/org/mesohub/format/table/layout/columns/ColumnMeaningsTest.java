@@ -1,0 +1,122 @@
+package org.mesohub.format.table.layout.columns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.mesohub.Resources;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.layout.columns.ColumnMeanings.Field;
+import org.mesohub.observation.Column;
+
+class ColumnMeaningsTest {
+  /** Each column is written as {@code heading=cell cell}. */
+  private static List<Meaning> meanings(RowPeriod period, String... columns) {
+    return ColumnMeanings.of(
+        Stream.of(columns)
+            .map(column -> column.split("=", -1))
+            .map(parts -> Field.of(parts[0], List.of(parts[1].split(" ", -1))))
+            .toList(),
+        period);
+  }
+
+  private static List<String> read(String... columns) {
+    return meanings(RowPeriod.INSTANT, columns).stream().map(ColumnMeaningsTest::describe).toList();
+  }
+
+  private static String describe(Meaning meaning) {
+    return meaning.certainty() == Meaning.Certainty.OWN
+        ? "OWN -"
+        : meaning.certainty() + " " + ColumnNames.describe(meaning.column());
+  }
+
+  @Test
+  void headingsOfOtherProducersAreReadByTheirParts() {
+    List<String> rows = Resources.lines(ColumnMeaningsTest.class, "headings.tsv").toList();
+    List<String> wrong = new ArrayList<>();
+    for (String row : rows) {
+      List<String> cells = List.of(row.split("\t", -1));
+      for (String heading : cells.subList(3, cells.size())) {
+        String found = read(heading + "=" + cells.get(2)).get(0);
+        if (!found.equals(cells.get(0) + " " + cells.get(1))) {
+          wrong.add(heading + ": " + found);
+        }
+      }
+    }
+    assertThat(rows).isNotEmpty();
+    assertThat(wrong).isEmpty();
+  }
+
+  @Test
+  void theDewPointSettlesTheScaleUnlessTheAirIsSaturated() {
+    assertThat(read("temp=30 32 35", "dewpt=13.6 15.4 18.2", "hum=50 50 50"))
+        .startsWith("CERTAIN air_temperature[[degF]]", "CERTAIN dew_point_temperature[[degF]]");
+    assertThat(read("temp=30 32 35", "dewpt=18.4 20.3 23", "hum=50 50 50"))
+        .startsWith("CERTAIN air_temperature[Cel]");
+    assertThat(read("temp=30 32 35", "dewpt=30 32 35", "hum=100 100 100"))
+        .startsWith("LIKELY air_temperature[Cel]");
+  }
+
+  @Test
+  void otherColumnsOnlyProposeAUnit() {
+    assertThat(read("wspd=3", "Gust (km/h)=9")).startsWith("LIKELY wind_speed[km/h]");
+    assertThat(read("temp=20", "Rain (in)=0")).startsWith("LIKELY air_temperature[[degF]]");
+    Meaning wind = meanings(RowPeriod.INSTANT, "wspd=3", "temp_c=9").get(0);
+    assertThat(wind.lacksUnit()).isTrue();
+    assertThat(wind.alternatives())
+        .extracting(Column::unit)
+        .containsExactly("m/s", "km/h", "[mi_i]/h", "[kn_i]");
+  }
+
+  @Test
+  void tenthsAreNotTakenForKelvin() {
+    Meaning guessed = meanings(RowPeriod.INSTANT, "temp=" + "271 284 ".repeat(6)).get(0);
+    Meaning stated = meanings(RowPeriod.INSTANT, "Suhu (0.1 °C)=271").get(0);
+
+    assertThat(describe(guessed)).isEqualTo("LIKELY air_temperature[Cel]");
+    assertThat(describe(stated)).isEqualTo("CERTAIN air_temperature[Cel]");
+    assertThat(List.of(guessed.factor(), stated.factor())).containsOnly(new BigDecimal("0.1"));
+  }
+
+  @Test
+  void aWholeNameKeepsTheFirstSensorAndTheOutdoorOneComesNext() {
+    assertThat(read("A (°C)=9", "Suhu luar (°C)=9", "temp_c=9"))
+        .containsExactly(
+            "LIKELY air_temperature[Cel]#2",
+            "CERTAIN air_temperature[Cel]#1",
+            "CERTAIN air_temperature[Cel]");
+  }
+
+  @Test
+  void otherCountersKeepTheirNamesBesideTheDailyRain() {
+    assertThat(read("Hourly Rain (mm)=1", "Weekly Rain (mm)=9", "Daily Rain (mm)=2"))
+        .containsExactly("OWN -", "OWN -", "CERTAIN precipitation_since_local_midnight[mm]");
+  }
+
+  @Test
+  void aTotalBesideAnotherRainColumnIsNotProposedAsAmounts() {
+    assertThat(read("Total Rain (mm)=0 0", "Daily Rain (mm)=0 0"))
+        .startsWith("LIKELY precipitation_gauge_total[mm]");
+  }
+
+  @Test
+  void valuesAndTheRowsPeriodTellAmountsFromCounters() {
+    String amount = "lwe_thickness_of_precipitation_amount[mm]/86400s";
+
+    assertThat(read("Yağış (mm)=" + "40 ".repeat(13) + "41"))
+        .containsExactly("LIKELY precipitation_gauge_total[mm]");
+    assertThat(read("Daily Rain (mm)=0 4 0 7 2 9 0")).containsExactly("LIKELY " + amount);
+    assertThat(describe(meanings(RowPeriod.DAY, "Daily Rain (mm)=2").get(0)))
+        .isEqualTo("CERTAIN " + amount);
+  }
+
+  @Test
+  void aReadingAtAnHourIsNotCertainInADailyRow() {
+    assertThat(meanings(RowPeriod.DAY, "Suhu 14h (°C)=21", "RH 9am=60"))
+        .extracting(Meaning::certainty)
+        .containsOnly(Meaning.Certainty.LIKELY);
+  }
+}
