@@ -111,12 +111,14 @@ final class HeadingParts {
         return true;
       }
       // Temp_2_min is the minimum of a second sensor.
-      if (SECONDS.containsKey(tag)
-          && !(word.equals("min") && (mayHave("temp") || mayHave("hum")))) {
+      boolean mayBeMinimum = word.equals("min") && (mayHave("temp") || mayHave("hum"));
+      if (SECONDS.containsKey(tag) && !(mayBeMinimum && number.intValue() < 5)) {
         seconds = (int) (number.doubleValue() * SECONDS.get(tag));
         tags.put("period", digits + word);
         // Other hours are rather times of day.
-        if (seconds == 0 || (seconds > 3_600 && !(mayHave("rain") && 86_400 % seconds == 0))) {
+        if (mayBeMinimum
+            || seconds == 0
+            || (seconds > 3_600 && !(mayHave("rain") && 86_400 % seconds == 0))) {
           unknown.add(digits + word);
         }
         return true;

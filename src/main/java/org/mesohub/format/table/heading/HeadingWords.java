@@ -46,9 +46,9 @@ final class HeadingWords {
   }
 
   static List<String> of(String text) {
-    // A capital S after a height is the side of a mast, as in Spd80mS.
+    // A capital letter after a height is the side of a mast, as in Spd80mS.
     String spaced =
-        CAMEL.matcher(repaired(text).replaceAll("(?<=[0-9]m)S", " south ")).replaceAll(" ");
+        CAMEL.matcher(repaired(text).replaceAll("(?<=[0-9]m)(?=[NS])", " side ")).replaceAll(" ");
     List<String> tokens = TOKEN.matcher(fold(spaced)).results().map(MatchResult::group).toList();
     List<String> words = new ArrayList<>();
     for (int from = 0; from < tokens.size(); ) {
