@@ -48,6 +48,12 @@ public record PutFindings(
   }
 
   @Internal(shared = true)
+  public PutFindings withNote(String note) {
+    List<String> all = Stream.concat(notes.stream(), Stream.of(note)).distinct().toList();
+    return new PutFindings(rejectedCells, all, warnings, preview, extent, questions, otherReadings);
+  }
+
+  @Internal(shared = true)
   public PutFindings withWarning(String warning) {
     return new PutFindings(
         rejectedCells,

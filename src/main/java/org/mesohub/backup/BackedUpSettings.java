@@ -17,6 +17,7 @@ import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.settings.Partner;
+import org.mesohub.settings.RememberedAnswers;
 import org.mesohub.settings.Settings;
 import org.mesohub.settings.StoredAccess;
 
@@ -35,6 +36,8 @@ final class BackedUpSettings {
           AccessRules.REMOVED,
           UnaryOperator.identity(),
           StoredAccess.TOKEN_HOLDER,
+          UnaryOperator.identity(),
+          RememberedAnswers.KIND.register(""),
           UnaryOperator.identity(),
           Partner.KIND.register(""),
           BackedUpSettings::partnerName,

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.mesohub.cli.admin.AlertsCommand;
+import org.mesohub.cli.admin.AnswersCommand;
 import org.mesohub.cli.admin.CertCommand;
 import org.mesohub.cli.admin.ClusterCommand;
 import org.mesohub.cli.admin.CompactCommand;
@@ -91,6 +92,7 @@ public final class Cli {
     commands.put("report", ReportCommand::new);
     commands.put("stations", StationsCommand::new);
     commands.put("overview", OverviewCommand::new);
+    commands.put("answers", AnswersCommand::new);
     commands.put("alerts", AlertsCommand::new);
     commands.put("station", StationCommand::new);
     commands.put("flag", FlagCommand::new);

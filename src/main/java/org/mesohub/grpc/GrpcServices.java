@@ -26,6 +26,7 @@ import org.mesohub.grpc.legacy.LegacyAccessPolicy;
 import org.mesohub.grpc.legacy.LegacyService;
 import org.mesohub.grpc.peer.FederationService;
 import org.mesohub.grpc.service.AlertApi;
+import org.mesohub.grpc.service.AnswerApi;
 import org.mesohub.grpc.service.BackupApi;
 import org.mesohub.grpc.service.CheckApi;
 import org.mesohub.grpc.service.ClusterService;
@@ -39,6 +40,7 @@ import org.mesohub.grpc.service.StationApi;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.WebGuard;
+import org.mesohub.settings.RememberedAnswers;
 
 /**
  * The dependencies of the public services.
@@ -67,7 +69,8 @@ public record GrpcServices(
     @Internal(shared = true) Alerts alerts,
     @Internal(shared = true) Supplier<List<String>> mqtt,
     @Internal(shared = true) Supplier<List<String>> problems,
-    @Internal(shared = true) NetworkDescriptions networks) {
+    @Internal(shared = true) NetworkDescriptions networks,
+    @Internal(shared = true) @Nullable RememberedAnswers answers) {
   @Internal(shared = true)
   public GrpcServices {}
 
@@ -95,7 +98,8 @@ public record GrpcServices(
         Alerts.NONE,
         List::of,
         List::of,
-        NetworkDescriptions.NONE);
+        NetworkDescriptions.NONE,
+        null);
   }
 
   /** Creates services with a separate budget for statistics. */
@@ -165,6 +169,9 @@ public record GrpcServices(
     services.add(ObjectCalls.of(context, node, limiter));
     services.add(BackupApi.of(context, node));
     services.add(LegacyService.of(context, node, results, legacyPolicy(), limiter));
+    if (answers != null) {
+      services.add(new AnswerApi(vertx, answers).service(context));
+    }
     if (cluster != null) {
       services.add(ClusterService.of(context, cluster));
     }

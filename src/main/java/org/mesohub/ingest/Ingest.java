@@ -40,6 +40,7 @@ import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Threads;
+import org.mesohub.format.Answers;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
@@ -60,6 +61,7 @@ import org.mesohub.ingest.commit.StationPut;
 import org.mesohub.ingest.session.FairScheduler;
 import org.mesohub.ingest.session.LargePutLimiter;
 import org.mesohub.ingest.session.OverflowPut;
+import org.mesohub.ingest.session.PutAnswers;
 import org.mesohub.ingest.session.PutIds;
 import org.mesohub.ingest.session.PutQueue;
 import org.mesohub.ingest.session.PutSeries;
@@ -82,9 +84,11 @@ import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.retrieval.StationDirectory;
 import org.mesohub.retrieval.StationRegister;
+import org.mesohub.retrieval.StoredColumns;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.settings.RememberedAnswers;
 import org.mesohub.station.Edit;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.RejectStore;
@@ -154,6 +158,8 @@ public final class Ingest implements AutoCloseable {
   private final PutQueue puts;
   private final SpellingCheck spellings;
   private volatile @Nullable StationSpellings stationSpellings;
+  private volatile @Nullable RememberedAnswers remembered;
+  private volatile Answers answers = Answers.NONE;
   private final ReplacingPut replacing;
   private final FollowerCacheWarmer cacheWarmer;
   private final CacheWarmerSchedule warmerSchedule;
@@ -287,6 +293,20 @@ public final class Ingest implements AutoCloseable {
             directory::lastListed);
   }
 
+  /**
+   * Sets what readers know of answers and stored columns, and returns it. Call it before any put.
+   */
+  @Internal(shared = true)
+  public Answers answerFrom(RememberedAnswers store, StoredColumns columns) {
+    remembered = store;
+    answers =
+        Answers.NONE
+            .withLines(store::lines)
+            .withStored(
+                (network, column) -> columns.has(settings.networks.network(network), column));
+    return answers;
+  }
+
   /** Returns the descriptions of the user's own format profiles, by name. */
   @Internal(shared = true)
   public Map<String, String> profiles() {
@@ -320,16 +340,18 @@ public final class Ingest implements AutoCloseable {
             options.hints().mapping(),
             !options.defaultNetwork().isEmpty(),
             options.hints().settings());
+    PutAnswers own = remembered == null ? null : new PutAnswers(remembered, options, collector);
     var readerOptions =
         new ReaderOptions(BATCH_ROWS, network, settings.limits.putBytesMax())
             .withTemporary(settings.spillFolder)
             .withProfiles(settings.profiles.select(options.format()))
+            .withAnswers(own == null ? answers : own.within(answers))
             .withHints(hints);
     PutSeries.Ticket ticket =
         options.series() == null
             ? null
             : series.computeIfAbsent(options.series(), key -> newSeries()).join();
-    return new StreamingPutSession(shared, options, readerOptions, putId, collector, ticket);
+    return new StreamingPutSession(shared, options, readerOptions, putId, collector, ticket, own);
   }
 
   /**

@@ -71,6 +71,7 @@ import org.mesohub.retrieval.Retrieval;
 import org.mesohub.retrieval.StationDirectory;
 import org.mesohub.retrieval.StationPreparation;
 import org.mesohub.retrieval.StationRegister;
+import org.mesohub.retrieval.StoredColumns;
 import org.mesohub.retrieval.SummaryFolder;
 import org.mesohub.retrieval.TileCache;
 import org.mesohub.segment.VersionRank;
@@ -80,6 +81,8 @@ import org.mesohub.service.LocalNode;
 import org.mesohub.service.NetworkRenames;
 import org.mesohub.service.ObjectModule;
 import org.mesohub.settings.Names;
+import org.mesohub.settings.RememberedAnswers;
+import org.mesohub.settings.Settings;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.Identity;
 import org.mesohub.store.MongoVerticle;
@@ -328,6 +331,12 @@ public final class Node {
     retrieval = engine.retrieval;
     ingest = ingest(engine);
     ingest.compareIdsWith(engine.directory);
+    var remembered =
+        new RememberedAnswers(
+            new Settings(catalogue, engine.featureLevel),
+            ComponentSettings.networks(config.networks(), names)::network);
+    var columns = new StoredColumns(catalogue::state, pins, engine.chunks, engine.queries);
+    var answers = ingest.answerFrom(remembered, columns);
     ingest.committer().limitTo(engine.featureLevel);
     preparer = preparer(engine, cluster);
     ObjectModule objects = objects(engine);
@@ -357,6 +366,7 @@ public final class Node {
             new ScopedNode(federation.clientApi(), federation.api()),
             catalogue,
             profiles,
+            answers,
             () -> cluster == null || cluster.leadership().isSelf(),
             engine.featureLevel,
             registry,
@@ -380,6 +390,7 @@ public final class Node {
                     federation,
                     security().principals(),
                     started(alerts),
+                    remembered,
                     started(mqtt)::status,
                     join))
         .compose(

@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import org.mesohub.api.NodeApi;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.format.Answers;
 import org.mesohub.format.profile.Profiles;
 
 /**
@@ -24,6 +25,7 @@ record NodeParts(
     NodeApi api,
     CatalogueLog catalogue,
     Profiles profiles,
+    Answers answers,
     BooleanSupplier isLeader,
     IntSupplier featureLevel,
     MeterRegistry registry,

@@ -53,6 +53,7 @@ import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.senders.ConsoleListener;
 import org.mesohub.service.LocalNode;
+import org.mesohub.settings.RememberedAnswers;
 import org.mesohub.tls.ClusterTrusts;
 import org.mesohub.tls.PublicTls;
 
@@ -131,6 +132,7 @@ final class Ports {
       FederationModule federation,
       Principals principals,
       Alerts alerts,
+      RememberedAnswers answers,
       Supplier<List<String>> mqtt,
       Supplier<Future<?>> between) {
     this.federation = federation;
@@ -194,7 +196,8 @@ final class Ports {
             alerts,
             mqtt,
             problems,
-            networks);
+            networks,
+            answers);
     federation.partnerPort().enable(services, this::guard, relay(cluster));
     warmupPort = new WarmupPort(vertx, services, http, this::guard, federation, clockMicros);
     return vertx

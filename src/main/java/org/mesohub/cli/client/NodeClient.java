@@ -393,7 +393,7 @@ public final class NodeClient implements AutoCloseable {
       return null;
     }
     if (status == GrpcStatus.UNIMPLEMENTED
-        && StatusText.of(response).contains("SettingsService/")) {
+        && StatusText.of(response).matches("(?s).*(Settings|Answer)Service/.*")) {
       return CallException.of(
           status, "the node at " + node() + " runs a release without this command: upgrade it");
     }

@@ -377,8 +377,15 @@ public final class PutCollector implements RowSink {
   @Override
   public void accepted(Question question) {
     RowSink.super.accepted(question);
-    if (question.option().equals("mapping")) {
-      answers.merge(question.headings(), question.proposal(), (a, b) -> a + "\n" + b);
+    String setting =
+        switch (question.option()) {
+          case "mapping" -> "";
+          case "time-format" -> "timeFormat : ";
+          case "decimal", "zone" -> question.option() + " : ";
+          default -> null;
+        };
+    if (setting != null) {
+      answers.merge(question.headings(), setting + question.proposal(), (a, b) -> a + "\n" + b);
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -91,6 +92,7 @@ public final class StreamingPutSession implements PutSession {
   private final LargePutLimiter.Slot slot;
   private final @Nullable MessageDigest digest;
   private final ReaderOptions readerOptions;
+  private final @Nullable PutAnswers answers;
   private final @Nullable PreviewCollector preview;
 
   /** Null unless the put belongs to a series. */
@@ -103,6 +105,7 @@ public final class StreamingPutSession implements PutSession {
   private @Nullable FormatReader reader;
   private @Nullable ContractText contract;
   private String format = "";
+  private Set<String> networks = Set.of();
   private List<String> otherReadings = List.of();
   private List<Piece> buffered = new ArrayList<>();
   private int bufferedBytes;
@@ -119,7 +122,9 @@ public final class StreamingPutSession implements PutSession {
       ReaderOptions readerOptions,
       String putId,
       PutCollector collector,
-      PutSeries.@Nullable Ticket ticket) {
+      PutSeries.@Nullable Ticket ticket,
+      @Nullable PutAnswers answers) {
+    this.answers = answers;
     this.ticket = ticket;
     this.shared = shared;
     this.options = options;
@@ -271,8 +276,8 @@ public final class StreamingPutSession implements PutSession {
 
   @Override
   public Future<PutOutcome> finish() {
-
     return commit()
+        .compose(this::remember)
         .recover(
             failure ->
                 refusal == null
@@ -280,6 +285,14 @@ public final class StreamingPutSession implements PutSession {
                     : Future.succeededFuture(
                         new PutOutcome(0, 0, 0, 0, 0, 0, putId, "", false, 0, 0, List.of())))
         .map(this::withQuestions);
+  }
+
+  private Future<PutOutcome> remember(PutOutcome outcome) {
+    PutAnswers own = answers;
+    return own == null || !options.answering().remember() || options.dryRun()
+        ? Future.succeededFuture(outcome)
+        : shared.workers.executeBlocking(
+            () -> outcome.with(own.remember(networks, outcome.findings())), false);
   }
 
   private boolean isPreview() {
@@ -466,6 +479,7 @@ public final class StreamingPutSession implements PutSession {
 
   private Prepared collected() {
     PutRows rows = collector.rowsReady(Origin.local(options.source(), options.licence()));
+    networks = options.answering().remember() ? Set.copyOf(rows.networks()) : networks;
     var info =
         new PutInfo(
             putId,

@@ -1,0 +1,152 @@
+package org.mesohub.ingest.session;
+
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.mesohub.Internal;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.PutFindings;
+import org.mesohub.api.PutOptions;
+import org.mesohub.format.Answers;
+import org.mesohub.format.ReadSettings;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.MappingLine;
+import org.mesohub.ingest.buffer.PutCollector;
+import org.mesohub.proto.v1.RememberedAnswer;
+import org.mesohub.retrieval.ApiErrors;
+import org.mesohub.settings.AnswerLines;
+import org.mesohub.settings.RememberedAnswers;
+
+/**
+ * Gives a put the remembered answers within its scope, and stores its own. One thread at a time.
+ */
+@Internal
+public final class PutAnswers {
+  private static final int TABLES_MAX = 100;
+
+  private record Table(String network, List<String> headings) {}
+
+  private final RememberedAnswers store;
+  private final PutOptions options;
+  private final PutCollector collector;
+  private final Set<Table> tables = new LinkedHashSet<>();
+
+  public PutAnswers(RememberedAnswers store, PutOptions options, PutCollector collector) {
+    this.store = store;
+    this.options = options;
+    this.collector = collector;
+  }
+
+  /** The put's view of the node's answers. */
+  public Answers within(Answers all) {
+    NetworkScope scope = options.scope();
+    return all.withLines(
+            (network, headings) -> store.permits(scope, network) ? lines(network, headings) : "")
+        .withStored(
+            (network, column) -> store.permits(scope, network) && all.isStored(network, column));
+  }
+
+  private String lines(String network, List<String> headings) {
+    if (options.answering().remember() && headings.size() > 1 && tables.size() <= TABLES_MAX) {
+      tables.add(new Table(network, List.copyOf(headings)));
+    }
+    RememberedAnswer answer = store.find(network, headings).orElse(null);
+    if (answer == null) {
+      return headings.isEmpty() ? store.lines(network, headings) : "";
+    }
+    List<String> lines = new ArrayList<>(answer.getLinesList());
+    String zone = answer.getZonesMap().get(options.hints().settings().station());
+    if (zone != null) {
+      lines.add("zone : " + zone);
+    }
+    for (String own : stated(headings)) {
+      lines = AnswerLines.unaffected(lines, own, headings);
+    }
+    if (!lines.isEmpty()) {
+      collector.note(
+          "used the remembered answer %s; 'mesohub answers list' shows it"
+              .formatted(answer.getId()));
+    }
+    return String.join("\n", lines);
+  }
+
+  /** What the put says about a table, as mappings in rising precedence. */
+  private List<String> stated(List<String> headings) {
+    ReadSettings settings = options.hints().settings();
+    ZoneId zone = options.hints().zone();
+    String mapping = options.hints().mapping();
+    return List.of(
+        options.answering().given().getOrDefault(headings, ""),
+        mapping.isEmpty() || ColumnMapping.parse(mapping).describesColumns() ? "" : mapping,
+        settings.timeFormat().isEmpty() ? "" : "timeFormat : " + settings.timeFormat(),
+        settings.decimal().isEmpty() ? "" : "decimal : " + settings.decimal(),
+        zone == null ? "" : "zone : " + zone.getId());
+  }
+
+  /**
+   * Stores the answers of a committed put, and adds the result to its findings. Blocks.
+   *
+   * @param networks those that the put had rows of
+   */
+  PutFindings remember(Set<String> networks, PutFindings findings) {
+    if (tables.size() > TABLES_MAX) {
+      return findings.withWarning(
+          "nothing was remembered: the input has over %d kinds of table; put it in parts"
+              .formatted(TABLES_MAX));
+    }
+    tables.removeIf(
+        one -> networks.isEmpty() || !store.permits(NetworkScope.of(networks), one.network));
+    if (tables.isEmpty()) {
+      return findings.withWarning(
+          "nothing was remembered: --remember needs rows from a table that is read by its headings; save a complete mapping as a profile, and use 'mesohub answers set' for senders");
+    }
+    for (Table table : tables) {
+      try {
+        findings = remember(table, findings);
+      } catch (RuntimeException e) {
+        findings =
+            findings.withWarning(
+                "the rows are stored, but their answers could not be remembered: "
+                    + ApiErrors.toApi(e).getMessage());
+      }
+    }
+    return findings;
+  }
+
+  private PutFindings remember(Table table, PutFindings findings) {
+    List<String> all = collector.answers().getOrDefault(table.headings, "").lines().toList();
+    for (String own : stated(table.headings)) {
+      all = AnswerLines.merged(all, own, table.headings);
+    }
+    String station = options.hints().settings().station();
+    Map<String, String> zones = Map.of();
+    boolean isZoneComplete =
+        all.stream().noneMatch(line -> line.matches("(?i)(clock|zone before).*"));
+    var kept = new ArrayList<String>();
+    for (MappingLine line : AnswerLines.of(String.join("\n", all))) {
+      if (AnswerLines.isReusable(line)) {
+        kept.add(line.text());
+      } else if (line.key().equals("zone") && !station.isEmpty() && isZoneComplete) {
+        zones = Map.of(station, line.text().split("[:=]", 2)[1].strip());
+      } else {
+        findings =
+            findings.withWarning(
+                "'%s' is not remembered, because it may not hold for another file with these headings; give it with each put"
+                    .formatted(line.text()));
+      }
+    }
+    if (kept.isEmpty() && zones.isEmpty()) {
+      return findings.withNote("the put had no new answers to remember");
+    }
+    String id = store.add(table.network, table.headings, String.join("\n", kept), zones);
+    return findings.withNote(
+        "remembered as answer %s for these headings in network '%s'%s"
+            .formatted(
+                id,
+                table.network,
+                zones.isEmpty() ? "" : "; the zone only with --station " + station));
+  }
+}

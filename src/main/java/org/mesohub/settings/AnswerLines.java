@@ -1,0 +1,122 @@
+package org.mesohub.settings;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.MappingLine;
+import org.mesohub.observation.Column;
+
+/** Selects and combines the lines of {@code columns : detected} mappings. */
+@Internal(shared = true)
+public final class AnswerLines {
+  static final Pattern POSITION = Pattern.compile("\\$[1-9][0-9]{0,4}");
+
+  /** Other settings describe one station or file, or are needed before the headings are known. */
+  private static final Pattern REUSABLE =
+      Pattern.compile(
+          "(?i)(timeformat|decimal|missing|scale|failed|passed|stamp|trace|zero)[\\s:].*"
+              + "|interval\\s*:\\s*(day|month)");
+
+  private AnswerLines() {}
+
+  /** The lines of a text; {@code ignore} gets one for each of its columns. */
+  public static List<MappingLine> of(String text) {
+    var lines = new ArrayList<MappingLine>();
+    for (MappingLine line : parse(text).written()) {
+      if (line.key().equals("ignore")) {
+        for (String name : line.columns()) {
+          lines.add(new MappingLine("ignore : " + name, line.key(), List.of(name), true));
+        }
+      } else if (!line.key().equals("columns")) {
+        lines.add(line);
+      }
+    }
+    return lines;
+  }
+
+  /** Whether a line also holds for another station's table with the same headings. */
+  public static boolean isReusable(MappingLine line) {
+    return line.assigns() || REUSABLE.matcher(line.text()).matches();
+  }
+
+  /** The older lines whose setting, target and columns the newer ones leave open. */
+  public static List<String> unaffected(List<String> older, String newer, List<String> headings) {
+    if (newer.isBlank()) {
+      return older;
+    }
+    Set<String> keys = new HashSet<>();
+    Set<String> settled = new HashSet<>();
+    for (MappingLine line : of(newer)) {
+      keys.add(line.key());
+      if (line.assigns()) {
+        line.columns().forEach(name -> settled.add(heading(name, headings)));
+      }
+    }
+    keys.remove("ignore");
+    Map<String, Column> targets = parse(newer).values();
+    String text = String.join("\n", older);
+    for (var target : parse(text).values().entrySet()) {
+      if (targets.containsValue(target.getValue())) {
+        settled.add(heading(target.getKey(), headings));
+      }
+    }
+    return of(text).stream()
+        .filter(line -> !keys.contains(line.key()))
+        .filter(
+            line ->
+                line.columns().stream()
+                    .noneMatch(name -> settled.contains(heading(name, headings))))
+        .map(MappingLine::text)
+        .toList();
+  }
+
+  /** The newer lines after the {@link #unaffected} ones. */
+  public static List<String> merged(List<String> older, String newer, List<String> headings) {
+    return Stream.concat(
+            unaffected(older, newer, headings).stream(), of(newer).stream().map(MappingLine::text))
+        .toList();
+  }
+
+  /** Groups lines by the field that each names. Fails as INVALID for any other line. */
+  static Map<String, String> byField(String text) {
+    var fields = new LinkedHashMap<String, String>();
+    Set<String> variables = parse(text).values().keySet();
+    for (MappingLine line : of(text)) {
+      String field = String.join("|", line.columns());
+      if (!(line.key().matches("ignore|scale .*") || (line.assigns() && variables.contains(field)))
+          || field.matches("\\$.*|.*[*?|].*")) {
+        throw ApiException.invalid(
+            "'%s' does not describe one field by its name; write 'VARIABLE[UNIT] = FIELD', 'scale FIELD : FACTOR' or 'ignore : FIELD'"
+                .formatted(line.text()));
+      }
+      fields.merge(field, line.text(), (a, b) -> a + "\n" + b);
+    }
+    return fields;
+  }
+
+  private static String heading(String reference, List<String> headings) {
+    int position =
+        POSITION.matcher(reference).matches() ? Integer.parseInt(reference.substring(1)) : 0;
+    String name = position > 0 && position <= headings.size() ? headings.get(position - 1) : "";
+    boolean isUnique = !name.isEmpty() && headings.indexOf(name) == headings.lastIndexOf(name);
+    return (isUnique ? name : reference).toLowerCase(Locale.ROOT);
+  }
+
+  static ColumnMapping parse(String text) {
+    try {
+      return ColumnMapping.parse(text + "\ncolumns : detected");
+    } catch (FormatException e) {
+      throw ApiException.invalid(String.valueOf(e.getMessage()));
+    }
+  }
+}

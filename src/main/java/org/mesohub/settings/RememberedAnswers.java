@@ -1,0 +1,181 @@
+package org.mesohub.settings;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.hash.Sha256;
+import org.mesohub.proto.v1.RememberedAnswer;
+
+/**
+ * The replicated answers about columns, by network and set of headings. A single heading is a field
+ * of senders. Thread-safe; changes block, and are made on the leader.
+ */
+@Internal(shared = true)
+public final class RememberedAnswers {
+  public static final Settings.Kind<RememberedAnswer> KIND =
+      new Settings.Kind<>("answer", RememberedAnswer.parser());
+
+  /** Leaves most of the registers to tokens and the other settings. */
+  private static final int BYTES_MAX = 512 << 10;
+
+  private static final int NETWORK_BYTES_MAX = BYTES_MAX / 4;
+  private static final int ID_BYTES = 6;
+
+  private final Settings settings;
+  private final UnaryOperator<String> canonical;
+  private final Supplier<List<RememberedAnswer>> all;
+  private final Supplier<Map<List<String>, List<RememberedAnswer>>> byHeadings;
+
+  /**
+   * @param canonical resolves the aliases and former names of networks
+   */
+  public RememberedAnswers(Settings settings, UnaryOperator<String> canonical) {
+    this.settings = settings;
+    this.canonical = canonical;
+    this.all = settings.view(KIND, stored -> List.copyOf(stored.values()));
+    this.byHeadings =
+        settings.view(
+            KIND,
+            stored ->
+                stored.values().stream()
+                    .collect(Collectors.groupingBy(one -> key(one.getHeadingsList()))));
+  }
+
+  private static List<String> key(List<String> headings) {
+    return headings.stream().map(name -> name.toLowerCase(Locale.ROOT)).sorted().toList();
+  }
+
+  /** The answer for these headings, in any order unless it names columns by position. */
+  public Optional<RememberedAnswer> find(String network, List<String> headings) {
+    List<RememberedAnswer> found =
+        byHeadings.get().getOrDefault(key(headings), List.of()).stream()
+            .filter(one -> isSame(one.getNetwork(), network))
+            .toList();
+    return found.stream()
+        .filter(one -> one.getHeadingsList().equals(headings))
+        .findFirst()
+        .or(
+            () ->
+                found.stream()
+                    .filter(one -> !isPositional(one.getLinesList().toString()))
+                    .findFirst());
+  }
+
+  private static boolean isPositional(String lines) {
+    return AnswerLines.POSITION.matcher(lines).find();
+  }
+
+  /** The lines for some headings; without headings, those for all fields of senders. */
+  public String lines(String network, List<String> headings) {
+    return (headings.isEmpty()
+            ? all.get().stream()
+                .filter(one -> one.getHeadingsCount() == 1 && isSame(one.getNetwork(), network))
+            : find(network, headings).stream())
+        .flatMap(one -> one.getLinesList().stream())
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** The answers within a scope, under their networks' current names; an empty name selects all. */
+  public List<RememberedAnswer> list(NetworkScope scope, String network) {
+    if (!network.isEmpty()) {
+      require(scope, network);
+    }
+    return all.get().stream()
+        .filter(
+            one ->
+                network.isEmpty()
+                    ? permits(scope, one.getNetwork())
+                    : isSame(one.getNetwork(), network))
+        .map(one -> one.toBuilder().setNetwork(canonical.apply(one.getNetwork())).build())
+        .toList();
+  }
+
+  /** Adds lines and zones to an answer, in place of those that they contradict. Returns its id. */
+  public synchronized String add(
+      String network, List<String> headings, String lines, Map<String, String> zones) {
+    String name = canonical.apply(network);
+    Optional<RememberedAnswer> known = find(name, headings);
+    RememberedAnswer.Builder next = known.orElse(RememberedAnswer.getDefaultInstance()).toBuilder();
+    if (known.isEmpty() || (isPositional(lines) && !next.getHeadingsList().equals(headings))) {
+      byte[] hash = Sha256.of(name + "\n" + String.join("\n", headings));
+      next.setId(HexFormat.of().formatHex(hash, 0, ID_BYTES))
+          .setNetwork(name)
+          .clearHeadings()
+          .addAllHeadings(headings);
+    }
+    List<String> merged = AnswerLines.merged(next.getLinesList(), lines, headings);
+    AnswerLines.parse(String.join("\n", merged));
+    RememberedAnswer answer = next.clearLines().addAllLines(merged).putAllZones(zones).build();
+    requireRoom(answer, all.get(), BYTES_MAX, "the cluster");
+    requireRoom(
+        answer, list(NetworkScope.ALL, name), NETWORK_BYTES_MAX, "network '" + network + "'");
+    settings.update(KIND, answer.getId(), old -> answer);
+    return answer.getId();
+  }
+
+  private static void requireRoom(
+      RememberedAnswer answer, List<RememberedAnswer> stored, int bytesMax, String owner) {
+    int others =
+        stored.stream()
+            .filter(one -> !one.getId().equals(answer.getId()))
+            .mapToInt(RememberedAnswer::getSerializedSize)
+            .sum();
+    if (others + answer.getSerializedSize() > bytesMax) {
+      throw ApiException.invalid(
+          "the answers of %s would exceed %d KiB; remove some with 'mesohub answers forget'"
+              .formatted(owner, bytesMax >> 10));
+    }
+  }
+
+  /** Stores what fields of senders mean, and describes the change. */
+  public String setFields(NetworkScope scope, String network, String lines) {
+    Map<String, String> fields = AnswerLines.byField(lines);
+    if (network.isBlank() || fields.isEmpty()) {
+      throw ApiException.invalid(
+          "an answer needs a network, and a line such as 'air_temperature[Cel] = temperature'");
+    }
+    require(scope, network);
+    var text = new StringBuilder();
+    fields.forEach(
+        (field, own) ->
+            text.append(
+                "remembered field '%s' of network '%s' as answer %s\n"
+                    .formatted(field, network, add(network, List.of(field), own, Map.of()))));
+    AnswerLines.parse(lines).warnings().forEach(one -> text.append("warning: " + one + "\n"));
+    return text + "later messages are read accordingly; stored values keep their columns";
+  }
+
+  /** Removes an answer, and describes the change. */
+  public synchronized String forget(NetworkScope scope, String id) {
+    if (list(scope, "").stream().noneMatch(one -> one.getId().equals(id))) {
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          "no answer has the id '" + id + "'; see 'mesohub answers list'");
+    }
+    settings.update(KIND, id, old -> null);
+    return "forgot answer " + id + "; stored values keep their columns";
+  }
+
+  /** Whether a scope includes a network under any of its names. */
+  public boolean permits(NetworkScope scope, String network) {
+    return scope.isAll() || scope.networks().stream().anyMatch(one -> isSame(one, network));
+  }
+
+  private void require(NetworkScope scope, String network) {
+    if (!permits(scope, network)) {
+      throw scope.forbidden("network '" + network + "'");
+    }
+  }
+
+  private boolean isSame(String network, String other) {
+    return canonical.apply(network).equals(canonical.apply(other));
+  }
+}
