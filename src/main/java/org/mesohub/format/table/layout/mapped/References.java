@@ -30,7 +30,7 @@ public final class References {
   }
 
   /** The columns with this heading or position, or else those that match its patterns. */
-  static List<Integer> findAll(Table table, String reference) {
+  public static List<Integer> findAll(Table table, String reference) {
     int exact = findExact(table, reference);
     if (exact >= 0 && POSITION.matcher(reference).matches()) {
       return List.of(exact);

@@ -71,10 +71,10 @@ public final class PlainTables {
       found.otherNames = LongNames.ofSavedMapping(found, TableKeys.statedPeriod(given));
       return MappedPlanner.open(given, found);
     }
-    if (!table.hasHeading()) {
-      throw HeadlessDraft.refusal(table);
-    }
     var draft = new MappingDraft(found, given);
+    if (!table.hasHeading() && !draft.corrections.hasTargets()) {
+      throw HeadlessDraft.refusal(draft);
+    }
     draft.layout("plain");
     new TableShape(draft).detect();
     return draft.execute();

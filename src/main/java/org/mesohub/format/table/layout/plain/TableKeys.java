@@ -1,11 +1,14 @@
 package org.mesohub.format.table.layout.plain;
 
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question;
@@ -19,6 +22,8 @@ import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.heading.KeyHeadings.StationHint;
+import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ExportKind;
 import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.StatedZones;
@@ -27,10 +32,13 @@ import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.mapping.Target;
 
 /** Detects the network, station and time of a plain table's rows, and what a row covers. */
 final class TableKeys {
   private static final int REPEATS_MIN = 4;
+  private static final EnumSet<StationHint> CLEAR_HINTS =
+      EnumSet.range(StationHint.ID, StationHint.NAME);
 
   /** The columns that hold no values. */
   final Set<Integer> used = new HashSet<>();
@@ -87,21 +95,44 @@ final class TableKeys {
       int climateId = table.indexOfKey(List.of("climateid", "climateidentifier"));
       stationIndex = climateId >= 0 ? climateId : stationIndex < 0 ? otherId() : stationIndex;
     }
+    if (stationIndex < 0 && !isGiven) {
+      stationIndex = hinted(CLEAR_HINTS);
+    }
     int detected = stationIndex;
     stationIndex = corrections.column(Role.STATION, detected);
     isNamedById = corrections.has(Role.STATION) || (isNamedById && stationIndex == detected);
-    if (!isNamedById && otherId() >= 0 && mergesStations(otherId())) {
-      draft.open(
+    int other = isNamedById ? -1 : otherId() >= 0 ? otherId() : hinted(CLEAR_HINTS);
+    if (isOpen(other) && mergesStations(other)) {
+      confirm(
+          other,
           "'%s' has several stations, which %s would merge"
               .formatted(
-                  table.name(otherId()),
+                  table.name(other),
                   stationIndex < 0 ? "--station" : "'" + table.name(stationIndex) + "'"),
-          "The column of the station id, such as "
-              + draft.reference(otherId())
-              + ". Leave out --station.",
-          "station = ?");
-      used.add(otherId());
-      return KeyField.station(context, otherId());
+          "station = " + draft.reference(other));
+      return KeyField.station(context, other);
+    }
+    int likely = stationIndex < 0 ? likelyStation() : -1;
+    if (likely >= 0 && (!isGiven || mergesStations(likely))) {
+      String reason =
+          "'%s' probably names the station, as in '%.40s'"
+              .formatted(table.name(likely), table.values(likely).get(0));
+      String line = "station = " + draft.reference(likely);
+      if (!isGiven) {
+        confirm(likely, reason, line);
+        draft.refuse("if it does not, pass --station ID");
+        return KeyField.station(context, likely);
+      }
+      draft.propose(question(likely, reason + ", and has several, which are merged", line));
+    }
+    if (isGiven
+        && corrections.has(Role.STATION)
+        && Set.copyOf(table.values(stationIndex)).size() > 1
+        && !table.values(stationIndex).contains("")) {
+      context.sink().applied(ReadOption.STATION);
+      table.warn(
+          "--station was not used, because '%s' names the stations"
+              .formatted(table.name(stationIndex)));
     }
     if (stationIndex >= 0) {
       claim("station", stationIndex);
@@ -114,10 +145,97 @@ final class TableKeys {
       draft.ask(Question.of(ReadOption.STATION, "no column names the station"));
       draft.openToOption(
           "no column names the station: pass --station ID",
-          "The id of the station, or: station = COLUMN",
+          "The id of the station, or: station = COLUMN. If each column is a station: station = *",
           "station : ?");
     }
     return KeyField.station(context);
+  }
+
+  /** Whether a column exists, and neither detection nor the mapping has a use for it yet. */
+  boolean isOpen(int index) {
+    return index >= 0
+        && !used.contains(index)
+        && !corrections.isIgnored(index)
+        && corrections.target(index) == null;
+  }
+
+  /** Refuses the table with a proposal, which the further questions take for granted. */
+  void confirm(int index, String reason, String lines) {
+    draft.require(question(index, reason, lines));
+    used.add(index);
+  }
+
+  private Question question(int index, String reason, String lines) {
+    String column = draft.reference(index);
+    String kept =
+        table.hasHeading()
+            ? new Target(
+                    column, ColumnGuess.unknown(table.heading(index)).column(), Target.Style.OWN)
+                .line()
+            : "ignore : " + column;
+    return Question.ofColumn(
+        column,
+        reason,
+        lines,
+        List.of(
+            new Question.Choice(lines, lines.replace("\n", ", ")),
+            new Question.Choice(kept, "keep it as it is")));
+  }
+
+  /** Whether a column has a name or a whole number in every row. */
+  boolean holdsLabels(int index) {
+    return isOpen(index)
+        && table.isMostly(
+            index,
+            cell ->
+                cell.chars().allMatch(Character::isDigit)
+                    || !(CellKinds.isValue(cell) || CellKinds.isMissingWord(cell)))
+        && 2 * Collections.frequency(table.values(index), "") < table.values(index).size();
+  }
+
+  private int hinted(Set<StationHint> hints) {
+    return hints.stream()
+        .mapToInt(
+            hint ->
+                table.indexWhere(
+                    i ->
+                        hint.matches(table.heading(i))
+                            && holdsLabels(i)
+                            && (CLEAR_HINTS.contains(hint)
+                                || (!isRowNumber(i)
+                                    && (hint != StationHint.CODE
+                                        || context.settings().station().isEmpty())))))
+        .filter(index -> index >= 0)
+        .findFirst()
+        .orElse(-1);
+  }
+
+  private int likelyStation() {
+    int named = hinted(EnumSet.complementOf(CLEAR_HINTS));
+    return named >= 0 || used.size() > times.indexes().size() ? named : distinguishing();
+  }
+
+  /** A column with few labels that tells apart the rows of one time; -1 for none. */
+  private int distinguishing() {
+    long series = times.indexes().isEmpty() ? table.rows().size() : distinctRows(-1);
+    return 3 * series > 2L * table.rows().size()
+        ? -1
+        : table.indexWhere(
+            i ->
+                holdsLabels(i)
+                    && (CellKinds.content(table.values(i)) == CellKinds.Content.TEXT
+                        || KeyHeadings.hasWord(table.heading(i), "id-word"))
+                    && table.values(i).stream()
+                        .noneMatch(TableShape.NOT_A_STATION.asMatchPredicate())
+                    && Set.copyOf(table.values(i)).size() < table.values(i).size()
+                    && 10 * distinctRows(i) > 9L * table.rows().size());
+  }
+
+  private long distinctRows(int other) {
+    return table.rows().stream()
+        .map(row -> List.of(times.indexes().stream().map(row::cell).toList(), row.cell(other)))
+        .distinct()
+        .count();
   }
 
   private int otherId() {
@@ -149,10 +267,48 @@ final class TableKeys {
     TimeColumns detected = TimeColumns.find(table);
     List<Integer> chosen =
         IntStream.of(corrections.role(Role.TIME, detected.positions())).boxed().toList();
-    if (chosen.equals(detected.indexes())) {
+    if (!corrections.hasTargets() && !export.hasKeys()) {
+      UnreadShapes.check(table, detected);
+    }
+    if (!chosen.isEmpty() && chosen.equals(detected.indexes())) {
       return detected;
     }
-    return new TimeColumns(corrections.has(Role.TIME) ? chosen : List.of(), "");
+    List<TimeColumns> candidates =
+        HeadlessDraft.isMixedArray(table)
+            ? List.of(new TimeColumns(List.of(1, 2, 3), "yyyy D HHmm"))
+            : TimeColumns.candidates(table);
+    if (corrections.has(Role.TIME)) {
+      return candidates.stream()
+          .filter(one -> one.indexes().equals(chosen))
+          .findFirst()
+          .orElse(new TimeColumns(chosen, ""));
+    }
+    return proposed(
+        candidates.stream().filter(one -> one.indexes().stream().allMatch(this::isOpen)).toList());
+  }
+
+  /** Asks which candidate is the time, and returns the first. */
+  private TimeColumns proposed(List<TimeColumns> candidates) {
+    if (candidates.isEmpty()) {
+      return new TimeColumns(List.of(), "");
+    }
+    List<Question.Choice> choices =
+        candidates.stream()
+            .map(
+                one ->
+                    one.indexes().stream().map(draft::reference).collect(Collectors.joining(" + ")))
+            .map(columns -> new Question.Choice("time = " + columns, columns))
+            .toList();
+    String reason =
+        "it is unclear which column is the time; it is probably '%s', because %s"
+            .formatted(
+                choices.get(0).label(),
+                choices.size() == 1
+                    ? "only its cells look like times"
+                    : "no other tells more rows apart");
+    draft.require(
+        Question.ofColumn(choices.get(0).label(), reason, choices.get(0).value(), choices));
+    return candidates.get(0);
   }
 
   @Nullable TimeField time() {
@@ -178,6 +334,9 @@ final class TableKeys {
       draft.openToOption(time.formatQuestion(), "The pattern of the times.", "timeFormat : ?");
     } else if (!format.isEmpty()) {
       draft.known("timeFormat : " + format);
+      if (!table.hasHeading()) {
+        draft.uses.setting("timeFormat : " + format);
+      }
     }
     if (time.needsZone()) {
       draft.openToOption(

@@ -1,17 +1,26 @@
 package org.mesohub.format.table.layout.plain;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
+import org.mesohub.format.table.layout.columns.ColumnMeanings;
+import org.mesohub.format.table.layout.columns.Meaning;
+import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
+import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 
 /**
@@ -22,17 +31,17 @@ final class TableShape {
   /** Between the station and the variable in a table with one column per station. */
   private static final String STATION_SEPARATOR = " - ";
 
-  private static final Pattern NOT_A_STATION =
+  static final Pattern NOT_A_STATION =
       Pattern.compile(
           "(?i)avg|average|mean|max|maximum|min|minimum|high|low|sum|std|(in|out)(door|side)?");
-
-  private static final List<String> VARIABLE =
-      List.of("variable", "parameter", "element", "metric", "variablename");
 
   private final Table table;
   private final MappingDraft draft;
   private final MappingOverrides corrections;
   private final TableKeys keys;
+
+  /** By column, the pattern of the mapping whose * stands for its station. */
+  private final Map<Integer, String> patterns = new HashMap<>();
 
   TableShape(MappingDraft draft) {
     this.table = draft.found.table;
@@ -43,11 +52,27 @@ final class TableShape {
 
   /** Writes the keys and the variables to the draft. */
   void detect() {
-    Map<String, List<Integer>> stationColumns = stationColumns();
+    int value = corrections.column(Role.VALUE, table.indexOfKey(KeyHeadings.list("value")));
+    int variable =
+        value < 0
+            ? -1
+            : corrections.column(Role.VARIABLE, table.indexOfKey(KeyHeadings.list("variable")));
+    int unit = table.indexOfKey(KeyHeadings.list("unit"));
+    if (variable < 0 && !draft.found.export.hasKeys()) {
+      value = value < 0 ? table.indexOfKey(KeyHeadings.list("value-likely")) : value;
+      unit = unit < 0 ? table.indexOfKey(KeyHeadings.list("unit-likely")) : unit;
+      variable = proposeLong(value, unit);
+    }
+    if (variable >= 0) {
+      keys.used.addAll(List.of(variable, value));
+    }
+    Map<String, List<Integer>> stationColumns = variable < 0 ? stationColumns() : Map.of();
+    if (stationColumns.isEmpty()
+        && List.of("*").equals(corrections.mapping.roles().get(Role.STATION))) {
+      stationColumns = mappedStationColumns();
+    }
     KeyField station = stationColumns.isEmpty() ? keys.station() : null;
     TimeField time = keys.time();
-    int value = corrections.column(Role.VALUE, table.indexOfKey(List.of("value")));
-    int variable = value < 0 ? -1 : corrections.column(Role.VARIABLE, table.indexOfKey(VARIABLE));
     var columns =
         new PlainColumns(
             draft, keys.period(time, variable), time == null || time.questions().isEmpty());
@@ -56,9 +81,13 @@ final class TableShape {
       table.note("the headings name the stations: " + String.join(", ", stationColumns.keySet()));
       stationColumns.forEach(
           (id, indexes) ->
-              columns.detectStation(id, indexes, this::variablePart, "*" + STATION_SEPARATOR));
+              columns.detectStation(
+                  id,
+                  indexes,
+                  this::variablePart,
+                  patterns.isEmpty() ? "*" + STATION_SEPARATOR : ""));
     } else if (variable >= 0) {
-      int unit = corrections.column(Role.UNIT, table.indexOfKey(List.of("unit", "units")));
+      unit = corrections.column(Role.UNIT, unit);
       draft.role("variable", variable);
       draft.role("value", value);
       if (unit >= 0) {
@@ -66,12 +95,77 @@ final class TableShape {
       }
       new LongNames(draft, columns).detect(variable, value, unit);
     } else {
+      IntStream.range(0, table.width())
+          .filter(i -> !table.hasHeading() && keys.isOpen(i))
+          .forEach(keys.used::add);
       columns.detect(keys.used);
       draft.checkSample(station, time);
     }
     if (station != null && time != null) {
       keys.checkRepeats(time, station, variable);
     }
+  }
+
+  /** Proposes a long table if a column may name what the values are, and returns it; else -1. */
+  private int proposeLong(int value, int unit) {
+    if (!keys.isOpen(value)
+        || CellKinds.content(table.values(value)) != CellKinds.Content.NUMBERS
+        || table.indexWhere(i -> keys.isOpen(i) && namesVariable(table.name(i))) >= 0) {
+      return -1;
+    }
+    int variable =
+        table.indexWhere(
+            i ->
+                i != unit
+                    && keys.holdsLabels(i)
+                    && !KeyHeadings.STATION.contains(table.heading(i).key())
+                    && table.values(i).stream().distinct().anyMatch(TableShape::namesVariable));
+    variable = variable < 0 ? table.indexOfKey(KeyHeadings.list("variable")) : variable;
+    variable = variable < 0 ? table.indexOfKey(KeyHeadings.list("variable-likely")) : variable;
+    if (!keys.holdsLabels(variable) || !table.heading(value).unit().isEmpty()) {
+      return -1;
+    }
+    keys.confirm(
+        value,
+        "the table probably has one value in each row: '%s' names the variable of '%s'"
+            .formatted(table.name(variable), table.name(value)),
+        "variable = %s\nvalue = %s%s"
+            .formatted(
+                draft.reference(variable),
+                draft.reference(value),
+                unit < 0 ? "" : "\nunit = " + draft.reference(unit)));
+    return variable;
+  }
+
+  private static boolean namesVariable(String name) {
+    Meaning meaning =
+        ColumnMeanings.of(List.of(ColumnMeanings.Field.of(name, List.of())), RowPeriod.INSTANT)
+            .get(0);
+    // Positions and texts take no period.
+    return meaning.certainty() != Meaning.Certainty.OWN
+        && RowPeriod.DAY.applied(meaning.column()).intervalSeconds() > 0;
+  }
+
+  private Map<String, List<Integer>> mappedStationColumns() {
+    Map<String, List<Integer>> byStation = new LinkedHashMap<>();
+    for (String pattern : corrections.mapping.values().keySet()) {
+      int star = pattern.indexOf('*');
+      for (int index : star < 0 ? List.<Integer>of() : References.findAll(table, pattern)) {
+        String name = table.name(index);
+        int end = name.length() - (pattern.length() - star - 1);
+        if (end > star
+            && !keys.used.contains(index)
+            && !corrections.isIgnored(index)
+            && patterns.putIfAbsent(index, pattern) == null) {
+          byStation.computeIfAbsent(name.substring(star, end), id -> new ArrayList<>()).add(index);
+        }
+      }
+    }
+    if (byStation.isEmpty()) {
+      throw new FormatException(
+          "the mapping has 'station = *', but no line matches the stations' columns; nothing was stored: add one such as 'air_temperature[Cel] = T_*'");
+    }
+    return byStation;
   }
 
   /** The columns of each station, if all headings have the form "station - variable". */
@@ -96,6 +190,9 @@ final class TableShape {
   }
 
   private Heading variablePart(int index) {
+    if (patterns.containsKey(index)) {
+      return Heading.of(patterns.get(index));
+    }
     String name = table.name(index);
     return Heading.of(
         name.substring(name.lastIndexOf(STATION_SEPARATOR) + STATION_SEPARATOR.length()),

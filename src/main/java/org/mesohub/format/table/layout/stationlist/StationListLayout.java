@@ -87,11 +87,11 @@ public final class StationListLayout implements TableLayout {
         return null;
       }
     }
-    boolean isEnglish =
-        table.indexOfKey(IDS) >= 0
-            && table.headings().stream()
-                .filter(one -> position(one).isPresent())
-                .allMatch(one -> HeadingVocabulary.column(one).isPresent());
+    long known =
+        table.headings().stream()
+            .filter(one -> POSITION.contains(ColumnGuess.of(one, false, false).column().variable()))
+            .count();
+    boolean isEnglish = table.indexOfKey(IDS) >= 0 && known >= Math.min(2, positions);
     if (!isEnglish && (positions < 2 || mayHoldObservations(table))) {
       return null;
     }

@@ -1,0 +1,249 @@
+package org.mesohub.format.table.layout.plain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.Resources;
+import org.mesohub.format.Collected;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.TextInput;
+import org.mesohub.format.table.time.TimeSpellings;
+
+class KeysAndShapesTest {
+  private static TextInput table(String... lines) {
+    return TextInput.of(lines).station("S").zone("UTC");
+  }
+
+  private static List<String> stations(TextInput input) {
+    return input.rows().stream().map(row -> row.substring(0, row.indexOf(' '))).distinct().toList();
+  }
+
+  static Stream<String> rewritten() {
+    return Resources.lines(TimeSpellings.class, "rewrites.tsv")
+        .map(line -> line.split("\t", -1)[2]);
+  }
+
+  @ParameterizedTest
+  @MethodSource("rewritten")
+  @ValueSource(
+      strings = {
+        "2024/5/1 13:5:0",
+        "1 мая 2024 13:05",
+        "01-mag-24 13:05",
+        "1714568700000000",
+        "1714568700000000000",
+        "1714568700.0",
+        "\0\0002024-05-01 13:05"
+      })
+  void rare_forms_of_times_are_read(String time) {
+    String expected =
+        time.startsWith("13_")
+            ? "13T13:05"
+            : time.contains("上午") ? "01T01:05" : time.endsWith("時") ? "01T13:00" : "01T13:05";
+    assertThat(table("time;temp_c", time + ";1.5").rows())
+        .containsExactly("S 2024-05-" + expected + ":00Z air_temperature[Cel]=1.5");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "年/Year,月/Month,日/Day,時/Hour|2024,5,1,9",
+        "yyyy,mm,dd,hh,mm|2024,5,1,9,0",
+        "year,month,day,hour|2024.0,5.0,1.0,9.0",
+        "Year,Day,Hour|2024,122,900",
+        "date,time|20240501,90000",
+        "date,time|2024-05-01 0:00,09:00",
+        "date,hour|2024-05-01 00:00:00,9",
+        "Date (MM/DD/YYYY),Time|05/01/2024,09:00",
+        "Year,DOY,Hour,Ts|2024,122,9,4.5",
+        "hour_local,date,hour|2024-05-01T03:00:00-06:00,2024-05-01,3",
+        "Timestamp,DateTime|1714554000,2024-05-01 03:00:00"
+      })
+  void the_columns_of_the_time_are_found(String headings, String cells) {
+    assertThat(table(headings + ",temp_c", cells + ",1.5").rows())
+        .singleElement()
+        .asString()
+        .startsWith("S 2024-05-01T09:00:00Z");
+  }
+
+  @Test
+  void an_hour_is_not_taken_for_a_missing_year() {
+    assertThat(table("Date,Time,temp_c", "November 15,10:00 AM,1.5").read().rows()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "date|240501|240502|240503",
+        "Year-DOY|2024-122|2024-123|2024-124",
+        "date|45413|45414|45415",
+        "a,b,c|2024,5,1|2024,5,2|2024,5,3",
+        "updated,seen|2024-06-01,2024-05-01|2024-06-01,2024-05-02|2024-06-01,2024-05-03",
+        "date|5/1/2024|5/2/2024|5/3/2024"
+      })
+  void an_unclear_time_is_proposed(String headings, String first, String second, String third) {
+    var input = table(headings + ",temp_c", first + ",1", second + ",2", third + ",3");
+
+    assertThat(input.refusal()).contains("nothing was stored");
+    assertThat(input.accept().rows().get(2)).startsWith("S 2024-05-03T23:59:00Z");
+  }
+
+  @Test
+  void first_days_of_months_get_no_proposal() {
+    assertThat(table("date,temp_c", "1/1/2024,1", "2/1/2024,2", "3/1/2024,3").questions())
+        .extracting(Question::proposal)
+        .containsExactly("");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " 00:00"})
+  void a_footer_does_not_turn_days_into_readings(String clock) {
+    var input =
+        table(
+            "Date,Tavg (C)",
+            "13-03-2022" + clock + ",9.4",
+            "14-03-2022" + clock + ",10.2",
+            "15-03-2022" + clock + ",8.7",
+            "Notes:,");
+
+    assertThat(input.read().rows())
+        .hasSize(3)
+        .allMatch(row -> row.contains("T23:59") && row.contains("/86400s"));
+  }
+
+  @Test
+  void a_table_without_a_heading_is_answered_by_column() {
+    var input = table("13/03/2022,9.4,0", "14/03/2022,10.2,3.5");
+
+    assertThat(input.refusal()).contains("interval : day");
+    assertThat(input.questions()).extracting(Question::column).contains("$2", "$3");
+    assertThat(input.answered("air_temperature[Cel] = $2").rows().get(1))
+        .contains("2022-03-14T23:59", "/86400s=10.2")
+        .doesNotContain("3.5");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CodigoEstacion", "Código da Estação", "站号"})
+  void a_station_column_is_read_in_other_languages(String heading) {
+    var input =
+        TextInput.of(
+            heading + ",time,temp_c", "1101,2022-02-14T07:00Z,1", "2202,2022-02-15T07:00Z,2");
+
+    assertThat(stations(input)).containsExactly("1101", "2202");
+    assertThat(input.station("S").refusal()).contains("--station would merge");
+    assertThat(stations(input.station("S").accept())).containsExactly("1101", "2202");
+  }
+
+  @Test
+  void a_column_that_tells_the_rows_of_a_time_apart_is_proposed_as_the_station() {
+    var input =
+        TextInput.of(
+            "box,time,temp_c",
+            "a1,2022-02-14T07:00Z,1",
+            "b1,2022-02-14T07:00Z,2",
+            "a1,2022-02-14T08:00Z,3",
+            "b1,2022-02-14T08:00Z,4");
+
+    assertThat(input.refusal()).contains("station = box");
+    assertThat(stations(input.accept())).containsExactly("a1", "b1");
+  }
+
+  @Test
+  void a_long_table_is_proposed_with_its_variables() {
+    var input =
+        table(
+            "entity_id,state,last_changed",
+            "sensor.garden_temperature,7.4,2025-04-05T10:00Z",
+            "sensor.garden_humidity,41,2025-04-05T10:00Z");
+
+    assertThat(input.questions())
+        .extracting(Question::column)
+        .contains("state", "sensor.garden_temperature");
+    assertThat(input.refusal()).containsOnlyOnce("variable = entity_id");
+    assertThat(input.accept().rows())
+        .singleElement()
+        .asString()
+        .contains("relative_humidity[%]=41");
+  }
+
+  @Test
+  void a_correction_reads_a_column_per_station() {
+    var input =
+        TextInput.of("time,T_Lund,T_Oslo", "2025-04-05T10:00Z,7.4,3.1")
+            .mapping("columns : detected", "station = *", "air_temperature[Cel] = T_*");
+
+    assertThat(input.rows())
+        .containsExactly(
+            "Lund 2025-04-05T10:00:00Z air_temperature[Cel]=7.4",
+            "Oslo 2025-04-05T10:00:00Z air_temperature[Cel]=3.1");
+  }
+
+  @Test
+  void a_station_list_is_read_in_other_languages() {
+    var list =
+        TextInput.of(
+            "Código,Nombre,Fecha Instalación,Latitud,Longitud",
+            "1101,La Loma,15/03/1998,5.21,-74.52");
+    var readings =
+        TextInput.of("Estação,Data,Latitud,Longitud,x", "1101,1998-03-15T12:00Z,5.21,-74.52,3");
+
+    assertThat(list.read().stations)
+        .singleElement()
+        .asString()
+        .contains("1101", "La Loma", "-74.52");
+    assertThat(stations(readings)).containsExactly("1101");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ANO;MES,2022;1,D%02d,31,day",
+    "year;month,2022;1,%d,31,day",
+    "date,2022-01-01,%02d:00,24,hour",
+    "year,2022,%d,12,month",
+    "name,temp_c,2022-01-%02d,5,time"
+  })
+  void times_across_the_columns_are_refused_by_name(
+      String keys, String cells, String heading, int count, String unit) {
+    String headings =
+        IntStream.rangeClosed(1, count)
+            .mapToObj(heading::formatted)
+            .collect(Collectors.joining(";"));
+
+    assertThat(table(keys + ";" + headings, cells + ";1.5".repeat(count)).refusal())
+        .contains("a column for each " + unit);
+  }
+
+  @Test
+  void statistics_below_a_merged_heading_are_joined_with_it() {
+    assertThat(
+            table("Date,Temperature,,Humidity", ",Max (C),Min (C),Avg (%)", "2024-05-01,19,6,55")
+                .rows()
+                .get(0))
+        .contains("air_temperature_minimum[Cel]/86400s=6");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GBK,时间;气温(C)", "windows-1251,Время;Температура (C)", "EUC-KR,일시;기온(C)"})
+  void an_encoding_is_recognized_by_the_headings(String encoding, String headings) {
+    byte[] file =
+        ("station;" + headings + "\nS;2024-05-01T12:00Z;1.5\n").getBytes(Charset.forName(encoding));
+
+    assertThat(
+            Collected.of(ReaderOptions.DEFAULTS, reader -> reader.feed(file, 0, file.length))
+                .rows()
+                .get(0))
+        .endsWith("air_temperature[Cel]=1.5");
+  }
+}
