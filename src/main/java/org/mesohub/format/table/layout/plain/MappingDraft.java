@@ -229,6 +229,7 @@ public final class MappingDraft {
     if (question.proposal().contains(assignment)) {
       offered.removeIf(line -> line.get().endsWith(assignment));
     }
+    offered.removeIf(line -> question.proposal().lines().anyMatch(line.get()::equals));
     undecided("Proposed: " + question.reason().replaceAll("\\R", " ") + ".", question.proposal());
   }
 
