@@ -4,12 +4,15 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -17,6 +20,7 @@ import org.mesohub.observation.VariableDictionary;
 /** The variables that the lines of a {@link ColumnMapping} name. */
 public final class MappedVariables {
   private static final int LEVEL_CHARS_MAX = 64;
+  private static final Pattern INTERVAL = Pattern.compile("/([0-9]{1,9} ?[a-z]++)(?=!|$)");
 
   /** Whose names are words, and may be written in any case. */
   private static final Set<String> WORDS = Set.of(VariableDictionary.SOURCE_DICTIONARY, "synoptic");
@@ -33,13 +37,20 @@ public final class MappedVariables {
    */
   @Internal
   public static Optional<Column> column(String what) {
-    Optional<Column> labelled = VariableDictionary.byLabel(what);
+    Optional<Column> labelled = VariableDictionary.byLabel(inSeconds(what));
     if (labelled.isEmpty()) {
       return named(what).map(Named::column);
     }
     Column told = withPlainLevel(labelled.get());
     return Optional.of(
         named(told.variable()).map(named -> joined(told, named.column())).orElse(told));
+  }
+
+  /** {@code /10min} is {@code /600s}. */
+  private static String inSeconds(String label) {
+    Matcher interval = INTERVAL.matcher(label);
+    long seconds = interval.find() ? TimeExpression.seconds(interval.group(1)).orElse(0) : 0;
+    return seconds > 0 ? interval.replaceFirst("/" + seconds + "s") : label;
   }
 
   private static Optional<Named> named(String name) {

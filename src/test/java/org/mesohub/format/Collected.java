@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -23,6 +24,21 @@ public final class Collected implements RowSink {
   public final Set<String> warnings = new LinkedHashSet<>();
   public final Set<Question> questions = new LinkedHashSet<>();
   public final List<StationRecord> stations = new ArrayList<>();
+
+  /** The printed mapping of each table; empty for one that was not detected. */
+  public final Set<String> mappings = new LinkedHashSet<>();
+
+  @Override
+  public void table(Supplier<InputTable> table) {
+    if (mappings.size() < 2) {
+      mappings.add(table.get().draft());
+    }
+  }
+
+  /** The printed mapping, if one serves the whole input; else empty. */
+  public String mapping() {
+    return mappings.size() == 1 ? mappings.iterator().next() : "";
+  }
 
   @Override
   public void batch(ObservationBatch batch) {

@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.charset.StandardCharsets;
@@ -79,7 +80,17 @@ public record TextInput(String text, SourceHints hints, Answers answers) {
     }
   }
 
+  /** Also checks that the mapping which detection prints reads the same rows. */
   public Collected read() {
+    Collected detected = readOnce();
+    if (!detected.mapping().isEmpty()) {
+      Collected mapped = new TextInput(text, hints.withMapping(detected.mapping())).readOnce();
+      assertThat(mapped.rows()).as(detected.mapping()).isEqualTo(detected.rows());
+    }
+    return detected;
+  }
+
+  private Collected readOnce() {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return Collected.of(
         ReaderOptions.DEFAULTS.withHints(hints).withAnswers(answers),

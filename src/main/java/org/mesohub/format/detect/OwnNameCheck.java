@@ -9,6 +9,7 @@ import org.mesohub.format.read.ForwardingSink;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -33,7 +34,11 @@ public final class OwnNameCheck extends ForwardingSink {
           && own.intervalSeconds() <= 86_400
           && seen.add(own)) {
         HeadingVocabulary.column(Heading.of(own.variable(), own.unit()))
-            .filter(known -> known.unit().equals(own.unit()))
+            .filter(
+                known ->
+                    known
+                        .unit()
+                        .equals(UnitNames.code(own.unit(), known.unit()).orElse(own.unit())))
             .filter(
                 known -> columns.stream().noneMatch(one -> one.variable().equals(known.variable())))
             .ifPresent(known -> warn(own, known));
@@ -44,7 +49,7 @@ public final class OwnNameCheck extends ForwardingSink {
 
   private void warn(Column own, Column known) {
     int interval = own.intervalSeconds() == 0 ? known.intervalSeconds() : own.intervalSeconds();
-    Column meant = own.withVariable(known.variable()).withInterval(interval);
+    Column meant = own.withVariable(known.variable()).withUnit(known.unit()).withInterval(interval);
     warn(
         "column '%s' was stored under its own name, so totals, checks and alerts of the known variable do not read it: if it is that variable, write %s as its heading or mapping target"
             .formatted(ColumnNames.describe(own), ColumnNames.describe(meant)));

@@ -101,6 +101,12 @@ public final class TextDetector implements FormatReader {
       if (IsdRecordReader.begins(head, from, headLen)) {
         return new IsdRecordReader(options, sink);
       }
+    } else {
+      FormatReader corrected =
+          TableLayouts.corrected(() -> options.profiles().find(head, from, headLen), options, sink);
+      if (corrected != null) {
+        return corrected;
+      }
     }
     return FormatDetector.reader(head, from, headLen, options, sink);
   }

@@ -79,7 +79,9 @@ public final class TableFeed {
     out.append("sep=,");
     send(line);
     row(names, line);
-    boolean hasOwnKeys = names.containsAll(OwnNames.KEYS) && !mapping.describesColumns();
+    boolean hasOwnKeys =
+        names.containsAll(OwnNames.KEYS)
+            && (!mapping.describesColumns() || mapping.layout() == ColumnMapping.Layout.PLAIN);
     List<String> units =
         columns.stream().map(c -> hasOwnKeys && isCustomText(c) ? OwnNames.TEXT : unit(c)).toList();
     if (units.stream().anyMatch(unit -> !unit.isEmpty())) {

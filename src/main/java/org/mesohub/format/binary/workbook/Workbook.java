@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -19,6 +20,7 @@ import org.mesohub.format.binary.container.Decoding;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.ZipArchive;
 import org.mesohub.format.binary.workbook.Book.Sheet;
+import org.mesohub.format.read.ForwardingSink;
 
 /**
  * Reads each visible or selected sheet of an Excel workbook as a CSV file. A sheet that is refused
@@ -150,7 +152,25 @@ public final class Workbook {
     return FormatException.asking(
         String.valueOf(refusal.getMessage()).replace(whole, "\n"),
         refusal.questions(),
-        new InputTable(table.settings(), table.columns(), table.draft().replace(whole, "\n")));
+        withoutLine(table, line));
+  }
+
+  private static InputTable withoutLine(InputTable table, String line) {
+    return new InputTable(
+        table.settings(), table.columns(), table.draft().replace("\n" + line + "\n", "\n"));
+  }
+
+  /** Keeps a station that only a sheet's name gives out of the printed mapping. */
+  private RowSink withoutSheetStation(RowSink sink, ReaderOptions options) {
+    String station = options.hints().settings().station();
+    return station.equals(layer.options().hints().settings().station())
+        ? sink
+        : new ForwardingSink(sink) {
+          @Override
+          public void table(Supplier<InputTable> table) {
+            super.table(() -> withoutLine(table.get(), "station : " + station));
+          }
+        };
   }
 
   /** Returns why the sheet was refused before any of its rows was read, else null. */
@@ -158,7 +178,11 @@ public final class Workbook {
       Sheet sheet, MergedRanges merges, ReaderOptions options) {
     String label = "sheet " + SheetNames.quoted(sheet);
     ArchiveMembers.Member member =
-        sheets.open(label, sink -> layer.openText(options, overlap.observe(sheet, sink)));
+        sheets.open(
+            label,
+            sink ->
+                layer.openText(
+                    options, overlap.observe(sheet, withoutSheetStation(sink, options))));
     try (Book.Rows rows = book.rows(sheet)) {
       var table = new SheetTable(merges, new CsvFeed(layer, book.format, member));
       var midnights = new Midnights();

@@ -3,7 +3,10 @@ package org.mesohub.format.table.layout;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
@@ -38,10 +41,12 @@ import org.mesohub.format.table.layout.providers.Wis2boxLayout;
 import org.mesohub.format.table.layout.stationlist.StationListLayout;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.mapping.MappingLine;
 import org.mesohub.format.text.LineCutter;
 
 /** Makes the reader of a delimited table: by its mapping, a known layout, or its headings. */
 public final class TableLayouts {
+  private static final ColumnMapping NO_CORRECTIONS = ColumnMapping.parse("");
   private static final TableLayout TOA5 = new Toa5Layout();
 
   /** The most specific first. */
@@ -100,14 +105,55 @@ public final class TableLayouts {
 
   /** The reader of a producer's file; throws if the profile has a question for the sender. */
   public static FormatReader reader(Profile profile, ReaderOptions options, RowSink sink) {
+    return reader(profile, NO_CORRECTIONS, options, sink);
+  }
+
+  /**
+   * The reader of a producer's file under the sender's mapping; null if that replaces the profile,
+   * as all but corrections of variables do.
+   */
+  public static @Nullable FormatReader corrected(
+      Supplier<@Nullable Profile> finder, ReaderOptions options, RowSink sink) {
+    ColumnMapping given = ColumnMapping.parse(options.hints().mapping());
+    Profile profile =
+        given.source().detectsColumns() && given.roles().isEmpty() ? finder.get() : null;
+    if (profile == null) {
+      return null;
+    }
+    ColumnMapping own = profile.mapping();
+    if (own.isLong() || own.isWide() || own.isStationList() || !own.source().question().isEmpty()) {
+      return null;
+    }
+    String lines =
+        Stream.concat(
+                own.written().stream(),
+                given.written().stream()
+                    .filter(line -> !line.assigns() && !line.key().matches("columns|zone")))
+            .map(MappingLine::text)
+            .collect(Collectors.joining("\n"));
+    // The producer's codes stay missing beside the sender's.
+    String missing =
+        given.settings().missing().isEmpty()
+            ? ""
+            : Stream.of(own, given)
+                .flatMap(one -> one.settings().missing().stream())
+                .collect(Collectors.joining(", ", "\nmissing : ", ""));
+    sink.applied(ReadOption.MAPPING);
+    return reader(
+        new Profile(profile.name(), ColumnMapping.parse(lines + missing)), given, options, sink);
+  }
+
+  private static FormatReader reader(
+      Profile profile, ColumnMapping given, ReaderOptions options, RowSink sink) {
     ColumnMapping mapping = profile.mapping();
     if (!mapping.source().question().isEmpty()) {
       throw profileRefusal(mapping.source().question());
     }
-    var context = new TableContext(options, settings(options.hints(), mapping, null), sink);
+    var context =
+        new TableContext(
+            options, settings(options.hints(), mapping, given.settings().zone()), sink);
     return new DelimitedReader(
-        context,
-        sample -> MappedPlanner.open(profile.name(), mapping, sample, ColumnMapping.parse("")));
+        context, sample -> MappedPlanner.open(profile.name(), mapping, sample, given));
   }
 
   private static FormatException profileRefusal(String text) {

@@ -2,7 +2,6 @@ package org.mesohub.format.table.layout.columns;
 
 import java.util.Optional;
 import java.util.Set;
-import org.mesohub.format.MappedVariables;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
@@ -81,15 +80,6 @@ public record ColumnGuess(Column column, Basis basis) {
       custom = ColumnNames.custom(custom.variable() + "_column", heading.unit(), ValueKind.DECIMAL);
     }
     return new ColumnGuess(custom, Basis.NONE);
-  }
-
-  /** Whether a mapping would take the label of a column for another one, as Visibility[]. */
-  public static boolean isAlias(Column column) {
-    try {
-      return !MappedVariables.column(ColumnNames.describe(column)).equals(Optional.of(column));
-    } catch (IllegalArgumentException e) {
-      return true;
-    }
   }
 
   public boolean lacksUnit() {

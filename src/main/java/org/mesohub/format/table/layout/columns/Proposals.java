@@ -60,6 +60,14 @@ public final class Proposals {
     return true;
   }
 
+  /** Asks about a column that is not stored at all. */
+  public void addSkipped(String reference, Meaning meaning, RowPeriod period) {
+    Question asked = question(reference, meaning, period, "but is not stored");
+    List<Question.Choice> choices = new ArrayList<>(asked.choices());
+    choices.add(new Question.Choice("ignore : " + reference, "leave it out"));
+    add(Question.ofColumn(reference, asked.reason(), asked.proposal(), choices));
+  }
+
   private static Question question(
       String reference, Meaning meaning, RowPeriod period, String reason) {
     String scale =

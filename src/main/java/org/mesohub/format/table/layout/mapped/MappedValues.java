@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
@@ -33,6 +36,11 @@ final class MappedValues {
   private final MappedFields fields;
   private final int intervalSeconds;
   private final boolean hasLayout;
+
+  /** The corrections of a profile; a detected mapping already contains its own. */
+  private final @Nullable MappingOverrides ofProfile;
+
+  private final Map<Integer, Column> stored = new TreeMap<>();
   private final SensorNumbers sensors = new SensorNumbers();
   private final Map<String, Series> byStation = new LinkedHashMap<>();
 
@@ -49,17 +57,21 @@ final class MappedValues {
     this.fields = fields;
     this.intervalSeconds = intervalSeconds;
     this.hasLayout = mapping.layout() != ColumnMapping.Layout.UNSTATED;
+    this.ofProfile = hasLayout ? null : found.corrections;
   }
 
   /** By station; under the empty id if the rows name it. */
   Map<String, Series> plan() {
+    if (ofProfile != null && !mapping.isWide()) {
+      addCorrected(ofProfile);
+    }
     mapping.targets().stream()
         .map(this::timed)
         .forEach(mapping.isWide() ? this::addStations : this::addMatches);
     fields.checkColumnSettings(
         byStation.values().stream().flatMap(one -> one.indexes.stream()).toList());
     if (!mapping.isWide()) {
-      addKept();
+      addOthers();
     }
     return byStation;
   }
@@ -80,7 +92,8 @@ final class MappedValues {
   private void addMatches(Target target) {
     String reference = target.reference();
     boolean isOptional = mapping.source().hasOptionalColumns();
-    if (!isOptional && References.findExact(table, reference) >= 0) {
+    int exact = isOptional ? -1 : References.findExact(table, reference);
+    if (exact >= 0 && (ofProfile == null || !ofProfile.mapping.source().detectsColumns())) {
       sensors.distinct(target.column());
       add(columns.index(reference), target);
       return;
@@ -96,18 +109,66 @@ final class MappedValues {
     }
   }
 
-  private void addKept() {
+  /** A corrected column keeps the profile's rules for its cells and its interval. */
+  private void addCorrected(MappingOverrides corrections) {
+    corrections.requireColumns();
     for (int index : columns.unused()) {
-      if (!columns.isUsed(index)
-          && !columns.isIgnored(index)
-          && Glob.matchesAny(mapping.source().kept(), table.name(index))) {
-        Column own =
-            ColumnGuess.unknown(table.heading(index))
-                .column()
-                .withInterval(mapping.timing().seconds());
-        add(index, new Target(table.name(index), sensors.distinct(own), Style.OWN));
+      Column column = corrections.target(index);
+      if (column != null) {
+        Optional<Target> replaced =
+            mapping.targets().stream()
+                .filter(one -> References.findAll(table, one.reference()).contains(index))
+                .findFirst();
+        int seconds =
+            replaced
+                .map(Target::column)
+                .filter(one -> one.variable().equals(column.variable()))
+                .map(Column::intervalSeconds)
+                .orElse(0);
+        Target target =
+            timed(
+                new Target(
+                    replaced.map(Target::reference).orElse(table.name(index)),
+                    column.intervalSeconds() == 0 ? column.withInterval(seconds) : column,
+                    Style.USUAL));
+        add(
+            index,
+            target.with(
+                sensors.distinct(column.intervalSeconds() == 0 ? target.column() : column)));
+      } else if (corrections.isIgnored(index)) {
+        columns.mention(index);
+        found.report.skipped(index);
       }
     }
+  }
+
+  private void addOthers() {
+    Map<Integer, Column> others = new TreeMap<>();
+    for (int index : columns.unused()) {
+      if (!columns.isIgnored(index)) {
+        others.put(
+            index,
+            ColumnGuess.unknown(table.heading(index))
+                .column()
+                .withInterval(mapping.timing().seconds()));
+      }
+    }
+    Map<Integer, Column> known =
+        ofProfile == null || others.isEmpty()
+            ? Map.of()
+            : new OtherColumns(found, mapping, ofProfile.proposals).weigh(stored, others);
+    others.forEach(
+        (index, own) -> {
+          if (!columns.isUsed(index)
+              && Glob.matchesAny(mapping.source().kept(), table.name(index))) {
+            add(
+                index,
+                new Target(
+                    table.name(index),
+                    sensors.distinct(known.getOrDefault(index, own)),
+                    Style.OWN));
+          }
+        });
   }
 
   private void addStations(Target target) {
@@ -146,6 +207,7 @@ final class MappedValues {
     Series series =
         byStation.computeIfAbsent(
             target.station(), id -> new Series(new ArrayList<>(), new ArrayList<>()));
+    stored.put(index, target.column());
     series.indexes.add(columns.use(index));
     if (!hasLayout) {
       found.report.column(index, target.column());

@@ -2,12 +2,14 @@ package org.mesohub.format.table.layout.mapped;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -16,9 +18,11 @@ import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.Proposals;
+import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.MappingLine;
+import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 
 /**
@@ -74,33 +78,53 @@ public final class MappingOverrides {
     return id.isEmpty() ? table.context().options().defaultNetwork() : id;
   }
 
-  /** An answer yields to a line of the sender for the same setting, target or column. */
+  /** An answer yields to the sender's line, or a later answer, for the same setting or column. */
   private ColumnMapping merged(ColumnMapping given, String answered) {
-    List<String> lines = new ArrayList<>(List.of(ColumnUses.DETECTED));
-    ColumnMapping answers = ColumnMapping.parse(ColumnUses.DETECTED + "\n" + answered);
+    List<MappingLine> lines = new ArrayList<>(given.written());
+    List<Target> variables = new ArrayList<>();
     Set<String> settled = new HashSet<>();
-    for (MappingLine line : given.written()) {
-      lines.add(line.text());
+    lines.stream().filter(MappingLine::assigns).forEach(line -> settled.addAll(positions(line)));
+    List<String> texts = answered.lines().toList();
+    for (int i = texts.size() - 1; i >= 0; i--) {
+      ColumnMapping answer = ColumnMapping.parse(ColumnUses.DETECTED + "\n" + texts.get(i));
+      MappingLine line = answer.written().get(answer.written().size() - 1);
+      List<String> columns = answer.filters().isEmpty() ? positions(line) : List.of();
+      if (!Collections.disjoint(columns, settled)) {
+        continue;
+      }
+      if (!answer.targets().isEmpty()) {
+        variables.addAll(0, answer.targets());
+      } else if (line.key().equals("ignore")
+          || lines.stream().noneMatch(other -> other.key().equals(line.key()))) {
+        lines.add(line);
+      } else {
+        continue;
+      }
       if (line.assigns()) {
-        line.columns().stream().flatMap(this::positions).forEach(settled::add);
+        settled.addAll(columns);
       }
     }
-    answers.targets().stream()
-        .filter(target -> given.values().containsValue(target.column()))
-        .flatMap(target -> positions(target.reference()))
-        .forEach(settled::add);
-    answers.written().stream()
-        .filter(line -> line.key().equals("ignore") || !given.states(line.key()))
-        .filter(
-            line -> line.columns().stream().flatMap(this::positions).noneMatch(settled::contains))
-        .forEach(line -> lines.add(line.text()));
-    return ColumnMapping.parse(String.join("\n", lines));
+    // The sender's own targets keep their sensors.
+    var sensors = new SensorNumbers();
+    given.values().values().forEach(sensors::distinct);
+    if (!given.values().isEmpty()) {
+      variables.replaceAll(target -> target.with(sensors.distinct(target.column())));
+    }
+    return ColumnMapping.parse(
+        lines.stream()
+            .map(MappingLine::text)
+            .collect(Collectors.joining("\n", ColumnUses.DETECTED + "\n", "")),
+        variables);
   }
 
-  /** The references by position; a name in a long table stays as it is. */
-  private Stream<String> positions(String reference) {
-    List<Integer> found = References.findAll(table, reference);
-    return found.isEmpty() ? Stream.of(reference) : found.stream().map(i -> "$" + (i + 1));
+  /** The columns of a line by position; a name in a long table stays as it is. */
+  private List<String> positions(MappingLine line) {
+    List<String> found =
+        line.columns().stream()
+            .flatMap(name -> References.findAll(table, name).stream())
+            .map(index -> "$" + (index + 1))
+            .toList();
+    return found.isEmpty() ? line.columns() : found;
   }
 
   static void applySettings(ColumnMapping mapping, TableContext context) {
@@ -133,9 +157,11 @@ public final class MappingOverrides {
     return index;
   }
 
-  /** Refuses a target for a column that the table lacks; not for long and wide tables. */
+  /** Refuses a line for a column that the table lacks; not for long and wide tables. */
   public void requireColumns() {
-    mapping.values().keySet().forEach(this::index);
+    Stream.of(mapping.values(), mapping.scales(), mapping.columnMissing())
+        .flatMap(byColumn -> byColumn.keySet().stream())
+        .forEach(this::index);
   }
 
   /**

@@ -50,7 +50,10 @@ final class Toa5Columns {
   private final @Nullable TableRow processing;
   private final MappingDraft draft;
 
-  /** By position, the column of release 0.1.0, and the variable that has taken its place. */
+  /**
+   * By position, the column of release 0.1.0 or before a correction, and the variable that has
+   * taken its place.
+   */
   private final Map<Integer, Column> moved = new HashMap<>();
 
   private final Map<Integer, String> firstNames = new HashMap<>();
@@ -126,6 +129,9 @@ final class Toa5Columns {
         moved.put(index, former);
       } else {
         draft.offer(corrected, draft.reference(index));
+        if (usual(index).isEmpty()) {
+          moved.put(index, timed(index, own(index, former)));
+        }
       }
     }
     // An everyday name keeps its own column too, which is where queries have always found it.
@@ -206,9 +212,13 @@ final class Toa5Columns {
   }
 
   private Column distinct(int index, Column meant) {
+    return sensors.distinct(timed(index, meant));
+  }
+
+  private Column timed(int index, Column meant) {
     boolean takesInterval =
         LoggerColumns.isAggregate(processing(index)) && meant.intervalSeconds() == 0;
-    return sensors.distinct(takesInterval ? meant.withInterval(intervalSeconds) : meant);
+    return takesInterval ? meant.withInterval(intervalSeconds) : meant;
   }
 
   private void store(int index, Column column, Style style) {
