@@ -21,7 +21,7 @@ class FieldFilesTest {
     assertThat(rows.get(0))
         .startsWith("Namitambo 2021-07-07T14:55:00Z")
         .contains("air_temperature[K]=288.7", "wind_speed[m/s]/3600s=3.077", "SLAT=-15.84")
-        .doesNotContain("altimeter_setting", "surface_air_pressure");
+        .doesNotContain("altimeter_setting[hPa]", "surface_air_pressure[hPa]");
   }
 
   @Test
@@ -53,7 +53,7 @@ class FieldFilesTest {
         .contains(
             "station : ?",
             "time = Datum_dummy + Tijd (UTC)",
-            "air_temperature[?] = temperature air")
+            "air_temperature[Cel] = temperature air")
         .doesNotContain("zone");
   }
 

@@ -86,8 +86,8 @@ final class RadioEvents {
     var row = new JsonRecord(event.line);
     event.values.forEach(
         (name, value) -> {
-          String label = mapping.contains(name) ? name : COUNTERS.getOrDefault(name, name);
-          row.put(label, value);
+          String label = COUNTERS.getOrDefault(name, name);
+          row.put(mapping.contains(name) && !mapping.contains("= " + label) ? name : label, value);
         });
     return row;
   }

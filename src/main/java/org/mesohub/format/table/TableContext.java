@@ -3,6 +3,7 @@ package org.mesohub.format.table;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
@@ -20,7 +21,7 @@ public final class TableContext {
   private TableSettings settings;
   private final RowSink sink;
   private final RejectReporter rejects;
-  private final NumberSyntax numbers;
+  private NumberSyntax numbers;
   final LineDecoder decoder;
   final BatchFiller filler;
   final CellWriter cells;
@@ -53,14 +54,21 @@ public final class TableContext {
 
   /** Completes what the sender has stated with what is known of the current table. */
   public void complete(
-      String station, @Nullable ZoneId zone, String timeFormat, List<String> missing) {
+      String station,
+      @Nullable ZoneId zone,
+      String timeFormat,
+      @Nullable Character decimal,
+      List<String> missing) {
+    if (given.decimal() == null && !Objects.equals(decimal, settings.decimal())) {
+      numbers = new NumberSyntax(decimal);
+    }
     settings =
         new TableSettings(
             given.station().isEmpty() ? station : given.station(),
             given.network(),
             given.zone() == null ? zone : given.zone(),
             given.timeFormat().isEmpty() ? timeFormat : given.timeFormat(),
-            given.decimal(),
+            given.decimal() == null ? decimal : given.decimal(),
             given.missing().isEmpty() ? missing : given.missing(),
             given.separator(),
             given.encoding(),
@@ -69,7 +77,7 @@ public final class TableContext {
 
   /** Forgets what was known of the previous table. */
   public void beginTable() {
-    settings = given;
+    complete("", null, "", null, List.of());
   }
 
   public RowSink sink() {

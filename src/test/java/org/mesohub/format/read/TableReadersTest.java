@@ -156,11 +156,11 @@ public class TableReadersTest {
     assertThat(all.rows())
         .containsExactly(
             "default/Uni_Hill 2014-01-02T06:55:00Z air_temperature[Cel]/300s=21.37"
-                + " AirTC_Max[Cel]/300s=22.1 wind_speed_of_gust[m/s]/300s=5.2"
+                + " air_temperature_maximum[Cel]/300s=22.1 wind_speed_of_gust[m/s]/300s=5.2"
                 + " lwe_thickness_of_precipitation_amount[mm]/300s=0 BattV_Min[V]/300s=12.9"
                 + " QNH[hPa]=1013.2 altimeter_setting[hPa]=1013.2",
             "default/Uni_Hill 2014-01-02T07:00:00Z air_temperature[Cel]/300s=missing"
-                + " AirTC_Max[Cel]/300s=missing wind_speed_of_gust[m/s]/300s=5.2"
+                + " air_temperature_maximum[Cel]/300s=missing wind_speed_of_gust[m/s]/300s=5.2"
                 + " lwe_thickness_of_precipitation_amount[mm]/300s=0.2 BattV_Min[V]/300s=12.9"
                 + " QNH[hPa]=1013.2 altimeter_setting[hPa]=1013.2");
   }

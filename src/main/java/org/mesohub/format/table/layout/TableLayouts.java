@@ -47,6 +47,8 @@ import org.mesohub.format.text.LineCutter;
 /** Makes the reader of a delimited table: by its mapping, a known layout, or its headings. */
 public final class TableLayouts {
   private static final ColumnMapping NO_CORRECTIONS = ColumnMapping.parse("");
+  private static final Pattern DETECTED =
+      Pattern.compile("(?im)^[\\h\\uFEFF]*+columns\\h*+[:=]\\h*+detected");
   private static final TableLayout TOA5 = new Toa5Layout();
 
   /** The most specific first. */
@@ -114,14 +116,19 @@ public final class TableLayouts {
    */
   public static @Nullable FormatReader corrected(
       Supplier<@Nullable Profile> finder, ReaderOptions options, RowSink sink) {
-    ColumnMapping given = ColumnMapping.parse(options.hints().mapping());
-    Profile profile =
-        given.source().detectsColumns() && given.roles().isEmpty() ? finder.get() : null;
+    // Other readers have mappings that a table could not take, so the text is not parsed first.
+    String text = options.hints().mapping();
+    Profile profile = DETECTED.matcher(text).find() ? finder.get() : null;
     if (profile == null) {
       return null;
     }
+    ColumnMapping given = ColumnMapping.parse(text);
     ColumnMapping own = profile.mapping();
-    if (own.isLong() || own.isWide() || own.isStationList() || !own.source().question().isEmpty()) {
+    if (!given.roles().isEmpty()
+        || own.isLong()
+        || own.isWide()
+        || own.isStationList()
+        || !own.source().question().isEmpty()) {
       return null;
     }
     String lines =

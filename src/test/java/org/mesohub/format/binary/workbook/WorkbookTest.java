@@ -348,7 +348,7 @@ public class WorkbookTest {
     byte[] book = book(List.of("name='North'", "name='South'"), sheet, sheet);
 
     assertThatThrownBy(() -> read(book, "", ""))
-        .hasMessageContaining("air_temperature[?] = temp")
+        .hasMessageContaining("air_temperature[Cel] = temp")
         .hasMessageNotContaining("station :");
   }
 

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -170,8 +171,8 @@ final class MappedFields {
     Column column = target.column();
     String reference = target.reference();
     var numbers = new NumberField(context, name, index, column);
-    List<String> missing = setting(mapping.columnMissing(), index, reference);
-    BigDecimal scale = setting(mapping.scales(), index, reference);
+    List<String> missing = corrected(ColumnMapping::columnMissing, index, reference);
+    BigDecimal scale = corrected(ColumnMapping::scales, index, reference);
     if (missing != null) {
       numbers.missing(missing);
     } else if (mapping.layout() == ColumnMapping.Layout.TOA5
@@ -224,6 +225,14 @@ final class MappedFields {
     if (!found.export.isCertain() && (isStated || hasLayout || target.style() == Style.OWN)) {
       evidence.watch(numbers, target.reference(), isStated);
     }
+  }
+
+  /** The sender's entry for a column goes before a profile's. */
+  private <T> @Nullable T corrected(
+      Function<ColumnMapping, Map<String, T>> entries, int index, String reference) {
+    MappingOverrides given = found.corrections;
+    T stated = given == null ? null : setting(entries.apply(given.mapping), index, reference);
+    return stated == null ? setting(entries.apply(mapping), index, reference) : stated;
   }
 
   private Stream<Map<String, ?>> columnSettings() {

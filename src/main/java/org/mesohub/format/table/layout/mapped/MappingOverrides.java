@@ -133,6 +133,7 @@ public final class MappingOverrides {
         mapping.roleConstants().getOrDefault(Role.STATION, ""),
         stated.zone(),
         stated.timeFormat(),
+        stated.decimal(),
         stated.missing());
   }
 

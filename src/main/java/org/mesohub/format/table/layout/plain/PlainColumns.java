@@ -60,6 +60,9 @@ final class PlainColumns {
   /** By reference, the meanings that were asked about. */
   private final Map<String, Meaning> proposed = new HashMap<>();
 
+  /** The own names of the corrected columns, under which an earlier put may have stored them. */
+  private final Map<Integer, Column> renamed = new HashMap<>();
+
   private final Set<String> offered = new HashSet<>();
 
   /**
@@ -85,6 +88,11 @@ final class PlainColumns {
     if (!export.isCertain()) {
       weigh(guesses);
     }
+    guesses
+        .values()
+        .forEach(
+            guess ->
+                renamed.values().removeIf(own -> own.variable().equals(guess.column().variable())));
     Set<Integer> flags = new FlagColumns(table).assign(guesses, inexact);
 
     guesses.forEach((index, guess) -> store(index, guess, flags.contains(index)));
@@ -157,6 +165,9 @@ final class PlainColumns {
     Column target = corrections.target(index);
     if (target == null) {
       return null;
+    }
+    if (detected.basis() == Basis.NONE) {
+      renamed.put(index, detected.column());
     }
     Column stated = period.applied(target);
     // The basis decides how cells are read, which a repetition must not change.
@@ -332,6 +343,10 @@ final class PlainColumns {
       table.warn(
           "column '%s' has no unit, and was stored as %s rather than as a known variable: add the unit to its heading, or use --mapping"
               .formatted(table.name(index), ColumnNames.describe(column)));
+    }
+    Column own = renamed.get(index);
+    if (own != null) {
+      table.context().sink().moved(own, column);
     }
     Column former = names.formerColumns.get(index);
     // A summary has also moved in time, which only a replacing put can follow.

@@ -82,6 +82,10 @@ public final class Toa5Layout implements TableLayout {
     var found = new FoundTable(table, ExportKind.NONE);
     if (mapping.describesColumns()) {
       found.station = station(table);
+      int seconds = table.context().options().hints().settings().intervalSeconds();
+      if (mapping.targets().stream().anyMatch(one -> one.column().intervalSeconds() == seconds)) {
+        table.context().sink().applied(ReadOption.INTERVAL);
+      }
       return MappedPlanner.open(mapping, found);
     }
     var draft = new MappingDraft(found, mapping);

@@ -71,7 +71,7 @@ class PlainTableTest {
   void the_offered_mapping_asks_only_what_is_open_and_works_once_answered() {
     TextInput input =
         TextInput.of(
-                "station,time,air_temperature,rh,Wind,note", "A,2024-05-01 12:00,65.3,55,7.2,ok")
+                "station,time,air_temperature,rh,Wind,note", "A,2024-05-01 12:00,35.3,55,7.2,ok")
             .zone("America/Denver");
 
     String refusal = input.refusal();
@@ -83,7 +83,7 @@ class PlainTableTest {
     assertThat(
             input.mapping(mapping.replace("ture[?]", "ture[degF]").replace("[?]", "[mph]")).rows())
         .containsExactly(
-            "A 2024-05-01T18:00:00Z TMPF=65.3 RELH=55 wind_speed[[mi_i]/h]=7.2 note[]!text=ok");
+            "A 2024-05-01T18:00:00Z TMPF=35.3 RELH=55 wind_speed[[mi_i]/h]=7.2 note[]!text=ok");
   }
 
   @Test
@@ -94,7 +94,7 @@ class PlainTableTest {
           .contains("'" + heading + "' has no unit");
     }
     assertThat(TextInput.of("station,time,humidity", "A," + TIME + ",0.55").refusal())
-        .contains("fraction");
+        .contains("# Proposed", "relative_humidity[1] = humidity");
   }
 
   @Test

@@ -61,7 +61,7 @@ class ProposedColumnsTest {
 
   @Test
   void columns_are_asked_about_while_the_time_is_open() {
-    TextInput input = TextInput.of("station,when,PRECIP,WSPD10MAVG", "A,noon,0,3");
+    TextInput input = TextInput.of("station,slot,PRECIP,WSPD10MAVG", "A,noon,0,3");
 
     assertThat(input.questions()).extracting(Question::column).contains("PRECIP", "WSPD10MAVG");
     assertThat(input.refusal()).contains("time = ?", "wind_speed[?] = WSPD10MAVG");
@@ -77,6 +77,13 @@ class ProposedColumnsTest {
     assertThat(only(input.answered(first, second))).endsWith("Z air_temperature[Cel]=20");
     assertThat(only(input.answered(first).mapping(DETECTED, second)))
         .endsWith("Z air_temperature[Cel]=20");
+  }
+
+  @Test
+  void an_answer_may_state_the_decimal_mark() {
+    TextInput input = TextInput.of("station;time;rain_mm;Count", "A;2024-05-01T12:00Z;0;1.250");
+
+    assertThat(only(input.answered("decimal : ,"))).endsWith("Count[]=1250");
   }
 
   @Test
@@ -122,7 +129,7 @@ class ProposedColumnsTest {
   @CsvSource({
     "precipitation[mm]/10min, precipitation[mm]/600s, lwe_thickness_of_precipitation_amount[mm]/600s",
     "rain[in], rain[in], lwe_thickness_of_precipitation_amount[[in_i]]",
-    "temperature[C], temperature[C], air_temperature[Cel]",
+    "temp[C], temp[C], air_temperature[Cel]",
     "humidity[%], humidity[%], relative_humidity[%]"
   })
   void an_everyday_target_keeps_its_name_and_the_variable_is_proposed(

@@ -90,7 +90,8 @@ class Toa5Test {
   @Test
   void the_processing_decides_what_a_column_is() {
     assertThat(cells("AirTC|Deg C|Max|9", "AirTC_Avg|Deg C|Avg|7", "AirTC_2|Deg C|Smp|8"))
-        .isEqualTo("AirTC_Max[Cel]/h=9 air_temperature[Cel]/h=7 air_temperature[Cel]=8");
+        .isEqualTo(
+            "air_temperature_maximum[Cel]/h=9 air_temperature[Cel]/h=7 air_temperature[Cel]=8");
     assertThat(cells("WindDir_StDev|Deg|Std|14", "WindDir_D1_WVT|Deg|WVc|250", "WS_ms|m/s|Max|9"))
         .isEqualTo(
             "WindDir_StDev[deg]/h=14 wind_from_direction[deg]/h=250 wind_speed_of_gust[m/s]/h=9");
