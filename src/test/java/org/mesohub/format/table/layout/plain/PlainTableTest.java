@@ -59,7 +59,6 @@ class PlainTableTest {
     "Indoor Temp (°C), Indoor_Temp[Cel]",
     "Temp (mV), Temp[mV]",
     "Temp Std (°C), Temp_Std[Cel]",
-    "Daily Rain (mm), Daily_Rain[mm]",
     "Solar (MJ/m2), Solar[MJ/m2]"
   })
   void a_heading_of_another_quantity_keeps_its_own_name(String heading, String column) {
@@ -68,22 +67,21 @@ class PlainTableTest {
   }
 
   @Test
-  void the_offered_mapping_asks_only_what_is_open_and_works_once_answered() {
+  void the_offered_mapping_has_proposals_and_works_once_answered() {
     TextInput input =
         TextInput.of(
-                "station,time,air_temperature,rh,Wind,note", "A,2024-05-01 12:00,35.3,55,7.2,ok")
+                "station,time,air_temperature,rh,Wind,note", "A,2024-05-01 12:00,15.3,55,7.2,ok")
             .zone("America/Denver");
 
     String refusal = input.refusal();
     String mapping = refusal.substring(refusal.indexOf("\n\n"));
 
     assertThat(mapping.lines().filter(line -> line.contains("?")))
-        .containsExactly("air_temperature[?] = air_temperature", "wind_speed[?] = Wind");
+        .containsExactly("wind_speed[?] = Wind");
     assertThat(input.mapping(mapping).refusal()).contains("still has a ?");
-    assertThat(
-            input.mapping(mapping.replace("ture[?]", "ture[degF]").replace("[?]", "[mph]")).rows())
+    assertThat(input.mapping(mapping.replace("[?]", "[mph]")).rows())
         .containsExactly(
-            "A 2024-05-01T18:00:00Z TMPF=35.3 RELH=55 wind_speed[[mi_i]/h]=7.2 note[]!text=ok");
+            "A 2024-05-01T18:00:00Z air_temperature[Cel]=15.3 RELH=55 wind_speed[[mi_i]/h]=7.2 note[]!text=ok");
   }
 
   @Test

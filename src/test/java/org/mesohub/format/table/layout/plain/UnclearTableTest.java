@@ -67,7 +67,7 @@ class UnclearTableTest {
 
   @Test
   void a_gap_filled_temperature_is_not_in_fahrenheit() {
-    assertThat(row("TA_F,P_F", "24.5,0").refusal()).contains("air_temperature[?] = TA_F");
+    assertThat(row("TA_F,P_F", "24.5,0").refusal()).contains("air_temperature[Cel] = TA_F");
     assertThat(row("TA_F", "24.5").read().warnings).singleElement().asString().contains("FLUXNET");
   }
 

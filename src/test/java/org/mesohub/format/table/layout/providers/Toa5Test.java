@@ -96,7 +96,7 @@ class Toa5Test {
         .isEqualTo(
             "WindDir_StDev[deg]/h=14 wind_from_direction[deg]/h=250 wind_speed_of_gust[m/s]/h=9");
     assertThat(cells("Rain_24h|mm|Smp|21", "BP_Change|Pa|Smp|-200"))
-        .isEqualTo("Rain_24h[mm]=21 BP_Change[Pa]=-200");
+        .isEqualTo("lwe_thickness_of_precipitation_amount[mm]/86400s=21 BP_Change[Pa]=-200");
   }
 
   @Test
