@@ -26,6 +26,7 @@ final class AcceptingReader implements FormatReader {
   private final RowSink sink;
   private final InputSpool spool;
   private final List<Question> accepted = new ArrayList<>();
+  private final List<Question> contradictions = new ArrayList<>();
   private String format = "";
   private int tables;
 
@@ -44,7 +45,7 @@ final class AcceptingReader implements FormatReader {
   public void finish() {
     try (spool) {
       int trials = 1;
-      while (accepted.addAll(newProposals()) && trials < TRIALS_MAX) {
+      while ((accepted.addAll(newProposals()) || revise()) && trials < TRIALS_MAX) {
         trials++;
       }
       if (tables > 1) {
@@ -61,6 +62,7 @@ final class AcceptingReader implements FormatReader {
 
   private List<Question> newProposals() {
     tables = 0;
+    contradictions.clear();
     try {
       // Without the known stations, which serve one reader.
       read(new AskingReader(answered().withDefaultNetwork(options.defaultNetwork()), new Trial()));
@@ -84,6 +86,19 @@ final class AcceptingReader implements FormatReader {
       }
       return fresh;
     }
+  }
+
+  /** Replaces the proposals, made from a sample, that the whole column contradicts. */
+  private boolean revise() {
+    List<Question> before = List.copyOf(accepted);
+    for (Question later : contradictions) {
+      // A proposal for two columns would conflict with the other's answer.
+      if (tables == 1 && later.proposal().split(" = ", -1).length == 2) {
+        accepted.replaceAll(
+            one -> one.column().equals(later.column()) ? later.withHeadings(one.headings()) : one);
+      }
+    }
+    return !accepted.equals(before);
   }
 
   private static boolean overlap(Question a, Question b) {
@@ -155,6 +170,11 @@ final class AcceptingReader implements FormatReader {
     @Override
     public void table(Supplier<InputTable> table) {
       tables++;
+    }
+
+    @Override
+    public void contradicted(Question question) {
+      contradictions.add(question);
     }
 
     @Override

@@ -44,6 +44,10 @@ public interface RowSink {
     warn(question.reason() + "; accepted: " + question.describe(question.proposal()));
   }
 
+  /** The question that a column would raise if its reading were not stated; a warning follows. */
+  @Internal(shared = true)
+  default void contradicted(Question question) {}
+
   /** Reports that an option was used, or that the input agrees with it. May be repeated. */
   default void applied(ReadOption option) {}
 

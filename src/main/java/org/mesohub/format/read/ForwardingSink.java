@@ -51,6 +51,11 @@ public abstract class ForwardingSink implements RowSink {
   }
 
   @Override
+  public void contradicted(Question question) {
+    sink.contradicted(question);
+  }
+
+  @Override
   public void warn(String text) {
     sink.warn(text);
   }

@@ -145,7 +145,7 @@ public final class TableEvidence {
     if (isContradicted) {
       throw FormatException.asking(
           questions.values().stream()
-              .map(Question::warning)
+              .map(TableEvidence::describe)
               .collect(
                   Collectors.joining(
                       "\n",
@@ -157,6 +157,13 @@ public final class TableEvidence {
     questions
         .values()
         .forEach(question -> table.context().sink().proposed(table.names(), question));
+  }
+
+  private static String describe(Question question) {
+    String kept = question.describe(question.choices().get(question.choices().size() - 1).value());
+    return (question.choices().size() > 1 ? question.warning() : question.reason())
+        + "; to store it as it was read, pass a --mapping with "
+        + kept;
   }
 
   private static boolean isReading(Column column) {
@@ -192,8 +199,7 @@ public final class TableEvidence {
                             .getOrDefault(own.withVariable(other), Optional.empty())
                             .orElse(null));
       }
-      if (finding != null
-          && (finding.isDecisive() || finding.proposes() || !watch.reading.isStated())) {
+      if (finding != null) {
         report(finding, watch.reading.question(finding), watch.reading.isStated());
       }
     }
@@ -205,6 +211,7 @@ public final class TableEvidence {
 
   private void report(Finding finding, Question question, boolean isStated) {
     if (isStated) {
+      table.context().sink().contradicted(question);
       String remedy = finding.proposes() ? " with " + question.describe(question.proposal()) : "";
       table.warn(
           "%s; it was stored as stated: if that is wrong, correct it%s and put the file with --replace"

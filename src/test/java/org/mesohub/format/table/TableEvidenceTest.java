@@ -86,6 +86,22 @@ class TableEvidenceTest {
   }
 
   @Test
+  void the_whole_column_revises_an_accepted_proposal() {
+    TextInput input = every(60, 1_000, "temp_c,Rain_amount_U (mm)", i -> "9," + total(600, i));
+    assertThat(input.accept().rows().get(0)).contains("precipitation_gauge_total");
+  }
+
+  @Test
+  void each_station_of_a_wide_table_is_judged_alone() {
+    assertProposes(
+        lines(
+            "time,A - rain_mm,B - rain_mm",
+            400,
+            i -> START.plusHours(i) + "," + amount(i) + "," + sinceMidnight(i)),
+        DAILY.replace("rain_mm", "B - rain_mm"));
+  }
+
+  @Test
   void a_stated_reading_is_stored_with_a_warning() {
     assertThat(
             every(60, 400, "rain_mm", TableEvidenceTest::amount)

@@ -82,13 +82,14 @@ public final class ValueCheck {
       case STATION -> stationPressure(neighbours.apply("surface_altitude"));
       case SEA_LEVEL, "altimeter_setting" -> seaLevelPressure();
       case "air_temperature" ->
-          reading.name().equals("TA_F")
+          reading.name().equals("TA_F") && !reading.isStated()
               ? Finding.doubt(
                   "in FLUXNET's files, _F means gap-filled and the unit is °C", in("Cel"))
               : tooHigh(45, "Cel", "[degF]");
       case "wind_speed" -> tooHigh(25, "m/s", "km/h");
       case "wind_speed_of_gust" ->
           column.intervalSeconds() >= 86_400
+                  && !reading.isStated()
                   && AmbiguousHeadings.isMaximumWind(Heading.of(reading.name()))
               ? Finding.doubt(
                   "it may be the highest mean wind",
@@ -218,7 +219,8 @@ public final class ValueCheck {
           reduced);
     }
     boolean isSettled =
-        Double.isNaN(hectopascals)
+        reading.isStated()
+            || Double.isNaN(hectopascals)
             || (hectopascals > PRESSURE.min && hectopascals < 950)
             || (elevation != null && Math.abs(metres) < 10 && !(elevation.quantile(1, "m") >= 10))
             || (expected < 1013.25 - WEATHER_HPA && hectopascals < expected + WEATHER_HPA / 4)
