@@ -60,10 +60,10 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
   /** AcuRite's sensors that may hang anywhere, of which a hub may have several. */
   private static final Pattern EXTRA_SENSOR = Pattern.compile("(?i)tower|ProIn|ProOut");
 
-  private static final Pattern OWN_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,31}");
+  private static final Pattern OWN_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,31}");
   private static final Pattern NOT_A_VALUE =
       Pattern.compile(
-          "(?i)network|station|time|mac|pin|.*id|.*(?:pass|pwd|key|token|secret|auth).*");
+          "(?i)network|station|time|mac|pin|.*(?<!hum)id|.*(?:pass|pwd|key|token|secret|auth).*");
   private static final int OWN_NAMES_MAX = 64;
 
   /**
@@ -129,7 +129,7 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
         .limit(OWN_NAMES_MAX)
         .forEach(
             name -> {
-              Column own = LoneHeading.of(name).own();
+              Column own = own(name);
               number(own, open.get(name))
                   .ifPresent(number -> values.putIfAbsent(own, Optional.of(number)));
             });
@@ -146,18 +146,32 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
         || ABSOLUTE_FIRMWARES.contains(fields.getOrDefault("softwaretype", ""))) {
       rules.addAll(SenderNames.rules("absolute-console"));
     }
+    if (fields.getOrDefault("softwaretype", "").matches("(?i)weewx.*")) {
+      rules.addAll(SenderNames.rules("weewx-console"));
+    }
+    if (fields.containsKey("siteid")) {
+      rules.addAll(SenderNames.rules("wow-console"));
+    }
     rules.addAll(SenderNames.rules(CONSOLE));
     return rules;
   }
 
-  /** Whether an unknown name can be taken neither for a variable nor for a part of a login. */
+  /** Whether an unknown name is that of a value, and no part of a login. */
   private static boolean isHarmless(String name) {
     return OWN_NAME.matcher(name).matches()
         && !NOT_A_VALUE.matcher(name).matches()
         && !name.endsWith(VariableDictionary.FLAGS)
-        && !SenderNames.isIgnored(CONSOLE, name)
-        && VariableDictionary.named(name).isEmpty()
-        && !LoneHeading.of(name).isKnown();
+        && !SenderNames.isIgnored(CONSOLE, name);
+  }
+
+  /** The column of an unknown name, which no query takes for a variable. */
+  private static Column own(String name) {
+    LoneHeading alone = LoneHeading.of(name);
+    return alone.isKnown()
+            || VariableDictionary.named(name).isPresent()
+            || Character.isDigit(name.charAt(0))
+        ? Column.decimal("reported_" + name.replaceAll("[.-]", "_"), 0, "")
+        : alone.own();
   }
 
   private static Optional<Decimal> number(Column column, @Nullable String text) {

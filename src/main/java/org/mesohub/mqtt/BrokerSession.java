@@ -78,7 +78,7 @@ final class BrokerSession {
     String prefix = "mqtt/" + digest(broker.url() + " " + clientId);
     this.topicsName = prefix + "/topics";
     this.log = new BrokerLog(broker.name(), services.clockMicros());
-    this.inbox = new Inbox(services, broker, prefix + "/arrivals", meters, log);
+    this.inbox = new Inbox(services, broker, prefix, meters, log);
   }
 
   private static String digest(String text) {
@@ -131,8 +131,12 @@ final class BrokerSession {
     opened.publishHandler(message -> received(opened, message));
     opened.closeHandler(closed -> lost(opened, "the connection was closed"));
     opened.exceptionHandler(failure -> lost(opened, explained(failure)));
-    inbox
-        .open()
+    services
+        .store()
+        .read(topicsName)
+        .compose(
+            topics ->
+                client == opened ? inbox.open(topics.length > 0) : Future.failedFuture("closed"))
         .compose(
             ready ->
                 client == opened

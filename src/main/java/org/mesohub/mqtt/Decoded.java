@@ -4,15 +4,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.config.MqttSettings.Subscription;
+import org.mesohub.format.Question;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.observation.ObservationBatch;
 
 /** The rows of one message, and what the operator should know of it. */
 final class Decoded implements RowSink {
-  private static final int REMARKS_MAX = 8;
+  private static final int REMARKS_MAX = 24;
 
   final ReceivedMessage message;
 
@@ -41,6 +43,12 @@ final class Decoded implements RowSink {
         : fault.isEmpty() ? Outcome.IGNORED : Outcome.UNREADABLE;
   }
 
+  void wrongClock() {
+    usesArrival = true;
+    warn(
+        "the sender's clock is not set, so the time of arrival is used; set it, or send old rows in a JSON array");
+  }
+
   void fail(String cause) {
     rows.clear();
     fault = cause;
@@ -66,5 +74,22 @@ final class Decoded implements RowSink {
     if (warnings.size() < REMARKS_MAX) {
       warnings.add(text);
     }
+  }
+
+  @Override
+  public void proposed(List<String> headings, Question question) {
+    if (question.column().isEmpty() || subscription == null) {
+      warn(question.reason());
+      return;
+    }
+    String lines =
+        question.proposal().isEmpty()
+            ? question.choices().stream()
+                .map(Question.Choice::value)
+                .collect(Collectors.joining("\" or \""))
+            : question.proposal();
+    warn(
+        "%s; it is stored as it is until you answer: mesohub answers set --network %s \"%s\""
+            .formatted(question.reason(), subscription.network(), lines.replace("\n", "\" \"")));
   }
 }

@@ -4,10 +4,14 @@ import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.config.MqttSettings.Broker;
+import org.mesohub.config.MqttSettings.Subscription;
+import org.mesohub.observation.TimeRange;
 import org.slf4j.event.Level;
 
 /**
@@ -25,6 +29,8 @@ final class Inbox {
 
   private final MqttSubscriber.Services services;
   private final String arrivalsName;
+  private final StoredSpans spans;
+  private final Set<Subscription> warnedOfQos = new HashSet<>();
   private final MessageDecoder decoder;
   private final MessageWriter writer;
   private final BrokerMeters meters;
@@ -42,17 +48,19 @@ final class Inbox {
   private boolean isAbandoned;
 
   /**
-   * @param arrivalsName the name of the {@link Arrivals} in the store
+   * @param prefix of the session's names in the store
    */
   Inbox(
       MqttSubscriber.Services services,
       Broker broker,
-      String arrivalsName,
+      String prefix,
       BrokerMeters meters,
       BrokerLog log) {
     this.services = services;
-    this.arrivalsName = arrivalsName;
-    this.decoder = new MessageDecoder(broker.subscriptions(), services.profiles());
+    this.arrivalsName = prefix + "/arrivals";
+    this.spans = new StoredSpans(services.store(), prefix + "/spans");
+    this.decoder =
+        new MessageDecoder(broker.subscriptions(), services.profiles(), services.answers());
     this.writer = new MessageWriter(services.api(), broker.url());
     this.meters = meters;
     this.log = log;
@@ -63,9 +71,14 @@ final class Inbox {
   }
 
   /** Takes over from the previous leader; while it is empty, before each connection. */
-  Future<?> open() {
+  Future<?> open(boolean hasSubscribed) {
     isAbandoned = false;
-    return services.store().read(arrivalsName).map(stored -> arrivals = new Arrivals(stored));
+    // Release 0.3.0 kept no spans, and may have stored any earlier time.
+    long until = hasSubscribed ? services.clockMicros().getAsLong() : TimeRange.TIME_MIN_MICROS;
+    return spans
+        .load(new TimeRange(TimeRange.TIME_MIN_MICROS, until))
+        .compose(loaded -> services.store().read(arrivalsName))
+        .map(stored -> arrivals = new Arrivals(stored));
   }
 
   /**
@@ -167,9 +180,11 @@ final class Inbox {
         .vertx()
         .executeBlocking(() -> messages.stream().map(decoder::decode).toList(), false)
         .compose(this::unlessAbandoned)
+        .map(spans::withoutReplays)
         .compose(decoded -> recordArrivals(decoded).map(decoded))
         .compose(this::unlessAbandoned)
         .compose(decoded -> writer.write(decoded).map(decoded))
+        .compose(decoded -> spans.record(decoded).map(decoded))
         .onComplete(this::written, this::failed);
   }
 
@@ -216,6 +231,16 @@ final class Inbox {
   private void report(Decoded one) {
     String topic = one.message.topic();
     meters.count(one.outcome());
+    if (!one.rows.isEmpty()
+        && !one.message.needsAcknowledgement()
+        && one.subscription != null
+        && one.subscription.qos() > 0
+        && warnedOfQos.add(one.subscription)) {
+      log.always(
+          Level.WARN,
+          "a message on %s has QoS 0, so those published while the node is away are lost; publish with QoS 1 (rtl_433: qos=1), or accept that with 'qos: 0' (The Things Stack has no other)"
+              .formatted(BrokerLog.printable(topic)));
+    }
     if (!one.fault.isEmpty()) {
       String what = one.rows.isEmpty() ? "a message" : "a row";
       String line = "%s on %s was discarded: %s".formatted(what, topic, one.fault);

@@ -1,23 +1,33 @@
 package org.mesohub.mqtt;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.config.MqttSettings.Subscription;
+import org.mesohub.format.Answers;
+import org.mesohub.format.ConsoleReport;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.JsonMessage;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.store.StoreException;
 
-/** Reads each message on its own, by the first subscription that matches its topic. Immutable. */
+/** Reads each message on its own, by the first subscription that matches its topic. Thread-safe. */
 final class MessageDecoder {
   static final int PAYLOAD_BYTES_MAX = 1 << 20;
 
@@ -30,17 +40,28 @@ final class MessageDecoder {
   /** A suggested mapping must not give one topic's station to all. */
   private static final Pattern DRAFT_STATION = Pattern.compile("(?m)^station : [^?\\n].*$");
 
+  private static final Pattern CONSOLE_FORM =
+      Pattern.compile("(?:\\w+=.*&)?(?:PASSKEY|PASSWORD|stationtype|dateutc|tempf)=");
+
+  /** Where clocks begin that were never set, in any zone. Other old times may be an archive's. */
+  private static final Pattern UNSET_CLOCK =
+      Pattern.compile("1970|(?:1969|1999|2006)-12-31|(?:2000|2007)-01");
+
   private record Wanted(Pattern ids, String storedAs) {}
 
-  private record Route(Subscription subscription, List<Wanted> stations) {}
+  private record Route(Subscription subscription, List<Wanted> stations, Set<String> matched) {}
 
   private final List<Route> routes;
   private final Profiles profiles;
+  private final Answers answers;
 
-  MessageDecoder(List<Subscription> subscriptions, Profiles profiles) {
+  MessageDecoder(List<Subscription> subscriptions, Profiles profiles, Answers answers) {
     this.routes =
-        subscriptions.stream().map(one -> new Route(one, wanted(one.stations()))).toList();
+        subscriptions.stream()
+            .map(one -> new Route(one, wanted(one.stations()), ConcurrentHashMap.newKeySet()))
+            .toList();
     this.profiles = profiles;
+    this.answers = answers;
   }
 
   private static List<Wanted> wanted(Map<String, String> stations) {
@@ -72,7 +93,7 @@ final class MessageDecoder {
     return wanted.length == levels.length;
   }
 
-  /** Never throws: a failure is the message's fault. */
+  /** Throws only {@link StoreException}: any other failure is the message's fault. */
   Decoded decode(ReceivedMessage message) {
     Route route =
         routes.stream()
@@ -92,6 +113,8 @@ final class MessageDecoder {
                 .strip()
                 .replaceAll("\\s*\n\\s*", " | ");
         decoded.fail(OPTION.matcher(cause).replaceAll("set the subscription's $1"));
+      } catch (StoreException e) {
+        throw e;
       } catch (RuntimeException e) {
         decoded.fail(e.toString());
       }
@@ -115,21 +138,70 @@ final class MessageDecoder {
             subscription.mapping(),
             true,
             ReadSettings.NONE.withStation(station));
-    // Stations are selected by batch.
-    int batchRows = route.stations().isEmpty() ? BATCH_ROWS : 1;
+    // Stations and replayed rows are selected by batch.
+    int batchRows = route.stations().isEmpty() && !message.isRetained() ? BATCH_ROWS : 1;
     ReaderOptions options =
         new ReaderOptions(batchRows, subscription.network())
             .withProfiles(profiles.select(subscription.format()))
+            .withAnswers(answers)
             .withHints(hints);
-    decoded.usesArrival = JsonMessage.read(message.payload(), options, decoded);
-    if (decoded.usesArrival && message.isRetained()) {
-      decoded.rows.clear();
+    String text = new String(message.payload(), StandardCharsets.ISO_8859_1).strip();
+    if (CONSOLE_FORM.matcher(text).lookingAt()) {
+      readConsole(text, subscription, station, decoded);
+    } else {
+      decoded.usesArrival = JsonMessage.read(message.payload(), options, route.matched(), decoded);
+      if (!text.startsWith("[")) {
+        replaceUnsetClock(decoded);
+      }
     }
     if (!station.isEmpty()) {
       decoded.rows.forEach(batch -> checkStation(batch, station));
     }
     if (!route.stations().isEmpty()) {
       select(route.stations(), decoded);
+    }
+    if (decoded.usesArrival && message.isRetained() && !decoded.rows.isEmpty()) {
+      decoded.rows.clear();
+      decoded.warnings.clear();
+      decoded.warn("a retained message is not stored, because its age is unknown; send a time");
+    }
+  }
+
+  private static void readConsole(
+      String form, Subscription subscription, String station, Decoded decoded) {
+    if (station.isEmpty()) {
+      throw new FormatException(
+          "a console's report names no station; set the subscription's station or stationLevel", 0);
+    }
+    if (!subscription.mapping().isEmpty()) {
+      decoded.warn("the mapping does not apply to a console's report");
+    }
+    Map<String, String> fields = new HashMap<>();
+    for (String pair : form.replaceAll("%(?!\\p{XDigit}{2})", "%25").split("&", -1)) {
+      String[] parts = URLDecoder.decode(pair, StandardCharsets.UTF_8).split("=", 2);
+      fields.putIfAbsent(parts[0], parts.length == 2 ? parts[1].strip() : "");
+    }
+    var key = new StationKey(subscription.network(), station);
+    ConsoleReport report = ConsoleReport.read(fields, key, decoded.message.arrivalMicros());
+    decoded.usesArrival = fields.getOrDefault("dateutc", "").matches("(?i)|now");
+    if (report.hasWrongClock()) {
+      decoded.wrongClock();
+    }
+    if (!report.row().columns().isEmpty()) {
+      decoded.batch(report.row());
+    }
+  }
+
+  private static void replaceUnsetClock(Decoded decoded) {
+    if (decoded.rows.size() != 1 || decoded.rows.get(0).rows() != 1) {
+      return;
+    }
+    long[] times = decoded.rows.get(0).timeMicros();
+    long arrival = decoded.message.arrivalMicros();
+    if (UNSET_CLOCK.matcher(Timestamps.format(times[0])).lookingAt()
+        || times[0] > arrival + 365 * Day.MICROS) {
+      times[0] = arrival;
+      decoded.wrongClock();
     }
   }
 

@@ -15,6 +15,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.MqttSettings;
 import org.mesohub.config.MqttSettings.Broker;
+import org.mesohub.format.Answers;
 import org.mesohub.format.profile.Profiles;
 
 /** Keeps a session with each configured broker while this node leads. It starts without them. */
@@ -31,6 +32,7 @@ public final class MqttSubscriber extends VerticleBase {
       NodeApi api,
       SessionStore store,
       Profiles profiles,
+      Answers answers,
       BooleanSupplier isLeader,
       MeterRegistry registry,
       LongSupplier clockMicros) {}

@@ -41,6 +41,7 @@ final class MqttModule {
               parts.api(),
               new RegisterStore(),
               parts.profiles(),
+              parts.answers(),
               parts.isLeader(),
               parts.registry(),
               parts.clockMicros());

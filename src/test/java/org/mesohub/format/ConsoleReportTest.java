@@ -41,7 +41,10 @@ class ConsoleReportTest {
           outtemp=6.3&UV=919&dailyrain=2 | air_temperature[Cel]=6.3 precipitation_since_local_midnight[mm]=2 uv_raw[]=919
           mt=5N1x38&sensor=01&tempf=80 | air_temperature[[degF]]=80
           mt=tower&sensor=02&tempf=70&baromin=28 | sensor02_temperature[[degF]]=70 surface_air_pressure[[in_i'Hg]]=28
-          leak_ch1=0&ID=1&PASSKEY=2&apiKey=3&TMPF=4&temperature=5&latitude=6&model=7&note=x&a b=8 | leak_ch1[]=0
+          leak_ch1=0&ID=1&PASSKEY=2&apiKey=3&TMPF=4&temperature=5&latitude=6&model=7&note=x&a b=8 | leak_ch1[]=0 reported_TMPF[]=4 reported_latitude[]=6 reported_temperature[]=5
+          visibility=5&24hourrainin=0.1&3hrain=2 | reported_3hrain[]=2 reported_rain_24_hours[[in_i]]=0.1 visibility_in_air[[nmi_i]]=5
+          softwaretype=weewx-5.4.0&soilmoisture=60 | reported_soilmoisture[]=60
+          soilmoisture=60 | volume_fraction_of_water_in_soil[%]=60
           """)
   void names_become_columns(String query, String expected) {
     assertThat(

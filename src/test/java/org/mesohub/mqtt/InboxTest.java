@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.node.CapturedLog;
@@ -19,6 +20,10 @@ import org.slf4j.event.Level;
 class InboxTest extends WithFakeNode {
   /** The inbox of a node that has just become the leader. */
   private Inbox inbox() {
+    return inbox(!stored.isEmpty());
+  }
+
+  private Inbox inbox(boolean hasSubscribed) {
     var inbox =
         new Inbox(
             services(),
@@ -26,7 +31,7 @@ class InboxTest extends WithFakeNode {
             "a",
             new BrokerMeters(registry, "b"),
             new BrokerLog("b", clock::get));
-    onContext(inbox::open);
+    onContext(() -> inbox.open(hasSubscribed));
     return inbox;
   }
 
@@ -97,8 +102,8 @@ class InboxTest extends WithFakeNode {
   @Test
   void a_closed_session_begins_no_put_because_its_successor_lacks_the_times() throws Exception {
     BlockingQueue<Promise<Void>> storing = new LinkedBlockingQueue<>();
-    beforeStoring = () -> Future.future(storing::add);
     Inbox inbox = inbox();
+    beforeStoring = () -> Future.future(storing::add);
     deliver(inbox, false, "{'rain_mm': 1}");
     Promise<Void> slow = next(storing);
 
@@ -135,5 +140,53 @@ class InboxTest extends WithFakeNode {
           .filteredOn(line -> line.contains("bounded: line "))
           .hasSize(BrokerLog.LINES_MAX + 1);
     }
+  }
+
+  private static boolean offer(
+      Inbox inbox, String topic, long seconds, boolean isRetained, Runnable acknowledge) {
+    byte[] payload = "{\"ts\": %d, \"temp_c\": 5}".formatted(seconds).getBytes(UTF_8);
+    return inbox.offer(topic, payload, 1, isRetained, false, acknowledge);
+  }
+
+  @Test
+  void the_next_leader_stores_only_the_retained_messages_that_are_new() throws Exception {
+    Inbox first = inbox();
+    try (var log = new CapturedLog()) {
+      onContext(
+          () ->
+              IntStream.range(0, 200)
+                      .allMatch(i -> offer(first, "wx/" + i, 1_700_000_000, false, null))
+                  && offer(first, "wx/0", 1_700_000_000, true, () -> acknowledged.add(1)));
+      assertThat(complete(null)).hasSize(200);
+      expectAcknowledged(1);
+      assertThat(log.text()).containsOnlyOnce("has QoS 0");
+    }
+    onContext(() -> offer(first, "wx/0", 1_700_000_060, false, () -> acknowledged.add(1)));
+    complete(null);
+    expectAcknowledged(1);
+
+    Inbox successor = inbox();
+    onContext(
+        () ->
+            offer(successor, "wx/0", 1_700_000_060, true, null)
+                && offer(successor, "wx/1", 1_700_000_000, true, null)
+                && offer(successor, "wx/2", 1_700_000_030, true, null)
+                && offer(successor, "wx/new", 1_700_000_000, true, null));
+
+    assertThat(complete(Reason.OVERLOADED))
+        .isEqualTo(complete(null))
+        .containsExactly(1_700_000_030_000_000L, 1_700_000_000_000_000L);
+  }
+
+  @Test
+  void a_session_without_spans_takes_earlier_retained_messages_for_replays() throws Exception {
+    Inbox upgraded = inbox(true);
+    long now = clock.get() / 1_000_000;
+    onContext(
+        () ->
+            offer(upgraded, "wx/a", now - 1, true, null)
+                && offer(upgraded, "wx/b", now, true, null));
+
+    assertThat(complete(null)).containsExactly(clock.get());
   }
 }

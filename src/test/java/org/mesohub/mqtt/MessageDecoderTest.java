@@ -10,6 +10,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.format.Answers;
 import org.mesohub.format.Collected;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.observation.ObservationBatch;
@@ -19,14 +21,16 @@ class MessageDecoderTest {
   /** In the second of the two hours from 02:00 in Berlin. */
   private static final String ARRIVAL = "2024-10-27T01:30:00Z";
 
-  private static Decoded decode(String keys, String payload, boolean isRetained) {
+  private Answers answers = Answers.NONE;
+
+  private Decoded decode(String keys, String payload, boolean isRetained) {
     long arrival = Instant.parse(ARRIVAL).toEpochMilli() * 1_000;
     byte[] bytes = payload.replace('\'', '"').getBytes(UTF_8);
-    return new MessageDecoder(Brokers.with(keys).subscriptions(), Profiles.SHIPPED)
+    return new MessageDecoder(Brokers.with(keys).subscriptions(), Profiles.SHIPPED, answers)
         .decode(new ReceivedMessage("wx/shed/up", bytes, isRetained, false, 0, arrival, null));
   }
 
-  private static List<String> rows(String keys, String payload) {
+  private List<String> rows(String keys, String payload) {
     Decoded decoded = decode(keys, payload, false);
     assertThat(decoded.fault).isEmpty();
     List<String> rows = new ArrayList<>();
@@ -84,6 +88,7 @@ class MessageDecoderTest {
       quoteCharacter = '`',
       value = {
         "{'time': '2024-05-01T12:00:00Z', 'temp_c': 5}",
+        "PASSKEY=12&dateutc=2024-05-01+12%3A00%3A00&tempf=5&model=5%",
         "{'ts': 1714564800, 'temp_c': 5}",
         "{'timestamp': 1714564800000, 'temp_c': 5}",
         "{'measured_at': '2024-05-01T14:00:00+02:00', 'temp_c': 5}",
@@ -106,13 +111,92 @@ class MessageDecoderTest {
         .containsExactly("home/S 2024-05-01T12:00:00Z [wind_speed=2]");
   }
 
-  @Test
-  void the_mapping_that_a_refusal_suggests_works() {
-    String fault = decode("stationLevel: 1", "{'temperature': 5}", false).fault;
-    String draft = fault.split("mapping:", 2)[1].replace(" | ", "\\n").replace("[?]", "[Cel]");
+  /** A payload as it is, and as The Things Stack delivers it. */
+  private static List<String> plainAndUplink(String payload) {
+    return List.of(
+        payload,
+        "{'end_device_ids': {'device_id': 'S'}, 'uplink_message': {'decoded_payload': %s}}"
+            .formatted(payload));
+  }
 
-    assertThat(rows("stationLevel: 2, mapping: \"" + draft + "\"", "{'temperature': 5}"))
-        .containsExactly("home/shed " + ARRIVAL + " [air_temperature=5]");
+  private void assertCells(String keys, String payload, String cells) {
+    assertThat(rows("station: S" + keys, payload))
+        .as(payload)
+        .containsExactly("home/S " + ARRIVAL + " [" + cells + "]");
+  }
+
+  @Test
+  void a_field_in_question_is_kept_until_it_is_answered() {
+    for (String payload : plainAndUplink("{'temperature': 15}")) {
+      answers = Answers.NONE;
+      assertCells("", payload, "temperature=15");
+      assertThat(decode("station: S", payload, false).warnings)
+          .singleElement()
+          .asString()
+          .contains("answers set --network home \"air_temperature[Cel] = temperature\"");
+
+      answers =
+          answers.withLines(
+              (network, fields) ->
+                  fields.equals(List.of("temperature"))
+                      ? "air_temperature[Cel] = temperature\nscale temperature : 0.1"
+                      : "");
+      assertCells("", payload, "air_temperature=1.5");
+      assertCells(
+          ", mapping: 'soil_temperature[Cel] = temperature'", payload, "soil_temperature=15");
+    }
+  }
+
+  @Test
+  void a_running_series_keeps_its_name() {
+    for (String payload : plainAndUplink("{'OutAirT_degC': 15}")) {
+      answers = Answers.NONE;
+      assertCells("", payload, "air_temperature=15");
+      answers = answers.withStored((network, column) -> column.variable().startsWith("OutAirT"));
+      assertCells("", payload, "OutAirT_degC=15");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'m': [{'measurementId': '4097', 'measurementValue': 13.3}]} | | air_temperature=13.3 |
+          {'m': [[{'measurementId': 4113, 'measurementValue': 2}], [{'measurementId': 4213, 'measurementValue': 9}, {'measurementId': 4190, 'measurementValue': 1}]]} | | lwe_precipitation_rate=2, precipitation_gauge_total=9, uv_index=1 |
+          {'m': [{'name': 'Air Temperature', 'unit': 'C', 'value': 4}, 7]} | | air_temperature=4 | 'm.1'
+          {'m': [{'n': 'temp_c', 'v': 4}, {'n': 'temp_c', 'v': 5}, {'n': 'humidity', 'v': 50}]} | | relative_humidity=50 | 'm.0.v'
+          {'valid': true, 'm': [{'t': 4}]} | air_temperature[Cel] = m.0.t | air_temperature=4 |
+          {'m': [[40]]} | air_temperature[Cel] = m[0][0]\\nscale m[0][0] : 0.1 | air_temperature=4.0 |
+          {'t': 4} | air_temperature[Cel] = t\\nwind_speed[m/s] = m.9 | air_temperature=4 | 'm.9' has matched no field
+          """)
+  void arrays_are_read_by_names_and_paths(
+      String fields, String mapping, String cells, String warning) {
+    String keys = mapping == null ? "" : ", mapping: \"" + mapping + "\"";
+    for (String payload : plainAndUplink(fields)) {
+      assertCells(keys, payload, cells);
+      assertThat(decode("station: S" + keys, payload, false).warnings)
+          .hasSize(warning == null ? 0 : 1)
+          .allMatch(text -> text.contains(warning));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'Time': '1970-01-01T00:00:12', 'temp_c': 3}",
+        "{'timestamp': 12, 'temp_c': 3}",
+        "{'ts': 946684812, 'temp_c': 3}",
+        "{'time': '2036-02-07T06:28:16Z', 'temp_c': 3}",
+        "{'dateTime': 12, 'outTemp_C': 3}",
+        "PASSKEY=12&dateutc=2000-01-01+00%3A00%3A12&tempf=3"
+      })
+  void an_unset_clock_yields_to_the_arrival(String payload) {
+    assertCells("", payload, "air_temperature=3");
+    assertThat(decode("station: S", payload, false).warnings)
+        .anyMatch(text -> text.contains("clock is not set"));
+    assertThat(decode("station: S", payload, true).outcome()).isEqualTo(Outcome.IGNORED);
   }
 
   @Test
@@ -138,7 +222,7 @@ class MessageDecoderTest {
       value = {
         "station: S | 21.5 | is no JSON object",
         "station: S | {'temp_c': 5 | ends too early",
-        "station: S | {'temperature': 5} | has no unit",
+        "qos: 1 | PASSKEY=12&tempf=60 | set the subscription's station",
         "station: S | {'station': 'T', 'temp_c': 5} | names the station T",
         "station: S | {'model': 'Acme-TH', 'id': 7, 'temperature_C': 5} | stations: {Acme-TH-7: S}",
         "qos: 1 | {'temp_c': 5} | set the subscription's station",

@@ -25,6 +25,7 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.format.Answers;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.observation.ObservationBatch;
 
@@ -90,7 +91,7 @@ abstract class WithFakeNode {
           }
         };
     return new MqttSubscriber.Services(
-        vertx, "c", api, store, Profiles.SHIPPED, () -> true, registry, clock::get);
+        vertx, "c", api, store, Profiles.SHIPPED, Answers.NONE, () -> true, registry, clock::get);
   }
 
   static <T> T next(BlockingQueue<T> queue) throws InterruptedException {

@@ -11,14 +11,17 @@ final class FeedReport {
 
   private final Console console;
   private final NodeClient client;
+  private final PutOptionsGroup options;
   private final boolean json;
   private final boolean dryRun;
   private final SeenMessages printed = new SeenMessages();
   private boolean checkedPositions;
 
-  FeedReport(Console console, NodeClient client, boolean json, boolean dryRun) {
+  FeedReport(
+      Console console, NodeClient client, PutOptionsGroup options, boolean json, boolean dryRun) {
     this.console = console;
     this.client = client;
+    this.options = options;
     this.json = json;
     this.dryRun = dryRun;
   }
@@ -33,7 +36,7 @@ final class FeedReport {
             .clearNotes()
             .addAllNotes(printed.unseen(done.getNotesList()))
             .clearWarnings()
-            .addAllWarnings(printed.unseen(done.getWarningsList()))
+            .addAllWarnings(printed.unseen(options.withoutDoubts(done).getWarningsList()))
             .build();
     PutReport.print(console, file, news, false, dryRun);
     if (done.getWithoutPosition() > 0 && !dryRun && !checkedPositions) {

@@ -45,7 +45,7 @@ final class FollowDestination implements FeedTarget {
     this.client = client;
     this.options = options;
     this.stop = stop;
-    this.report = new FeedReport(console, client, false, false);
+    this.report = new FeedReport(console, client, options, false, false);
   }
 
   @Override

@@ -351,7 +351,7 @@ public final class PutCommand extends ClientCommand {
               console,
               client,
               fetcher,
-              new FeedReport(console, client, json, dryRun),
+              new FeedReport(console, client, options, json, dryRun),
               name -> options.header(name).setDryRun(dryRun).build(),
               pause,
               retries)

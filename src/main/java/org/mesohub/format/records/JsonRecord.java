@@ -35,6 +35,10 @@ final class JsonRecord {
       return !isString && text.equals("null");
     }
 
+    boolean isBoolean() {
+      return text.equals("true") || text.equals("false");
+    }
+
     /** As the cell of a CSV file. */
     String cell() {
       return isNull() ? "" : text;
@@ -83,6 +87,24 @@ final class JsonRecord {
         addMembers(name + ".", depth + 1, json, decoder);
       } else {
         put(name, Value.of(json, decoder));
+      }
+    }
+  }
+
+  /** Adds the scalars at a cursor by their paths; elements of arrays are named {@code a.0}. */
+  void addLeaves(String path, int depth, JsonCursor json, LineDecoder decoder) {
+    char bracket = json.peek();
+    if ((bracket != '[' && bracket != '{') || depth > 2 * DEPTH_MAX) {
+      put(path, Value.of(json, decoder));
+      return;
+    }
+    json.enter(bracket);
+    for (int i = 0; json.element(); i++) {
+      String inner = path + "." + (bracket == '[' ? String.valueOf(i) : json.text(decoder));
+      if (inner.length() > NAME_CHARS_MAX || values.size() >= VALUES_MAX) {
+        json.skip();
+      } else {
+        addLeaves(inner, depth + 1, json, decoder);
       }
     }
   }

@@ -4,12 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.Answers;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
+import org.mesohub.format.Question;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
@@ -26,6 +32,8 @@ import org.mesohub.format.text.LineDecoder;
 public final class MessageReader {
   private static final Pattern ISO_TIME = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9]{2}");
   private static final Pattern EPOCH = Pattern.compile("[12][0-9]{9}(?:[0-9]{3}|\\.[0-9]*)?");
+  private static final Pattern UPTIME_KEY =
+      Pattern.compile("(?i)(.*\\.)?(ts|time|timestamp|epoch)");
   private static final byte[] UTF8_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
   private MessageReader() {}
@@ -40,20 +48,21 @@ public final class MessageReader {
   }
 
   /** Returns whether the time of arrival was used. */
-  public static boolean read(byte[] payload, ReaderOptions options, RowSink sink) {
+  public static boolean read(
+      byte[] payload, ReaderOptions options, Set<String> matched, RowSink sink) {
     int from =
         payload.length > UTF8_MARK.length && payload[0] == UTF8_MARK[0] ? UTF8_MARK.length : 0;
     JsonRecord row = onlyObject(payload, from);
     Sender sender = row == null ? null : Sender.of(row, options);
     if (row == null
         || (sender == null && isDocument(row, Outline.of(payload, from, payload.length)))) {
-      readDocument(payload, from, options, sink);
+      readAnswered(options, sink, answered -> readDocument(payload, from, answered, sink));
       return false;
     }
     Instant arrival = Instant.EPOCH.plus(options.hints().arrivalMicros(), ChronoUnit.MICROS);
     return sender == null
-        ? readPlain(row, arrival, options, sink)
-        : SenderTable.readMessage(sender, row, arrival, options, sink);
+        ? readPlain(row, arrival, options, matched, sink)
+        : SenderTable.readMessage(sender, row, arrival, options, matched, sink);
   }
 
   /** The record of a payload that is one object; null for other JSON. */
@@ -99,12 +108,18 @@ public final class MessageReader {
   }
 
   private static boolean readPlain(
-      JsonRecord row, Instant arrival, ReaderOptions options, RowSink sink) {
+      JsonRecord row, Instant arrival, ReaderOptions options, Set<String> matched, RowSink sink) {
     SourceHints hints = options.hints();
     Profile profile = hints.mapping().isEmpty() ? options.profiles().selectedProfile() : null;
     String mapping = hints.mapping();
     String time = timeKey(row);
     boolean isTimeMapped = profile != null || SenderTable.mapsTime(mapping);
+    if (time != null
+        && !isTimeMapped
+        && UPTIME_KEY.matcher(time).matches()
+        && row.values.keySet().stream().map(Heading::of).filter(KeyHeadings::isTime).count() == 1) {
+      row.put(time, new JsonRecord.Value(SenderTable.epochIfUnset(row.cell(time)), true));
+    }
     boolean usesArrival =
         time == null
             && (!isTimeMapped
@@ -124,13 +139,63 @@ public final class MessageReader {
           ColumnMapping.parse(mapping).roles().containsKey(ColumnMapping.Role.STATION);
       mapping += namesStation ? "" : "\nstation = " + Sender.STATION;
     }
-    var table = new RecordTable(options.withHints(hints.withMapping(mapping)), sink);
-    if (profile != null) {
-      table.profile(names -> profile);
+    var rules =
+        new FieldRules(
+            profile == null ? ColumnMapping.parse(mapping) : profile.mapping(), options, matched);
+    ArrayFields.expand(row, rules::names, sink);
+    if (profile == null && !rules.mapping().isLong() && !rules.mapping().isWide()) {
+      rules.saw(row.values.keySet());
+      rules.warnOfUnmatched(sink);
     }
-    table.add(row);
-    table.finish();
+    readAnswered(
+        options.withHints(hints.withMapping(mapping)),
+        sink,
+        answered -> {
+          var table = new RecordTable(answered, sink);
+          if (profile != null) {
+            table.profile(names -> profile);
+          }
+          table.add(row);
+          table.finish();
+        });
     return usesArrival;
+  }
+
+  /**
+   * Reads with the answers for single fields. A message cannot be sent again, so the fields whose
+   * questions refuse it are kept as they are.
+   */
+  private static void readAnswered(
+      ReaderOptions options, RowSink sink, Consumer<ReaderOptions> read) {
+    Answers given = options.answers();
+    Map<String, String> kept = new LinkedHashMap<>();
+    ReaderOptions answered =
+        options.withAnswers(
+            given.withLines(
+                (network, fields) ->
+                    fields.stream()
+                        .map(
+                            field -> kept.getOrDefault(field, given.lines(network, List.of(field))))
+                        .collect(Collectors.joining("\n"))));
+    try {
+      read.accept(answered);
+    } catch (FormatException e) {
+      List<Question> open = e.questions().stream().filter(one -> !one.column().isEmpty()).toList();
+      if (open.isEmpty()) {
+        throw e;
+      }
+      open.forEach(one -> kept.put(one.column(), keepingLine(one)));
+      read.accept(answered);
+      open.forEach(one -> sink.proposed(List.of(one.column()), one));
+    }
+  }
+
+  private static String keepingLine(Question question) {
+    return question.choices().stream()
+        .filter(choice -> choice.label().startsWith("keep"))
+        .map(Question.Choice::value)
+        .findFirst()
+        .orElse("");
   }
 
   /** The member that most likely holds the time; null if none can. */
@@ -138,6 +203,9 @@ public final class MessageReader {
     String likely = null;
     for (Map.Entry<String, JsonRecord.Value> member : row.values.entrySet()) {
       Heading heading = Heading.of(member.getKey());
+      if (member.getValue().isBoolean()) {
+        continue;
+      }
       if (KeyHeadings.isOnlyTime(heading) || heading.key().equals("year")) {
         return member.getKey();
       }

@@ -2,6 +2,7 @@ package org.mesohub.format.records;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 
@@ -24,5 +25,9 @@ record Reading(String station, String time, Map<String, Cell> cells) {
 
   void put(String name, JsonRecord.Value value, @Nullable Column column) {
     cells.put(name, new Cell(value, column));
+  }
+
+  JsonRecord.Value value(String name) {
+    return Objects.requireNonNull(cells.get(name)).value();
   }
 }

@@ -26,10 +26,16 @@ import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
-import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.OwnNames;
+import org.mesohub.format.table.layout.columns.ColumnGuess;
+import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
+import org.mesohub.format.table.layout.columns.ColumnMeanings;
 import org.mesohub.format.table.layout.columns.LoneHeading;
+import org.mesohub.format.table.layout.columns.Meaning;
+import org.mesohub.format.table.layout.columns.Proposals;
+import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
@@ -48,30 +54,46 @@ final class SenderTable {
   private static final Pattern NO_HEADING = Pattern.compile("[^\\p{L}\\p{N}_.%-]");
   private static final Duration LIVE_WITHIN = Duration.ofMinutes(20);
   private static final int NAMES_SHOWN_MAX = 50;
+  private static final int WEIGHED_MAX = 64;
 
   /** A line whose column no sender has; it makes a mapping without variables valid. */
   private static final String PLACEHOLDER = "mesohub_placeholder[] = $9999";
 
   private static final ColumnMapping UNMAPPED = extending("");
 
+  private static final Column UNKNOWN =
+      Column.decimal("unknown", 0, HeadingVocabulary.UNKNOWN_UNIT);
+
   private record Source(String name, Column column) {}
 
   private final Sender sender;
   private final RowSink sink;
   private final ColumnMapping mapping;
+  private final FieldRules rules;
   private final RecordTable table;
   private final Map<Source, String> headings = new HashMap<>();
   private final Map<String, Column> columns = new HashMap<>();
-  private final Map<String, Column> ownColumns = new HashMap<>();
+  private final Map<String, BigDecimal> scales = new HashMap<>();
+  private final Map<String, List<String>> missing = new HashMap<>();
+  private final Map<String, ColumnMapping> answers = new HashMap<>();
+
+  /** The results of {@link #weigh}, by its arguments without the values. */
+  private final Map<List<?>, Map<String, Column>> weighed = new HashMap<>();
+
   private final Set<String> taken = new HashSet<>(OwnNames.KEYS);
   private final Set<String> texts = new TreeSet<>();
   private long skipped;
 
   SenderTable(Sender sender, ReaderOptions options, RowSink sink) {
+    this(sender, options, new HashSet<>(), sink);
+  }
+
+  private SenderTable(Sender sender, ReaderOptions options, Set<String> matched, RowSink sink) {
     SourceHints hints = options.hints();
     this.sender = sender;
     this.sink = sink;
-    this.mapping = hints.mapping().isEmpty() ? UNMAPPED : extending(hints.mapping());
+    this.rules = rules(options, matched);
+    this.mapping = rules.mapping();
     if (!mapping.filters().isEmpty()
         || !mapping.roles().keySet().equals(Set.of(ColumnMapping.Role.TIME))) {
       throw new FormatException(
@@ -83,6 +105,11 @@ final class SenderTable {
     this.table = new RecordTable(options.withHints(hints.withMapping("")), sink);
     table.profile(this::profile);
     sink.applied(ReadOption.MAPPING);
+  }
+
+  private static FieldRules rules(ReaderOptions options, Set<String> matched) {
+    String lines = options.hints().mapping();
+    return new FieldRules(lines.isEmpty() ? UNMAPPED : extending(lines), options, matched);
   }
 
   /** Whether a mapping has a line for the time, and thus describes whole records. */
@@ -102,19 +129,29 @@ final class SenderTable {
 
   /** Reads the only record of a message; returns whether the time of arrival was used. */
   static boolean readMessage(
-      Sender sender, JsonRecord row, Instant arrival, ReaderOptions options, RowSink sink) {
-    List<Reading> readings = unpack(sender, row, sink);
+      Sender sender,
+      JsonRecord row,
+      Instant arrival,
+      ReaderOptions options,
+      Set<String> matched,
+      RowSink sink) {
+    List<Reading> readings = unpack(sender, row, rules(options, matched), sink);
     SourceHints hints = options.hints();
     if (readings.stream().anyMatch(reading -> !reading.station().isEmpty())) {
       hints = hints.withSettings(hints.settings().withStation(""));
     }
-    var table = new SenderTable(sender, options.withHints(hints), sink);
+    var table = new SenderTable(sender, options.withHints(hints), matched, sink);
     for (Reading reading : readings) {
-      String time = reading.time().isEmpty() ? arrival.toString() : reading.time();
-      table.add(reading, resolved(time, hints.zone(), arrival), row.line);
+      String time = reading.time().isEmpty() ? arrival.toString() : epochIfUnset(reading.time());
+      table.add(reading, resolved(time, hints.zone(), arrival), readings.size() == 1, row.line);
     }
     table.finish();
     return readings.stream().anyMatch(reading -> reading.time().isEmpty());
+  }
+
+  /** The epoch for the time of a clock that counts from its start, which needs no zone. */
+  static String epochIfUnset(String time) {
+    return time.matches("[0-9]{1,7}|1970-.*") ? Instant.EPOCH.toString() : time;
   }
 
   /** Resolves a local time that the end of summer time repeats, if it has only just passed. */
@@ -135,14 +172,15 @@ final class SenderTable {
     }
   }
 
-  private static List<Reading> unpack(Sender sender, JsonRecord row, RowSink sink) {
+  private static List<Reading> unpack(
+      Sender sender, JsonRecord row, FieldRules rules, RowSink sink) {
     if (!sender.mayHaveSent(row)) {
       String keys = String.join(",", row.values.keySet());
       new RejectReporter(sink).add(row.line, "the record is not of " + sender.format, keys);
       return List.of();
     }
     return switch (sender) {
-      case TTS -> Uplinks.unpack(row, sink);
+      case TTS -> Uplinks.unpack(row, rules, sink);
       case RTL_433 -> RadioEvents.unpack(row);
       case WEEWX -> WeewxPackets.unpack(row);
     };
@@ -153,12 +191,13 @@ final class SenderTable {
   }
 
   void add(JsonRecord row) {
-    List<Reading> readings = unpack(sender, row, sink);
+    List<Reading> readings = unpack(sender, row, rules, sink);
     skipped += readings.isEmpty() ? 1 : 0;
-    readings.forEach(reading -> add(reading, reading.time(), row.line));
+    readings.forEach(reading -> add(reading, reading.time(), readings.size() == 1, row.line));
   }
 
-  private void add(Reading reading, String time, long line) {
+  private void add(Reading reading, String time, boolean isAlone, long line) {
+    rules.saw(reading.cells().keySet());
     var row = new JsonRecord(line);
     row.put(Sender.TIME, new JsonRecord.Value(iso(time), true));
     if (!reading.station().isEmpty()) {
@@ -166,15 +205,24 @@ final class SenderTable {
     }
     int keys = row.values.size();
     var sensors = new SensorNumbers();
+    Map<String, Column> found = new LinkedHashMap<>();
+
     reading
         .cells()
         .forEach(
             (name, cell) -> {
               Column column = column(name, cell);
               if (column != null) {
-                row.put(heading(new Source(name, sensors.distinct(column))), cell.value());
+                found.put(name, column);
               }
             });
+    if (found.values().stream().anyMatch(SenderTable::isOpen)) {
+      // Other senders define their names, and a normalized payload prevails over the decoded one.
+      found.putAll(weighed(reading, found, sender == Sender.TTS && isAlone));
+    }
+    found.forEach(
+        (name, column) ->
+            row.put(heading(new Source(name, sensors.distinct(column))), reading.value(name)));
     if (row.values.size() > keys) {
       table.add(row);
     } else {
@@ -189,18 +237,19 @@ final class SenderTable {
     return Instant.EPOCH.plusNanos(new BigDecimal(time).movePointRight(9).longValue()).toString();
   }
 
-  /** The column of a cell; null if it is not stored. */
+  /** The column of a cell; null if it is not stored, and without a unit if it must be weighed. */
   private @Nullable Column column(String name, Reading.Cell cell) {
-    if (cell.value().isNull() || Glob.matchesAny(mapping.source().ignored(), name)) {
+    ColumnMapping stated = stated(name);
+    if (cell.value().isNull() || Glob.matchesAny(stated.source().ignored(), name)) {
       return null;
     }
-    for (Map.Entry<String, Column> line : mapping.values().entrySet()) {
-      if (Glob.matchesAny(Glob.alternatives(line.getKey()), name)) {
+    for (Map.Entry<String, Column> line : stated.values().entrySet()) {
+      if (FieldRules.matches(line.getKey(), name)) {
         return line.getValue();
       }
     }
     Column known = cell.column();
-    if (known != null && !known.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)) {
+    if (known != null && !isOpen(known)) {
       if (sender == Sender.TTS && known.variable().endsWith("precipitation_amount")) {
         sink.warn(
             "%s is taken as the rain since the previous uplink; if it is a running total, add 'precipitation_gauge_total[%s] = %s' to a mapping"
@@ -214,14 +263,66 @@ final class SenderTable {
       }
       return null;
     }
-    Column own = ownColumns.computeIfAbsent(name, absent -> LoneHeading.of(name).own());
-    if (known != null) {
-      sink.warn(
-          "%s has no unit, and is stored as %s; add '%s = %s' to a mapping, with the unit for the ?"
-              .formatted(
-                  RejectReporter.quote(name), own.variable(), ColumnNames.describe(known), name));
+    return known == null ? UNKNOWN : known;
+  }
+
+  private static boolean isOpen(Column column) {
+    return column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
+  }
+
+  /** The lines that apply to a field: the mapping's, or else its answer. */
+  private ColumnMapping stated(String name) {
+    String answer = rules.answer(name);
+    return answer.isBlank() || rules.isMapped(name)
+        ? mapping
+        : answers.computeIfAbsent(answer, SenderTable::extending);
+  }
+
+  private Map<String, Column> weighed(
+      Reading reading, Map<String, Column> found, boolean mayBeCertain) {
+    if (weighed.size() > WEIGHED_MAX) {
+      weighed.clear();
     }
-    return own;
+    return weighed.computeIfAbsent(
+        List.of(Map.copyOf(found), mayBeCertain), absent -> weigh(reading, found, mayBeCertain));
+  }
+
+  /** Decides the open columns of a reading, and reports those that are only likely. */
+  private Map<String, Column> weigh(
+      Reading reading, Map<String, Column> found, boolean mayBeCertain) {
+    List<ColumnMeanings.Field> fields = new ArrayList<>();
+    found.forEach(
+        (name, column) ->
+            fields.add(
+                new ColumnMeanings.Field(
+                    Heading.of(name),
+                    () -> List.of(reading.value(name).text()),
+                    column.equals(UNKNOWN)
+                        ? new ColumnGuess(LoneHeading.of(name).own(), Basis.NONE)
+                        : new ColumnGuess(column, isOpen(column) ? Basis.NAME : Basis.EXACT))));
+    var meanings = ColumnMeanings.of(fields, RowPeriod.INSTANT).iterator();
+    Map<String, Column> decided = new HashMap<>();
+    found.forEach(
+        (name, column) -> {
+          Meaning meaning = meanings.next().withFormer(LoneHeading.of(name).own());
+          if (isOpen(column)) {
+            // A column must depend neither on one message's values nor on its other fields.
+            boolean isStable =
+                mayBeCertain
+                    && meaning.reason().isEmpty()
+                    && meaning.column().sensor() == 0
+                    && meaning.factor().compareTo(BigDecimal.ONE) == 0;
+            ReaderOptions options = rules.options();
+            var proposals =
+                new Proposals(options.answers(), sink, options.defaultNetwork(), List.of(name));
+            boolean takes =
+                proposals.takes(
+                    name, isStable ? meaning : meaning.atMostLikely(), RowPeriod.INSTANT);
+            decided.put(name, takes ? meaning.column() : meaning.former());
+            proposals.report();
+          }
+        });
+    return decided;
   }
 
   /** The sender's name, with a suffix if another column of the input has it already. */
@@ -236,6 +337,10 @@ final class SenderTable {
             heading = name + "~" + i;
           }
           columns.put(heading, source.column());
+          for (ColumnMapping lines : List.of(stated(source.name()), mapping)) {
+            copySetting(lines.scales(), source.name(), heading, scales);
+            copySetting(lines.columnMissing(), source.name(), heading, missing);
+          }
           return heading;
         });
   }
@@ -263,8 +368,8 @@ final class SenderTable {
             values,
             Map.of(),
             mapping.constants(),
-            ofColumns(mapping.columnMissing(), names),
-            ofColumns(mapping.scales(), names),
+            ofColumns(missing, names),
+            ofColumns(scales, names),
             Map.of(),
             Set.of(),
             mapping.flags(),
@@ -280,18 +385,28 @@ final class SenderTable {
             List.of()));
   }
 
+  private static <T> void copySetting(
+      Map<String, T> from, String name, String heading, Map<String, T> to) {
+    from.forEach(
+        (reference, setting) -> {
+          if (FieldRules.matches(reference, name) || FieldRules.matches(reference, heading)) {
+            to.put(heading, setting);
+          }
+        });
+  }
+
   /** The settings of the columns that a table has. */
   private static <T> Map<String, T> ofColumns(Map<String, T> settings, List<String> names) {
     Map<String, T> present = new HashMap<>(settings);
-    present
-        .keySet()
-        .removeIf(
-            key -> names.stream().noneMatch(name -> Glob.matchesAny(Glob.alternatives(key), name)));
+    present.keySet().retainAll(names);
     return present;
   }
 
   void finish() {
     table.finish();
+    if (!columns.isEmpty() || !texts.isEmpty()) {
+      rules.warnOfUnmatched(sink);
+    }
     if (!texts.isEmpty()) {
       sink.note("not stored: " + String.join(", ", texts));
     }

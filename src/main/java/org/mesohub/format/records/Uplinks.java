@@ -69,7 +69,7 @@ final class Uplinks {
   }
 
   /** The readings of a message; none for joins, downlinks and uplinks without a payload. */
-  static List<Reading> unpack(JsonRecord row, RowSink sink) {
+  static List<Reading> unpack(JsonRecord row, FieldRules rules, RowSink sink) {
     String prefix = prefix(row);
     if (prefix == null) {
       return List.of();
@@ -77,6 +77,7 @@ final class Uplinks {
     JsonRecord message = row.below(prefix);
     JsonRecord uplink = message.below("uplink_message.");
     JsonRecord decoded = uplink.below("decoded_payload.");
+    ArrayFields.expand(decoded, rules::names, sink);
     List<JsonRecord> measurements = objects(uplink.cell("normalized_payload"));
     measurements.add(message.below("uplink_normalized.normalized_payload."));
     measurements.removeIf(measurement -> measurement.values.isEmpty());
@@ -167,7 +168,7 @@ final class Uplinks {
               ColumnNames.dictionary(heading)
                   .or(() -> HeadingVocabulary.column(heading))
                   .orElse(null);
-          if (KeyHeadings.isOnlyTime(heading)) {
+          if (KeyHeadings.isOnlyTime(heading) && !value.isBoolean()) {
             if (normalized.isEmpty()) {
               sink.warn(
                   "rows have the time of reception, not the decoded payload's %s; to use that, normalize the payload"

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -206,12 +207,16 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
     Json head =
         Json.of("type", "FeatureCollection")
             .and("links", List.of(Json.link("self", GEOJSON, url, "Locations")));
-    return ResponsePart.array(
-        head.opening("features"),
-        collection
-            .locations()
-            .filter(one -> wanted.stream().anyMatch(parameter -> has(one.site(), parameter)))
-            .flatMap(one -> Stream.ofNullable(feature(one, request, all, url))));
+    Supplier<Stream<String>> features =
+        () ->
+            collection
+                .locations()
+                .filter(one -> wanted.stream().anyMatch(parameter -> has(one.site(), parameter)))
+                .flatMap(one -> Stream.ofNullable(feature(one, request, all, url)));
+    if (request.limit < Integer.MAX_VALUE) {
+      head = head.and("numberMatched", features.get().count());
+    }
+    return ResponsePart.array(head.opening("features"), features.get().limit(request.limit));
   }
 
   /** Station lists know variables, but not their levels, sensors and intervals. */
@@ -222,16 +227,21 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
   private static @Nullable String feature(
       Location location, EdrRequest request, List<Parameter> all, String url) {
     Site site = location.site();
-    TimeRange range =
-        request.range().intersect(new TimeRange(site.firstMicros(), site.lastMicros() + 1));
+    var rows = new TimeRange(site.firstMicros(), site.lastMicros() + 1);
+    List<TimeRange> times =
+        request.times.stream().map(rows::intersect).filter(one -> !one.isEmpty()).toList();
+    double elevation =
+        site.elevation().isEmpty() ? Double.NaN : Double.parseDouble(site.elevation());
     BoundingBox box = request.box;
     Point position =
-        location
-            .during(range)
+        times.stream()
+            .flatMap(location::during)
             .filter(at -> box == null || box.contains(at.longitude(), at.latitude()))
             .reduce((earlier, later) -> later)
             .orElse(null);
-    if (range.isEmpty() || (box != null && position == null)) {
+    if (times.isEmpty()
+        || !request.elevations.test(elevation)
+        || (box != null && position == null)) {
       return null;
     }
     String id = URLEncoder.encode(location.id(), StandardCharsets.UTF_8).replace("+", "%20");

@@ -39,12 +39,12 @@ public final class EdrRequest {
 
   /** OWSLib spells {@code parameter-name} as {@code parameter_names}. */
   private static final String QUERIES =
-      EVERYWHERE + " datetime crs parameter-name parameter_names standard_name level";
+      EVERYWHERE + " datetime crs parameter-name parameter_names standard_name level z";
 
   /** The resources below a collection, with their own options. */
   @Internal(shared = true)
   public enum Kind {
-    LOCATIONS("bbox"),
+    LOCATIONS("bbox limit"),
     LOCATION("qc raw"),
     POSITION("qc raw coords"),
     RADIUS("qc raw coords within within-units limit"),
@@ -60,6 +60,11 @@ public final class EdrRequest {
   private final Params params;
   private final TimeRange range;
   private final DoublePredicate levels;
+  final List<TimeRange> times;
+
+  /** The elevations within the box, in metres; NaN, an unknown one, is within any. */
+  final DoublePredicate elevations;
+
   final boolean isGeoJson;
   final @Nullable Shape shape;
   final @Nullable BoundingBox box;
@@ -78,8 +83,12 @@ public final class EdrRequest {
             ? params.choice("f", "GeoJSON", "json")
             : params.choice("f", "CoverageJSON", "GeoJSON", "json");
     isGeoJson = kind == Kind.LOCATIONS || format.equals("GeoJSON");
-    range = range(params.get("datetime"));
-    levels = levels(params);
+    times =
+        params.has("datetime")
+            ? params.list("datetime").stream().map(EdrRequest::range).toList()
+            : List.of(TimeRange.ALL);
+    range = times.stream().reduce(TimeRange::span).orElseThrow();
+    levels = levels(params, "level").and(levels(params, "z"));
     shape =
         switch (kind) {
           case POSITION -> new Shape.Circles(Wkt.points(params.get("coords")), POSITION_METRES);
@@ -87,7 +96,16 @@ public final class EdrRequest {
           case AREA -> new Shape.Polygons(Wkt.polygons(params.get("coords")));
           case LOCATIONS, LOCATION -> null;
         };
-    box = params.box("west,south,east,north such as -112,40,-111,41");
+    String form =
+        "west,south,east,north such as -112,40,-111,41, or west,south,bottom,east,north,top";
+    if (params.list("bbox").size() == 6) {
+      double[] sides = params.numbers("bbox", form, 6);
+      box = new BoundingBox(sides[0], sides[1], sides[3], sides[4]);
+      elevations = between(sides[2], sides[5]).or(Double::isNaN);
+    } else {
+      box = params.box(form);
+      elevations = metres -> true;
+    }
     quality =
         Quality.valueOf(params.choice("qc", "keep", "mark", "remove").toUpperCase(Locale.ROOT));
     rules = params.isSet("raw") ? RuleMode.RAW : RuleMode.APPLY;
@@ -109,9 +127,7 @@ public final class EdrRequest {
   }
 
   private static TimeRange range(String datetime) {
-    if (datetime.isEmpty()) {
-      return TimeRange.ALL;
-    }
+
     String[] ends = datetime.split("/", 2);
     boolean isInterval = ends.length == 2;
     long first = isInterval && isOpen(ends[0]) ? Long.MIN_VALUE : instant(ends[0]);
@@ -155,15 +171,38 @@ public final class EdrRequest {
     return Integer.parseInt(text);
   }
 
-  private static DoublePredicate levels(Params params) {
-    DoublePredicate any = metres -> !params.has("level");
-    for (String item : params.list("level")) {
-      String[] ends = item.split("/", 2);
-      double low = Params.number("level", ends[0]);
-      double high = Params.number("level", ends[ends.length - 1]);
-      any = any.or(metres -> metres >= Math.min(low, high) && metres <= Math.max(low, high));
+  /** Heights, ranges {@code MIN/MAX} and series {@code Rcount/first/step}. */
+  private static DoublePredicate levels(Params params, String name) {
+    DoublePredicate any = metres -> !params.has(name);
+    for (String item : params.list(name)) {
+      boolean isSeries = item.matches("R[0-9]+/.+/.+");
+      double[] parts =
+          Stream.of(isSeries ? item.substring(1).split("/", 3) : item.split("/", 2))
+              .mapToDouble(part -> Params.number(name, part))
+              .toArray();
+      any =
+          any.or(
+              isSeries
+                  ? series(parts[0], parts[1], parts[2])
+                  : between(parts[0], parts[parts.length - 1]));
     }
     return any;
+  }
+
+  private static DoublePredicate between(double one, double other) {
+    return metres -> metres >= Math.min(one, other) && metres <= Math.max(one, other);
+  }
+
+  private static DoublePredicate series(double count, double first, double step) {
+    return metres -> {
+      long index = Math.round((metres - first) / step);
+      return index >= 0 && index < count && Math.abs(first + index * step - metres) < 1e-6;
+    };
+  }
+
+  /** Whether a time within {@link #range} is requested. */
+  boolean includes(long micros) {
+    return times.size() == 1 || times.stream().anyMatch(one -> one.contains(micros));
   }
 
   /** The requested ones among the parameters of a collection. */

@@ -36,6 +36,7 @@ final class SeriesGroup {
 
   private static final long RUN_BYTES = 256;
 
+  private final EdrRequest request;
   private final @Nullable Shape shape;
   private final int parameters;
   private final Channels values;
@@ -53,6 +54,7 @@ final class SeriesGroup {
    * @param header the columns of the query's result
    */
   SeriesGroup(EdrPlan plan, List<Location> group, List<Column> header) {
+    request = plan.request;
     shape = plan.request.shape;
     parameters = plan.parameters.size();
     Stream<Column> columns = plan.parameters.stream().map(Parameter::column);
@@ -91,7 +93,9 @@ final class SeriesGroup {
     int from = 0;
     for (int row = 0; row <= rows.rows(); row++) {
       PositionSeries series =
-          row < rows.rows() && isReported(reported, row) ? locator.seriesOf(row) : null;
+          row < rows.rows() && isReported(reported, row) && request.includes(rows.timeMicros()[row])
+              ? locator.seriesOf(row)
+              : null;
       if (!Objects.equals(series, open)) {
         if (open != null) {
           open.add(new PositionSeries.Run(batch, from, row));

@@ -48,7 +48,10 @@ class SenderFormatsTest {
                   {'time': '2024-05-01T11:50:00Z', 'soil': {'depth': 10, 'temperature': 9.5}}]"""));
 
     assertThat(put.format).isEqualTo("tts");
-    assertThat(put.sink.warnings).isEmpty();
+    assertThat(put.sink.warnings)
+        .singleElement()
+        .asString()
+        .contains("precipitation_gauge_total[mm] = rain.cumulative");
     assertThat(rows)
         .containsExactly(
             Map.of(
@@ -90,7 +93,7 @@ class SenderFormatsTest {
     assertThat(put.sink.warnings)
         .singleElement()
         .asString()
-        .contains("air_temperature[?] = temperature");
+        .contains("air_temperature[Cel] = temperature");
   }
 
   @Test

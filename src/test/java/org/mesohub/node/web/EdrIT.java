@@ -173,6 +173,19 @@ class EdrIT {
   }
 
   @Test
+  void boxesWithHeightsLimitsLevelsAndListsOfTimesSelect() {
+    assertThat(objects(get(ALL + "/locations?bbox=9,49,0,11,51,2000"), "features")).hasSize(2);
+    var limited = get(ALL + "/locations?bbox=9,49,11,51&limit=1");
+    assertThat(objects(limited, "features")).hasSize(1);
+    assertThat(limited.getInteger("numberMatched")).isEqualTo(2);
+    String mast = LAB + "/locations/MAST?z=";
+    assertThat(read(mast + "R2/5/5&datetime=" + FIRST + "," + SECOND))
+        .containsExactly("lab:MAST 30.0 0.0 T_10m[12.0,22.0]");
+    assertThat(read(mast + "10&datetime=2024-01-01T00:00Z," + SECOND))
+        .containsExactly("lab:MAST 30.0 0.0 T_10m[22.0]");
+  }
+
+  @Test
   void aStationWithoutAPositionHasOnlyATimeAxis() {
     assertThat(read(LAB + "/locations/LOST")).containsExactly("lab:LOST T[5.0]");
   }

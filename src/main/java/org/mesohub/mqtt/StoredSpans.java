@@ -1,0 +1,126 @@
+package org.mesohub.mqtt;
+
+import io.vertx.core.Future;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.mesohub.hash.Sha256;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * By topic and station, the replicated span of the times that were stored. A broker replays its
+ * retained messages at each subscription, which would undo corrections and deletions. It does not
+ * mark them at their first delivery, so all messages count. Confined to one context.
+ */
+final class StoredSpans {
+  /** Fits a register. */
+  static final int ENTRIES_MAX = 2_560;
+
+  /** Recent changes have their own register, which keeps most writes small. */
+  private static final int RECENT_MAX = 128;
+
+  private static final int ENTRY_BYTES = 3 * Long.BYTES;
+
+  /** The key of the span that applies to all topics, because its own are not known. */
+  private static final long ANY = 0;
+
+  private final SessionStore store;
+  private final String name;
+  private final Map<Long, TimeRange> all = new HashMap<>();
+  private final Map<Long, TimeRange> recent = new HashMap<>();
+  private boolean isSaved = true;
+
+  StoredSpans(SessionStore store, String name) {
+    this.store = store;
+    this.name = name;
+  }
+
+  /**
+   * @param unrecorded what may have been stored, if the session has no spans yet
+   */
+  Future<Void> load(TimeRange unrecorded) {
+    return store
+        .read(name + "/recent")
+        .compose(
+            changes -> {
+              decode(changes, recent);
+              decode(changes, all);
+              return store.read(name);
+            })
+        .compose(
+            stored -> {
+              decode(stored, all);
+              all.putIfAbsent(ANY, unrecorded);
+              return stored.length == 0 ? saveAll() : Future.succeededFuture();
+            });
+  }
+
+  /** Removes the rows of retained messages that were stored, or occur earlier in this list. */
+  List<Decoded> withoutReplays(List<Decoded> messages) {
+    Map<Long, TimeRange> earlier = new HashMap<>();
+    for (Decoded one : messages) {
+      if (one.message.isRetained()) {
+        one.rows.removeIf(
+            row ->
+                Stream.of(all.get(ANY), all.get(key(one, row, 0)), earlier.get(key(one, row, 0)))
+                    .anyMatch(span -> span != null && span.contains(row.timeMicros()[0])));
+      }
+      add(one, earlier);
+    }
+    return messages;
+  }
+
+  /** Records messages after their commit, and before their acknowledgement. */
+  Future<Void> record(List<Decoded> messages) {
+    Map<Long, TimeRange> before = Map.copyOf(recent);
+    messages.forEach(one -> add(one, recent));
+    isSaved &= recent.equals(before);
+    if (isSaved) {
+      return Future.succeededFuture();
+    }
+    recent.forEach((key, span) -> all.merge(key, span, TimeRange::span));
+    return (recent.size() > RECENT_MAX ? saveAll() : store.write(name + "/recent", encode(recent)))
+        .andThen(result -> isSaved = result.succeeded());
+  }
+
+  private Future<Void> saveAll() {
+    all.entrySet().stream()
+        .filter(entry -> entry.getKey() != ANY)
+        .sorted(Comparator.comparingLong(entry -> entry.getValue().toMicros()))
+        .limit(Math.max(0, all.size() - ENTRIES_MAX))
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(oldest -> all.merge(ANY, all.remove(oldest), TimeRange::span));
+    return store.write(name, encode(all)).onSuccess(written -> recent.clear());
+  }
+
+  private static void add(Decoded one, Map<Long, TimeRange> to) {
+    for (ObservationBatch rows : one.usesArrival ? List.<ObservationBatch>of() : one.rows) {
+      for (int row = 0; row < rows.rows(); row++) {
+        long time = rows.timeMicros()[row];
+        to.merge(key(one, rows, row), new TimeRange(time, time + 1), TimeRange::span);
+      }
+    }
+  }
+
+  private static long key(Decoded one, ObservationBatch rows, int row) {
+    return ByteBuffer.wrap(Sha256.of(one.message.topic() + "\n" + rows.stationAt(row))).getLong();
+  }
+
+  private static void decode(byte[] encoded, Map<Long, TimeRange> to) {
+    for (ByteBuffer in = ByteBuffer.wrap(encoded); in.remaining() >= ENTRY_BYTES; ) {
+      to.merge(in.getLong(), new TimeRange(in.getLong(), in.getLong()), TimeRange::span);
+    }
+  }
+
+  private static byte[] encode(Map<Long, TimeRange> spans) {
+    ByteBuffer out = ByteBuffer.allocate(spans.size() * ENTRY_BYTES);
+    spans.forEach(
+        (key, span) -> out.putLong(key).putLong(span.fromMicros()).putLong(span.toMicros()));
+    return out.array();
+  }
+}
