@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.mesohub.proto.contract.ContractProto;
 import org.mesohub.proto.v1.AlertServiceGrpcService;
+import org.mesohub.proto.v1.AnswerServiceGrpcService;
 import org.mesohub.proto.v1.BackupServiceGrpcService;
 import org.mesohub.proto.v1.CheckServiceGrpcService;
 import org.mesohub.proto.v1.ClusterServiceGrpcService;
@@ -34,6 +35,7 @@ class LeaderMethodTest {
             ReportServiceGrpcService.SERVICE_DESCRIPTOR,
             CheckServiceGrpcService.SERVICE_DESCRIPTOR,
             AlertServiceGrpcService.SERVICE_DESCRIPTOR,
+            AnswerServiceGrpcService.SERVICE_DESCRIPTOR,
             ClusterServiceGrpcService.SERVICE_DESCRIPTOR,
             BackupServiceGrpcService.SERVICE_DESCRIPTOR,
             ObjectServiceGrpcService.SERVICE_DESCRIPTOR,
