@@ -73,7 +73,7 @@ class RememberedAnswersIT {
     assertThat(put("a", "station,time,RELH,x1\nB,2024-01-01T00:00Z,40,125\n")).contains(USED);
     assertThat(get("a --var air_temperature")).contains(",12.5");
     assertThat(put("a2 --dry-run", TABLE)).doesNotContain("air_temperature");
-    assertThat(put("a --dry-run", TABLE.replace("RELH", "x3"))).doesNotContain("air_temperature");
+    assertThat(put("a --dry-run", TABLE.replace("RELH", "DRCT"))).doesNotContain("air_temperature");
 
     assertThat(put("a --remember" + mapping("wind_speed[m/s] = $3"), TABLE)).doesNotContain(USED);
     assertThat(list("a")).contains("wind_speed").doesNotContain("scale", "air_temperature");
@@ -93,6 +93,14 @@ class RememberedAnswersIT {
     assertThat(list("b")).doesNotContain("Outside");
     put("b --accept --remember", table);
     assertThat(list("b")).contains("air_temperature[Cel] = Outside");
+  }
+
+  @Test
+  void an_answer_does_not_apply_under_another_row_of_units() {
+    String table = "station,time,Outside,RELH\n,,°C,%\nA,2024-01-01T00:00Z,33,40\n";
+    put("units --accept --remember", table);
+    assertThat(put("units --dry-run", table)).contains(USED);
+    assertThat(put("units --dry-run", table.replace("°C", "°F"))).doesNotContain("[Cel]");
   }
 
   @Test
@@ -145,8 +153,16 @@ class RememberedAnswersIT {
   @Test
   void a_series_keeps_its_name_while_it_has_values_and_answers_outlast_renames()
       throws IOException {
-    String table = TABLE.replace("x1", "Luchttemperatuur (°C)");
-    String own = mapping("Luchttemperatuur[Cel] = $3");
+    String table = """
+        "TOA5","A","CR1000","1","os","p","1","T"
+        "TIMESTAMP","RECORD","AirT_Max"
+        "TS","RN","Deg C"
+        "","","Max"
+        "2024-01-01 00:00:00Z",1,3
+        "2024-01-02 00:00:00Z",2,4
+        "2024-01-03 00:00:00Z",3,5
+        """;
+    String own = mapping("own AirT_Max[Cel]/86400s = $3");
     String kept = "already has it";
     assertThat(put("g --dry-run", table)).doesNotContain(kept);
     String first = put("g" + own, table).replaceAll("(?s).*\"put_?[iI]d\": ?\"(\\w+).*", "$1");
@@ -166,7 +182,7 @@ class RememberedAnswersIT {
       assertThat(put(name + " --dry-run", table)).contains(kept);
       assertThat(put(name + " --dry-run", TABLE)).contains(USED);
     }
-    ops.ok("delete --yes --network i --station A --from 2024-01-01 --to 2024-01-02");
+    ops.ok("delete --yes --network i --station A --from 2023-12-31 --to 2024-01-04");
     assertThat(put("i --dry-run", table)).doesNotContain(kept);
 
     Path file = Files.writeString(folder.resolve("j.csv"), table);
