@@ -61,6 +61,17 @@ public final class Table {
     if (hasRowNumbers(sample.rows(), headingRow)) {
       names.add(0, "");
     }
+    if (headingRow + 2 < sample.rows().size() && sample.separator() != ' ') {
+      // The row of units may name further columns.
+      TableRow units = sample.rows().get(headingRow + 1);
+      int width = Math.min(units.count(), sample.rows().get(headingRow + 2).count());
+      if (width > names.size()
+          && !units.hasValues()
+          && units.cells().subList(0, names.size()).stream().filter(Table::isUnit).count()
+              > names.size() / 2) {
+        names.addAll(units.cells().subList(names.size(), width));
+      }
+    }
     while (!names.isEmpty() && names.get(names.size() - 1).isEmpty()) {
       names.remove(names.size() - 1);
     }

@@ -117,7 +117,7 @@ public final class TableSample {
       } else if (best >= 0
           && isRowOf(rows.get(best), row)
           && isHeading(rows.get(best))
-          && !isPaddedTitle(rows.get(best))) {
+          && !isTitle(rows.get(best))) {
         break;
       }
     }
@@ -150,9 +150,9 @@ public final class TableSample {
                     && Synonyms.namesExtreme(Heading.of(row.cell(i))));
   }
 
-  /** A spreadsheet pads a line such as "Station, Lund" to the width of the table below it. */
-  private static boolean isPaddedTitle(TableRow row) {
-    return row.count() > 2 && row.isEmptyFrom(2);
+  /** A line such as "Station, Lund", which may be followed by "Elevation, 40". */
+  private static boolean isTitle(TableRow row) {
+    return row.isEmptyFrom(2) && KeyHeadings.STATION.contains(Heading.of(row.cell(0)).key());
   }
 
   private static boolean isRowOf(TableRow heading, TableRow row) {

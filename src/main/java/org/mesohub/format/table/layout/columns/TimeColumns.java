@@ -37,6 +37,7 @@ import org.mesohub.format.table.time.ZoneNames;
 public record TimeColumns(List<Integer> indexes, String format) {
   static final TimeColumns NONE = new TimeColumns(List.of(), "");
   private static final int CELLS_MAX = 50;
+  private static final long YEAR_2000 = 946_684_800;
   private static final int UNNAMED_COLUMNS_MAX = 64;
 
   private static final String EXCEL_NO_DATE = "1899-12-30 ";
@@ -109,6 +110,8 @@ public record TimeColumns(List<Integer> indexes, String format) {
         .filter(time -> time.distinct(table) > 1 || kinds.get(time.indexes.get(0)) != Kind.OTHER)
         .sorted(
             Comparator.comparing((TimeColumns time) -> !isClockOfRow(table, time.indexes.get(0)))
+                .thenComparing(
+                    time -> KeyHeadings.hasWord(table.heading(time.indexes.get(0)), "record-time"))
                 .thenComparing(time -> -time.distinct(table))
                 .thenComparing(time -> !table.heading(time.indexes.get(0)).words().contains("end"))
                 .thenComparing(
@@ -216,6 +219,23 @@ public record TimeColumns(List<Integer> indexes, String format) {
     if (timestamp >= 0 && clock < 0 && date < 0 && isAtMidnight(table, timestamp)) {
       return new TimeColumns(new TimeParts(table).withClock(List.of(timestamp)), "");
     }
+    // Some loggers count their seconds from 2000, beside the time that they show.
+    if (timestamp >= 0
+        && !table.rows().isEmpty()
+        && table.rows().get(0).cell(timestamp).length() == 9) {
+      List<Kind> others = new ArrayList<>(kinds);
+      others.set(timestamp, Kind.OTHER);
+      TimeColumns shown = dateAndClock(table, others);
+      int yearMax = table.context().yearMax();
+      Instant first = TimeSample.instant(table.rows().get(0).cell(timestamp), yearMax);
+      if (first != null
+          && !shown.indexes.isEmpty()
+          && TimeSample.offset(
+                  shown.texts(table).findFirst().orElse(""), first.plusSeconds(YEAR_2000), yearMax)
+              != null) {
+        return shown;
+      }
+    }
     boolean namedTimestamp = timestamp >= 0 && KeyHeadings.isOnlyTime(table.heading(timestamp));
     if (namedTimestamp && (clock < 0 || !isAtMidnight(table, timestamp))) {
       return of(timestamp);
@@ -226,7 +246,8 @@ public record TimeColumns(List<Integer> indexes, String format) {
     }
     if (timestamp >= 0
         && (date < 0
-            || !KeyHeadings.isOnlyTime(table.heading(date))
+            || (!KeyHeadings.isOnlyTime(table.heading(date))
+                && of(timestamp).distinct(table) >= of(date).distinct(table))
             || KeyHeadings.isTime(table.heading(timestamp)))) {
       return of(timestamp);
     }

@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.table.Table;
+import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.RowPeriod;
 
 /** The questions and the mapping that are offered for a table without a heading. */
@@ -18,7 +19,8 @@ final class HeadlessDraft {
   static FormatException refusal(MappingDraft draft) {
     Table table = draft.found.table;
     draft.refuse(QUESTION);
-    draft.setting("header : none");
+    draft.offer("header : none");
+    draft.uses.setting(ColumnUses.DETECTED);
     var keys = new TableKeys(draft);
     keys.station();
     if (isMixedArray(table)) {

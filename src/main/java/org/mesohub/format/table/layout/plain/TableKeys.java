@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ import org.mesohub.format.table.mapping.Target;
 /** Detects the network, station and time of a plain table's rows, and what a row covers. */
 final class TableKeys {
   private static final int REPEATS_MIN = 4;
+  private static final Pattern NUMBERED_NAME = Pattern.compile("\\p{L}{3,}[-_ ]?[0-9]+");
   private static final EnumSet<StationHint> CLEAR_HINTS =
       EnumSet.range(StationHint.ID, StationHint.NAME);
 
@@ -212,6 +214,15 @@ final class TableKeys {
 
   private int likelyStation() {
     int named = hinted(EnumSet.complementOf(CLEAR_HINTS));
+    if (named < 0 && context.settings().station().isEmpty()) {
+      named =
+          table.indexWhere(
+              i ->
+                  holdsLabels(i)
+                      && 2 * Set.copyOf(table.values(i)).size() < table.values(i).size()
+                      && (table.heading(i).key().matches("id.|.id")
+                          || table.isMostly(i, NUMBERED_NAME.asMatchPredicate())));
+    }
     return named >= 0 || used.size() > times.indexes().size() ? named : distinguishing();
   }
 
@@ -305,7 +316,7 @@ final class TableKeys {
                 choices.get(0).label(),
                 choices.size() == 1
                     ? "only its cells look like times"
-                    : "no other tells more rows apart");
+                    : "its heading and cells fit best");
     draft.require(
         Question.ofColumn(choices.get(0).label(), reason, choices.get(0).value(), choices));
     return candidates.get(0);

@@ -63,8 +63,8 @@ final class UnreadShapes {
       Matcher parts = NUMBERED.matcher(heading.key());
       if (parts.matches()) {
         numbers
-            .computeIfAbsent(parts.replaceFirst("$1 $3"), any -> new HashSet<>())
-            .add(Integer.valueOf(parts.replaceFirst("$2")));
+            .computeIfAbsent(parts.group(1) + " " + parts.group(3), any -> new HashSet<>())
+            .add(Integer.valueOf(parts.group(2)));
       }
     }
     return numbers.values().stream()

@@ -66,6 +66,7 @@ class KeysAndShapesTest {
         "date,time|2024-05-01 0:00,09:00",
         "date,hour|2024-05-01 00:00:00,9",
         "Date (MM/DD/YYYY),Time|05/01/2024,09:00",
+        "DT,formatted|767869200,2024-05-01 09:00",
         "Year,DOY,Hour,Ts|2024,122,9,4.5",
         "hour_local,date,hour|2024-05-01T03:00:00-06:00,2024-05-01,3",
         "Timestamp,DateTime|1714554000,2024-05-01 03:00:00"
@@ -245,5 +246,18 @@ class KeysAndShapesTest {
                 .rows()
                 .get(0))
         .endsWith("air_temperature[Cel]=1.5");
+  }
+
+  @Test
+  void titles_of_two_cells_and_a_longer_row_of_units_do_not_hide_the_heading() {
+    var input =
+        table(
+            "Station,Lund",
+            "Elevation,40",
+            "time,Temperature,Humidity",
+            ",°C,%,Kind",
+            "2024-05-01 09:00,1.5,55,point");
+
+    assertThat(input.rows()).singleElement().asString().contains("air_temperature[Cel]=1.5");
   }
 }
