@@ -237,6 +237,10 @@ final class JsonRowsReader extends JsonPartsReader {
             "the records seem to be of %1$s; --format %1$s reads them as an MQTT subscription does"
                 .formatted(likely.format));
       }
+    } else {
+      hasRadioEvents =
+          RadioEvents.namesLabelledCounter(options.hints().mapping())
+              && Sender.recognized(first) == Sender.RTL_433;
     }
   }
 }

@@ -86,8 +86,8 @@ final class RadioEvents {
     var row = new JsonRecord(event.line);
     event.values.forEach(
         (name, value) -> {
-          String label = COUNTERS.getOrDefault(name, name);
-          row.put(mapping.contains(name) && !mapping.contains("= " + label) ? name : label, value);
+          String label = mapping.contains(name) ? name : COUNTERS.getOrDefault(name, name);
+          row.put(label, value);
         });
     return row;
   }
@@ -100,5 +100,10 @@ final class RadioEvents {
                     ? Column.decimal(thermometer, 0, column.unit())
                     : column)
         .orElse(null);
+  }
+
+  /** Whether a mapping refers to a counter by its label, as a printed or offered one does. */
+  static boolean namesLabelledCounter(String mapping) {
+    return COUNTERS.values().stream().anyMatch(label -> mapping.contains("= " + label));
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -71,7 +72,7 @@ public final class MappedPlanner {
   /** By a mapping that states its layout. */
   public static TableSection open(ColumnMapping mapping, FoundTable found) {
     MappingOverrides.applySettings(mapping, found.table.context());
-    return new MappedPlanner("", mapping, found, null).plan();
+    return new MappedPlanner("", mapping, found, null).open();
   }
 
   /** By any other mapping of the sender. */
@@ -80,7 +81,7 @@ public final class MappedPlanner {
     var found = new FoundTable(new MappedHeader(mapping, false).table(sample), ExportKind.NONE);
     TableLayout layout =
         known.stream().filter(one -> one.find(sample) != null).findFirst().orElse(null);
-    return new MappedPlanner("", mapping, found, layout).plan();
+    return new MappedPlanner("", mapping, found, layout).open();
   }
 
   /** By a profile. */
@@ -88,10 +89,43 @@ public final class MappedPlanner {
       String profile, ColumnMapping mapping, TableSample sample, ColumnMapping given) {
     var found = new FoundTable(new MappedHeader(mapping, true).table(sample), ExportKind.NONE);
     found.corrections = new MappingOverrides(found.table, given);
-    return new MappedPlanner(profile, mapping, found, null).plan();
+    return new MappedPlanner(profile, mapping, found, null).open();
   }
 
-  private TableSection plan() {
+  private TableSection open() {
+    boolean isWide =
+        mapping.isWide()
+            || (!mapping.targets().isEmpty() && !mapping.targets().get(0).station().isEmpty());
+    if (isWide
+        || columns.indexes(Role.STATION).length > 0
+        || titles.containsKey("station")
+        || !(context.settings().station() + found.station).isEmpty()) {
+      return plan(isWide);
+    }
+    List<Question> questions =
+        new ArrayList<>(
+            List.of(Question.of(ReadOption.STATION, "the file does not name its station")));
+    try {
+      plan(false); // so that all questions come in one round
+    } catch (FormatException e) {
+      questions.addAll(e.questions());
+    }
+    String further =
+        questions.stream()
+            .skip(1)
+            .map(one -> ", and --" + one.option())
+            .collect(Collectors.joining());
+    throw FormatException.asking(
+        (profile.isEmpty()
+                ? "the mapping names no station: 'station = COLUMN', or 'station : ID' or --station for all rows"
+                : "this %s file does not name its station; nothing was stored: pass --station ID"
+                    .formatted(profile))
+            + further,
+        questions,
+        null);
+  }
+
+  private TableSection plan(boolean isWide) {
     mapping.warnings().forEach(context::warn);
     if (!mapping.source().note().isEmpty()) {
       context.note(mapping.source().note());
@@ -99,9 +133,6 @@ public final class MappedPlanner {
     if (mapping.source().warnsOf(table.names())) {
       context.warn(mapping.source().warning());
     }
-    boolean isWide =
-        mapping.isWide()
-            || (!mapping.targets().isEmpty() && !mapping.targets().get(0).station().isEmpty());
     KeyField station = isWide ? KeyField.station(context) : station();
     if (mapping.isStationList()) {
       fields.flags.checkUsed();
@@ -258,14 +289,6 @@ public final class MappedPlanner {
     int[] indexes = columns.indexes(Role.STATION);
     String titled = titles.get("station");
     if (indexes.length == 0 && context.settings().station().isEmpty()) {
-      if (titled == null && found.station.isEmpty()) {
-        throw FormatException.asking(
-            profile.isEmpty()
-                ? "the mapping names no station: 'station = COLUMN', or 'station : ID' or --station for all rows"
-                : "this %s file does not name its station; nothing was stored: pass --station ID"
-                    .formatted(profile),
-            Question.of(ReadOption.STATION, "the file does not name its station"));
-      }
       if (titled == null) {
         return KeyField.station(context, found.station);
       }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
@@ -34,6 +35,8 @@ import org.mesohub.observation.Column;
  * question.
  */
 public final class MappingDraft {
+  private static final int REASONS_SHOWN = 3;
+
   /** The same decisions as data. */
   public final ColumnUses uses;
 
@@ -46,7 +49,9 @@ public final class MappingDraft {
   private final List<Target> targets = new ArrayList<>();
   private final Set<String> reasons = new LinkedHashSet<>();
   private final Set<Question> asked = new LinkedHashSet<>();
-  private boolean needsMapping;
+
+  /** The reasons that only a mapping answers. */
+  private final Set<String> unclear = new LinkedHashSet<>();
 
   public MappingDraft(FoundTable found, ColumnMapping given) {
     this.found = found;
@@ -154,8 +159,7 @@ public final class MappingDraft {
 
   /** Refuses the table for a reason that its questions cover. */
   void refuse(String reason) {
-    needsMapping = true;
-    reasons.add(reason);
+    unclear.add(reason);
   }
 
   /** Adds a question for a form; the message has its own text for it. */
@@ -176,7 +180,7 @@ public final class MappingDraft {
   }
 
   public boolean hasQuestions() {
-    return !reasons.isEmpty();
+    return !reasons.isEmpty() || !unclear.isEmpty();
   }
 
   /** If the table is refused anyway, also asks about the readings that its sample contradicts. */
@@ -209,14 +213,7 @@ public final class MappingDraft {
   FormatException refusal() {
     corrections.proposals.questions().forEach(this::offerAnswer);
     String text = offered.stream().map(Supplier::get).collect(Collectors.joining("\n"));
-    return FormatException.asking(
-        String.join("; ", reasons)
-            + "; nothing was stored. "
-            + (needsMapping ? "Save" : "Or save")
-            + " these lines as a file, replace each ?, and pass it as --mapping:\n\n"
-            + text,
-        List.copyOf(asked),
-        uses.build(text));
+    return FormatException.asking(summary() + "\n\n" + text, List.copyOf(asked), uses.build(text));
   }
 
   /** Puts a question's proposal in the place of the lines that it would replace. */
@@ -231,6 +228,23 @@ public final class MappingDraft {
     }
     offered.removeIf(line -> question.proposal().lines().anyMatch(line.get()::equals));
     undecided("Proposed: " + question.reason().replaceAll("\\R", " ") + ".", question.proposal());
+  }
+
+  /** The next step, and the first reasons for it. */
+  private String summary() {
+    if (unclear.isEmpty()) {
+      return String.join("; ", reasons)
+          + "; nothing was stored. Or save these lines as a file, replace each ?, and pass it as --mapping:";
+    }
+    boolean isProposed = asked.stream().noneMatch(one -> one.proposal().isEmpty());
+    String step =
+        isProposed
+            ? "confirm the proposals below with --accept, or correct the lines and pass them as --mapping"
+            : "save the lines below as a file, replace each ?, and pass it as --mapping";
+    String more =
+        unclear.size() > REASONS_SHOWN ? "; and " + (unclear.size() - REASONS_SHOWN) + " more" : "";
+    return Stream.concat(reasons.stream(), unclear.stream().limit(REASONS_SHOWN))
+        .collect(Collectors.joining("; ", step + "; nothing was stored: ", more));
   }
 
   /** Has the complete mapping planned, or throws the {@link #refusal}. */

@@ -87,6 +87,24 @@ class ProposedColumnsTest {
   }
 
   @Test
+  void a_refusal_begins_with_the_next_step() {
+    assertThat(row("temp", "15").refusal()).startsWith("confirm the proposals below with --accept");
+    assertThat(row("wind_speed", "3").refusal()).startsWith("save the lines below");
+  }
+
+  @Test
+  void a_profile_asks_for_station_and_zone_at_once_and_a_heading_may_only_name_the_zone() {
+    TextInput input =
+        TextInput.of(
+            "#,Date-Time (Mountain Standard Time),Ch: 1 - RH   (%)", "1,07-14-2022 09:00:00,41");
+    TextInput answered = input.station("S").zone("America/Denver");
+
+    assertThat(input.questions()).extracting(Question::option).containsExactly("station", "zone");
+    assertThat(only(answered)).contains("T15:00:00Z");
+    assertThat(answered.read().warnings).anyMatch(text -> text.contains("may only name the zone"));
+  }
+
+  @Test
   void a_logger_takes_a_factor() {
     assertThat(only(LOGGER.answered("wind_speed[m/s] = Probe", "scale Probe : 0.1")))
         .contains("wind_speed[m/s]=6.2");
