@@ -8,6 +8,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.read.LongValues;
@@ -183,6 +184,17 @@ public final class Table {
 
   public List<String> names() {
     return names;
+  }
+
+  /**
+   * The names, followed by the cells of a row of units. Answers apply to tables with equal ones.
+   */
+  public List<String> signature() {
+    Stream<String> withUnits =
+        IntStream.range(0, width())
+            .filter(i -> !unit(i).isEmpty())
+            .mapToObj(i -> name(i) + " [" + unit(i) + "]");
+    return Stream.concat(names.stream(), withUnits).toList();
   }
 
   public String name(int index) {

@@ -156,7 +156,7 @@ public final class TableEvidence {
     }
     questions
         .values()
-        .forEach(question -> table.context().sink().proposed(table.names(), question));
+        .forEach(question -> table.context().sink().proposed(table.signature(), question));
   }
 
   private static String describe(Question question) {

@@ -43,7 +43,8 @@ public final class MappingOverrides {
     this.table = table;
     TableContext context = table.context();
     this.proposals =
-        new Proposals(context.options().answers(), context.sink(), network(given), table.names());
+        new Proposals(
+            context.options().answers(), context.sink(), network(given), table.signature());
     String answered = proposals.answered();
     this.mapping = answered.isBlank() ? given : merged(given, answered);
     applySettings(mapping, context);
