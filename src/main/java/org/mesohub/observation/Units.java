@@ -55,6 +55,7 @@ public final class Units {
       [in_i]    | length           | 0.0254         | 1       | 0      | in, inch, inches
       [ft_i]    | length           | 0.3048         | 1       | 0      | ft, foot, feet
       [mi_i]    | length           | 1609.344       | 1       | 0      | mi, mile, miles, statute miles
+      [nmi_i]   | length           | 1852           | 1       | 0      | nmi, nautical miles
       1         | fraction         | 1              | 1       | 0      | fraction
       %         | fraction         | 0.01           | 1       | 0      | percent, pct
       V         | voltage          | 1              | 1       | 0      | volt, volts

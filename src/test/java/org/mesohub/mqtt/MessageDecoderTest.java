@@ -149,11 +149,12 @@ class MessageDecoderTest {
 
   @Test
   void a_running_series_keeps_its_name() {
-    for (String payload : plainAndUplink("{'OutAirT_degC': 15}")) {
+    for (String payload : plainAndUplink("{'Temparature_degC': 15}")) {
       answers = Answers.NONE;
       assertCells("", payload, "air_temperature=15");
-      answers = answers.withStored((network, column) -> column.variable().startsWith("OutAirT"));
-      assertCells("", payload, "OutAirT_degC=15");
+      answers =
+          answers.withStored((network, column) -> column.variable().startsWith("Temparature"));
+      assertCells("", payload, "Temparature_degC=15");
     }
   }
 
