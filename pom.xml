@@ -62,6 +62,7 @@
     <caffeine.version>3.3.1</caffeine.version>
     <xmemcached.version>2.4.9</xmemcached.version>
     <zstd.version>1.5.7-28</zstd.version>
+    <sqlite.version>3.54.1.0</sqlite.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.23.0</jackson.version>
     <fastcsv.version>4.4.0</fastcsv.version>
@@ -395,6 +396,11 @@
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
       <version>${zstd.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <version>${sqlite.version}</version>
     </dependency>
     <!-- TLS between the nodes of a cluster; on other systems that of the JDK serves. -->
     <dependency>
@@ -820,6 +826,18 @@
                   <artifact>com.fasterxml:aalto-xml</artifact>
                   <excludes>
                     <exclude>META-INF/services/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- Keeps Linux and macOS on x86_64 and aarch64, and Windows on x86_64. -->
+                <filter>
+                  <artifact>org.xerial:sqlite-jdbc</artifact>
+                  <excludes>
+                    <exclude>org/sqlite/native/FreeBSD/**</exclude>
+                    <exclude>org/sqlite/native/Windows/aarch64/**</exclude>
+                    <exclude>org/sqlite/native/*/arm*/**</exclude>
+                    <exclude>org/sqlite/native/*/ppc64/**</exclude>
+                    <exclude>org/sqlite/native/*/riscv64/**</exclude>
+                    <exclude>org/sqlite/native/*/x86/**</exclude>
                   </excludes>
                 </filter>
                 <!-- Collections that only Parquet's writers and indexes use. -->

@@ -9,6 +9,7 @@ import org.mesohub.format.binary.container.CompressedReader;
 import org.mesohub.format.binary.container.Compression;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.TarReader;
+import org.mesohub.format.binary.container.WeewxDatabaseReader;
 import org.mesohub.format.binary.container.ZipReader;
 import org.mesohub.format.binary.netcdf.NetcdfDetector;
 import org.mesohub.format.binary.parquet.ParquetReader;
@@ -79,6 +80,9 @@ final class BinaryFormats {
     }
     if (begins(head, PARQUET)) {
       return new ParquetReader(layer);
+    }
+    if (head.startsWith("SQLite format 3\0")) {
+      return new WeewxDatabaseReader(layer);
     }
     if (head.startsWith(HDF5)) {
       return new Netcdf4Reader(layer);

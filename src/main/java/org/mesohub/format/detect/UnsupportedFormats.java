@@ -25,7 +25,6 @@ final class UnsupportedFormats {
               "Apache Arrow (Feather), which is not supported; save it as Parquet or CSV"),
           of("PARE[\\x00-\\x08]|PARE..\\x00\\x00", "encrypted Parquet; save it without encryption"),
           of("Obj\\x01", "Apache Avro, which is not supported; save it as Parquet or CSV"),
-          of("SQLite format 3\\x00", "an SQLite database; export its table as CSV"),
           of(".{8}DUCK.\\x00", "a DuckDB database; export its table as Parquet or CSV"),
           of(
               "\\x00\\x01\\x00\\x00Standard (Jet|ACE)",

@@ -51,7 +51,6 @@ class UnsupportedFormatsTest {
     named("\377\330\377\340", "JPEG image");
     named("GIF89a", "GIF image");
     named("II*\0", "TIFF image");
-    named("SQLite format 3\0", "SQLite");
     named("\11\0\4\0\2\0\20\0", "Excel 2, 3 or 4", "save it as .xlsx");
     named("<html>\n<body><TABLE border=1><tr><td>1", "HTML", ".xls;", "save it as .xlsx");
     named("<?xml?>\n<Workbook xmlns='urn:schemas-microsoft-com:office:spreadsheet'>", ".xls;");

@@ -39,7 +39,7 @@ public final class InputSpool implements AutoCloseable {
   }
 
   /** A node removes files with this suffix after a crash. */
-  private static Path createFile(@Nullable Path folder) throws IOException {
+  static Path createFile(@Nullable Path folder) throws IOException {
     return folder == null
         ? Files.createTempFile("input-", ".spill")
         : Files.createTempFile(folder, "input-", ".spill");

@@ -37,6 +37,7 @@ import org.mesohub.format.table.layout.providers.NoaaStationListLayout;
 import org.mesohub.format.table.layout.providers.SynopticCsvLayout;
 import org.mesohub.format.table.layout.providers.Toa5Layout;
 import org.mesohub.format.table.layout.providers.UscrnLayout;
+import org.mesohub.format.table.layout.providers.WeewxLayout;
 import org.mesohub.format.table.layout.providers.Wis2boxLayout;
 import org.mesohub.format.table.layout.stationlist.StationListLayout;
 import org.mesohub.format.table.mapping.ColumnMapping;
@@ -58,6 +59,7 @@ public final class TableLayouts {
           new SynopticCsvLayout(),
           new IemLayout(),
           new Wis2boxLayout(),
+          new WeewxLayout(),
           new IsdLayout(),
           new LcdLayout(),
           new GhcnhLayout(),

@@ -1,0 +1,162 @@
+package org.mesohub.format.binary.container;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.mesohub.Internal;
+import org.mesohub.format.FormatException;
+import org.sqlite.ProgressHandler;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteJDBCLoader;
+import org.sqlite.SQLiteLimits;
+
+/**
+ * Reads the archive table of weewx's SQLite database as CSV. The file is untrusted, so no
+ * expression of its schema is evaluated.
+ */
+@Internal
+public final class WeewxDatabaseReader extends SpoolingReader {
+  private static final Decoding DECODING = new Decoding("the SQLite database");
+  private static final int HEADER_BYTES = 100;
+  private static final int PAGE_SIZE_OFFSET = 16;
+  private static final int VERSION_OFFSET = 18;
+  private static final int WAL_VERSION = 2;
+
+  /** Of a cell, and thus of a definition in the schema. */
+  private static final int CELL_BYTES_MAX = 16 << 10;
+
+  /** Bounds the native memory of the schema, at about 1,400 tables and indexes. */
+  private static final int SCHEMA_STEPS_MAX = 10_000;
+
+  private static final String IS_TABLE =
+      "SELECT min(sql LIKE 'CREATE TABLE %') FROM sqlite_schema WHERE name LIKE 'archive'";
+
+  public WeewxDatabaseReader(Layer layer) {
+    super(layer, "weewx");
+  }
+
+  @Override
+  protected void read(InputSpool input) {
+    checkHeader(input);
+    loadLibrary();
+    try {
+      // SQLite opens files by name, and the spool has none.
+      Path file = InputSpool.createFile(layer.options().temporary());
+      try (var out = Files.newOutputStream(file)) {
+        input.stream(0).transferTo(out);
+        input.close();
+        read(file);
+      } finally {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write a temporary file", e);
+    }
+  }
+
+  private void read(Path file) {
+    var config = new SQLiteConfig();
+    config.setReadOnly(true);
+    String url = "jdbc:sqlite:" + file.toUri() + "?immutable=1";
+    try (var database = (SQLiteConnection) config.createConnection(url);
+        Statement sql = database.createStatement()) {
+      database.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, CELL_BYTES_MAX);
+      ProgressHandler.setHandler(database, SCHEMA_STEPS_MAX, new Interrupt());
+      sql.executeUpdate(
+          "PRAGMA trusted_schema=OFF; PRAGMA cell_size_check=ON; PRAGMA ignore_check_constraints=ON");
+      if (!sql.executeQuery(IS_TABLE).getBoolean(1) || !hasArchiveColumns(sql)) {
+        throw new FormatException(
+            "input is an SQLite database without weewx's archive as an ordinary table; export its table as CSV");
+      }
+      ProgressHandler.clearHandler(database);
+      layer.sink().checkpoint(spool.length());
+      if (!"ok".equals(sql.executeQuery("PRAGMA quick_check(archive)").getString(1))) {
+        throw DECODING.damaged("its archive table fails the integrity check");
+      }
+      copy(sql.executeQuery("SELECT * FROM archive NOT INDEXED"));
+    } catch (SQLException e) {
+      int code = e.getErrorCode();
+      throw code == SQLiteErrorCode.SQLITE_TOOBIG.code
+              || code == SQLiteErrorCode.SQLITE_INTERRUPT.code
+          ? new FormatException(
+              "the SQLite database has too large a cell or schema; export its table as CSV", 0, e)
+          : DECODING.damaged(e);
+    }
+  }
+
+  private void checkHeader(InputSpool input) {
+    var header = DECODING.call(() -> input.read(0, HEADER_BYTES));
+    int pageBytes = header.getChar(PAGE_SIZE_OFFSET);
+    // SQLite notices missing pages, but fills a partial one with zeros. A size of 1 means 64 KiB.
+    if (input.length() % (pageBytes <= 1 ? 1 << 16 : pageBytes) != 0) {
+      throw DECODING.damaged("its last page is incomplete");
+    }
+    if (header.get(VERSION_OFFSET) == WAL_VERSION) {
+      layer
+          .sink()
+          .warn(
+              "the SQLite database is in WAL mode, so its newest rows may be in its -wal file, which is not read; put a copy made with: sqlite3 weewx.sdb \"VACUUM INTO 'copy.sdb'\"");
+    }
+  }
+
+  private static void loadLibrary() {
+    try {
+      SQLiteJDBCLoader.initialize();
+    } catch (Exception | LinkageError e) {
+      throw new FormatException(
+          "this node cannot load SQLite, which needs a supported 64-bit system and a temporary folder without noexec; put the output of: sqlite3 -csv -header weewx.sdb 'SELECT * FROM archive'",
+          0,
+          e);
+    }
+  }
+
+  /** Whether the table has weewx's three keys and no generated column. */
+  private static boolean hasArchiveColumns(Statement sql) throws SQLException {
+    // A view could shadow the function form of this pragma.
+    ResultSet columns = sql.executeQuery("PRAGMA table_xinfo(archive)");
+    int keys = 0;
+    while (columns.next()) {
+      if (columns.getInt("hidden") != 0) {
+        return false;
+      }
+      keys += columns.getString("name").matches("dateTime|usUnits|interval") ? 1 : 0;
+    }
+    return keys == 3;
+  }
+
+  private void copy(ResultSet rows) throws SQLException {
+    var csv = new CsvFeed(layer, "SQLite", layer.openText(layer.options(), layer.sink()));
+    int width = rows.getMetaData().getColumnCount();
+    for (int i = 1; i <= width; i++) {
+      csv.text(rows.getMetaData().getColumnName(i));
+    }
+    csv.endRow();
+    while (rows.next()) {
+      for (int i = 1; i <= width; i++) {
+        Object cell = rows.getObject(i);
+        if (cell == null) {
+          csv.empty();
+        } else if (cell instanceof Double number) {
+          csv.number(number, true);
+        } else {
+          csv.text(cell instanceof byte[] ? "(binary)" : cell.toString());
+        }
+      }
+      csv.endRow();
+    }
+    csv.finish();
+  }
+
+  private static final class Interrupt extends ProgressHandler {
+    @Override
+    protected int progress() {
+      return 1;
+    }
+  }
+}
