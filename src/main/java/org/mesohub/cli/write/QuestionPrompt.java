@@ -54,7 +54,12 @@ record QuestionPrompt(Console console, Question question) {
 
   private String expected() {
     return switch (question.getOption()) {
-      case "mapping" -> variable().isEmpty() ? "a line of a mapping" : "a unit, or variable[unit]";
+      case "mapping" ->
+          question.getColumn().isEmpty()
+              ? "a line of a mapping"
+              : variable().isEmpty()
+                  ? "variable[unit] or a line of a mapping"
+                  : "a unit, or variable[unit]";
       case "station" -> "the station's id";
       case "zone" -> "a zone such as UTC, -07:00 or America/Denver";
       case "time-format" -> "a pattern such as dd.MM.yyyy HH:mm";
@@ -81,7 +86,7 @@ record QuestionPrompt(Console console, Question question) {
     boolean isLine = typed.matches(".+[=:].+");
     boolean isValid =
         switch (question.getOption()) {
-          case "mapping" -> isLine || (number == 0 && !variable().isEmpty());
+          case "mapping" -> isLine || isTarget(typed) || (number == 0 && !variable().isEmpty());
           case "zone" -> TimeExpression.zone(typed).isPresent();
           case "table-interval" ->
               TimeExpression.seconds(typed).orElse(0) > 0
@@ -95,10 +100,14 @@ record QuestionPrompt(Console console, Question question) {
     return question.getOption().equals("mapping") ? checked(isLine ? typed : line(typed)) : typed;
   }
 
+  private boolean isTarget(String typed) {
+    return !question.getColumn().isEmpty() && typed.matches("\\w+\\[.*");
+  }
+
   /** The mapping line for a target, or for a unit of the proposed variable. */
   private String line(String typed) {
     String target =
-        typed.matches("\\w+\\[.*")
+        isTarget(typed)
             ? typed
             : variable().replaceFirst("\\[.*]", Matcher.quoteReplacement("[" + typed + "]"));
     return target + " = " + question.getColumn();

@@ -197,4 +197,22 @@ class WritingPagesIT {
       assertThat(browser.value("sessionStorage['mesohub-token']")).isEqualTo("reader-secret");
     }
   }
+
+  @Test
+  void aProposalIsPreselectedAndCanBeChangedAndRemembered() throws Exception {
+    String table = "station,time,Temp (degC),rh_xyz\nP,2024-02-01T10:00Z,4,81\n";
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open(root(open) + "#/upload");
+      browser.chooseFile("#upload-file", Files.writeString(folder.resolve("likely.csv"), table));
+      browser.awaitText("#upload-proposals", "rh_xyz", "relative_humidity");
+      browser.awaitText("#upload-preview", "New 1", "umidity");
+      browser.click("#upload-proposals label:last-child input");
+      browser.awaitText("#upload-preview", "xyz");
+      browser.click("#upload-remember");
+      browser.awaitText("#upload-status", "then store");
+      browser.click("#upload-store");
+      browser.awaitText(".receipt", "Stored likely.csv");
+    }
+    assertThat(send(open, "observations", table)).contains("\"unchanged\":1", "\"questions\":[]");
+  }
 }

@@ -1,0 +1,238 @@
+package org.mesohub.cli.write;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.cli.Cli;
+import org.mesohub.cli.Console;
+import org.mesohub.node.NodeFixture;
+
+/** The questions of a put, on a terminal and in scripts. Each test has its own network. */
+class PutQuestionsIT {
+  private static final String UNCLEAR = "Date,Wind\n01/02/2024 10:00,5\n01/02/2024 11:00,7\n";
+  private static final String RAIN =
+      "time,Rain (mm),RH (%)\n2024-02-01 10:00,3,80\n2024-02-01 11:00,1,70\n";
+  private static final String LIKELY =
+      "station,time,Temp (degC),rh_xyz\nA,2024-02-01T10:00Z,4,81\nA,2024-02-01T11:00Z,5,64\n";
+
+  @TempDir static Path data;
+  private static NodeFixture node;
+  @TempDir Path folder;
+
+  private record Run(int code, String out, String err) {}
+
+  @BeforeAll
+  static void start() {
+    node = new NodeFixture(data);
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  @Test
+  void aTerminalAsksOnceForEqualHeadingsButForEachStation() throws IOException {
+    write("a.csv", UNCLEAR);
+    write("b.csv", UNCLEAR.replace("01/02", "03/02"));
+
+    Run put =
+        terminal(
+            "A\nn\n1\nMars\n+01:00\nCel\nparsec\nwind_sped[m/s]\nkm/h\nn\nB\nn\n",
+            "put @ --network once");
+
+    assertThat(put.code).as(put.err).isZero();
+    assertThat(put.err)
+        .contains(
+            "'Mars' is not a zone", "incompatible unit", "'parsec'", "nearest name is wind_speed")
+        .containsOnlyOnce("Wind: 5 | 7");
+    assertThat(rows("once"))
+        .contains("wind_speed[km/h]", "A,2024-02-01T09:00:00Z,5", "B,2024-02-03T10:00:00Z,7");
+  }
+
+  @Test
+  void aColumnWithoutAHeadingTakesATypedVariable() throws IOException {
+    write("a.csv", "2024-02-01 10:00,9.4\n2024-02-01 11:00,8.7\n2024-02-01 12:00,8.1\n");
+
+    Run put =
+        terminal("air_temperature[Cel]\nn\n", "put @a.csv --network bare --station A --zone UTC");
+
+    assertThat(rows("bare")).as(put.err).contains("air_temperature[Cel]", "T11:00:00Z,8.7");
+  }
+
+  @Test
+  void theEndOfInputAtAQuestionStoresNothing() throws IOException {
+    write("a.csv", LIKELY);
+
+    Run put = terminal("", "put @a.csv --network ended");
+
+    assertThat(put.code).isNotZero();
+    assertThat(put.err).contains("input ended at a question");
+    assertThat(rows("ended")).doesNotContain("2024");
+  }
+
+  @Test
+  void theProposalIsTheDefaultForAWholeSeries() throws IOException {
+    for (int i = 0; i < 33; i++) {
+      write(i + ".csv", LIKELY.replace("A,", "S" + i + ","));
+    }
+
+    Run put = terminal("\nn\n", "put @ --network series");
+
+    assertThat(put.code).as(put.err).isZero();
+    assertThat(rows("series")).contains("RELH").doesNotContain("rh_xyz").hasLineCount(67);
+  }
+
+  @Test
+  void standardInputAndJsonGetNoPrompt() throws IOException {
+    write("a.csv", UNCLEAR);
+
+    assertThat(terminal(LIKELY, "put - --network piped").err).contains("warning", "--accept");
+    Run json = terminal("A\n", "put @a.csv --json");
+    assertThat(json.code).isEqualTo(script("put @a.csv").code).isNotZero();
+    assertThat(new JsonObject(json.out).getJsonArray("questions").encode())
+        .contains("\"option\":\"zone\"", "\"column\":\"Wind\"");
+  }
+
+  @Test
+  void httpGivesQuestionsAsDataAndAcceptsThem() throws Exception {
+    HttpResponse<String> refused = post("network=http", UNCLEAR);
+    assertThat(refused.statusCode()).isEqualTo(400);
+    assertThat(new JsonObject(refused.body()).fieldNames()).containsExactly("error", "questions");
+    JsonObject question =
+        new JsonObject(post("network=http&dry-run", LIKELY).body())
+            .getJsonArray("questions")
+            .getJsonObject(0);
+    assertThat(question.getString("proposal")).startsWith("relative_humidity").endsWith("= rh_xyz");
+
+    assertThat(post("network=http&accept=true", LIKELY).body())
+        .contains("accepted: ", "\"questions\":[]");
+    assertThat(rows("http")).contains("RELH");
+  }
+
+  @Test
+  void eachTableOfAnArchiveGetsItsOwnProposals() throws IOException {
+    try (var zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("a.zip")))) {
+      zip.putNextEntry(new ZipEntry("a.csv"));
+      zip.write(LIKELY.getBytes(UTF_8));
+      zip.putNextEntry(new ZipEntry("b.csv"));
+      zip.write(LIKELY.replace("A,", "B,").replace("rh_xyz", "hum_xyz").getBytes(UTF_8));
+    }
+
+    assertThat(script("put @a.zip --network zip --accept").err).contains("= rh_xyz", "= hum_xyz");
+    assertThat(rows("zip")).contains("RELH").doesNotContain("xyz").hasLineCount(5);
+  }
+
+  @Test
+  void replacingAReadingSparesAnEarlierFileOfTheSameName() throws IOException {
+    String put = "put @a.csv --network again --station ";
+    write("a.csv", RAIN.replace("-02-", "-01-"));
+    script(put + "A --zone UTC");
+    write("a.csv", RAIN);
+    script(put + "A --zone UTC");
+    assertThat(script(put + "A --zone UTC").err).doesNotContain("stored before");
+
+    terminal("y\n", put + "A --zone +01:00");
+    terminal("y\n", put + "B --zone +01:00");
+
+    assertThat(rows("again").lines().skip(1).map(row -> row.substring(0, 21)))
+        .containsExactlyInAnyOrder(
+            "again,A,2024-01-01T10",
+            "again,A,2024-01-01T11",
+            "again,B,2024-02-01T09",
+            "again,B,2024-02-01T10");
+  }
+
+  @Test
+  void theCommandInTheWarningRemovesTheFirstReading() throws IOException {
+    write("a.csv", RAIN);
+    write("a.map", "columns : detected\nignore : Rain (mm)");
+    String put = "put @a.csv --network script --station A --zone UTC";
+    script(put);
+
+    String warning = script(put + " --mapping @a.map").err;
+    assertThat(script(warning.replaceFirst("(?s).*run 'mesohub (.*?)'.*", "$1")).code).isZero();
+
+    assertThat(script(put + " --mapping @a.map").err).doesNotContain("stored before");
+    assertThat(rows("script")).contains(",80", ",70").doesNotContain(",3", ",1");
+  }
+
+  @Test
+  void aReplacedSourceHasNoOtherReading() throws IOException {
+    write("a.csv", RAIN);
+    String put = "put @a.csv --network replaced --zone UTC --station ";
+    script(put + "A");
+    script(put + "B --replace");
+
+    assertThat(script(put + "B").err).doesNotContain("stored before");
+  }
+
+  @Test
+  void aSavedMappingReadsTheFileAsTheAnswersDid() throws IOException {
+    write("a.csv", LIKELY);
+    Run saved = script("put @a.csv --network saved --accept --dry-run --save-mapping @a.map");
+    assertThat(saved.code).as(saved.err).isZero();
+
+    assertThat(script("put @a.csv --network saved --mapping @a.map").out).startsWith("2 stored");
+    assertThat(script("put @a.csv --network saved --accept").out).contains("2 unchanged");
+  }
+
+  private void write(String name, String text) throws IOException {
+    Files.writeString(folder.resolve(name), text);
+  }
+
+  private String rows(String network) {
+    return script("get --format csv --network " + network).out;
+  }
+
+  private Run script(String command) {
+    return run(false, "", command);
+  }
+
+  private Run terminal(String typed, String command) {
+    return run(true, typed, command + " --quiet");
+  }
+
+  /** In the command, {@code @} stands for the test's folder. */
+  private Run run(boolean terminal, String typed, String command) {
+    var out = new ByteArrayOutputStream();
+    var err = new ByteArrayOutputStream();
+    var console =
+        new Console(
+            new ByteArrayInputStream(typed.getBytes(UTF_8)),
+            out,
+            new PrintStream(err, true, UTF_8),
+            terminal,
+            terminal,
+            terminal,
+            Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port()));
+    int code = Cli.run(command.replace("@", folder + "/").split(" "), console);
+    return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
+  }
+
+  private static HttpResponse<String> post(String query, String body) throws Exception {
+    var url = URI.create("http://127.0.0.1:" + node.port() + "/observations?" + query);
+    return HttpClient.newHttpClient()
+        .send(
+            HttpRequest.newBuilder(url).POST(HttpRequest.BodyPublishers.ofString(body)).build(),
+            HttpResponse.BodyHandlers.ofString());
+  }
+}
