@@ -12,7 +12,7 @@ import org.mesohub.Internal;
 
 /**
  * Parses times as people type them: {@code 2018-03-16}, {@code 2018-03-16 22:15}, ISO 8601 (UTC
- * unless an offset is given), {@code now}, {@code now-6h}.
+ * unless an offset is given), {@code now}, {@code now-6h}, or milliseconds since 1970.
  */
 public final class TimeExpression {
   /** Completes "expected ..." in the message for a text that is not a time. */
@@ -22,6 +22,11 @@ public final class TimeExpression {
 
   private static final Pattern RELATIVE = Pattern.compile("now(?:([+ -])(.+))?");
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,10}) *([A-Za-z]+)");
+
+  /** Not what may be seconds, or a compact time such as 201803162215. */
+  private static final Pattern EPOCH_MILLIS =
+      Pattern.compile("(?!(?:1[89]|2[01])[0-9]{2}(?:0[1-9]|1[0-2])[0-3][0-9]{5}$)-?[0-9]{11,13}");
+
   private static final long MICROS_PER_SECOND = 1_000_000;
 
   /** A longer offset is out of range from any now, and could overflow as microseconds. */
@@ -34,7 +39,9 @@ public final class TimeExpression {
   public static OptionalLong micros(String text, long nowMicros) {
     var relative = RELATIVE.matcher(text);
     long micros = relative.matches() ? nowMicros : Timestamps.parse(text);
-    if (relative.matches() && relative.group(1) != null) {
+    if (EPOCH_MILLIS.matcher(text).matches()) {
+      micros = Long.parseLong(text) * 1_000;
+    } else if (relative.matches() && relative.group(1) != null) {
       OptionalLong seconds = seconds(relative.group(2));
       if (seconds.isEmpty()) {
         return seconds;

@@ -194,7 +194,9 @@ class StatisticsTest {
       var=TMPF&stat=mode | median, p0 to p100
       var=TMPF&zone=denver | America/Denver
       var=TMPF&zone=Europe/Berlim | Europe/Berlin
-      var=TMPF&every=1s | 1min or more
+      var=TMPF&every=0ms | not a period
+      var=TMPF&from=201803162215 | is not a time
+      var=TMPF&from=1700000000 | is not a time
       var=TMPF&every=1M | 3months
       var=TMPF&every=999999y | not a period
       var=TMPF&every=hour&stat=hdd | day or longer

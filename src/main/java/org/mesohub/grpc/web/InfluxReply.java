@@ -55,6 +55,15 @@ final class InfluxReply {
     send(204, GrpcMetrics.senderOutcome(204), null);
   }
 
+  /** The response to {@code /health} and to a verbose ping. */
+  void healthy() {
+    var body = new JsonObject();
+    body.addProperty("name", "influxdb");
+    body.addProperty("status", "pass");
+    body.addProperty("version", VERSION);
+    results(body);
+  }
+
   void results(JsonObject body) {
     send(200, GrpcMetrics.senderOutcome(200), body);
   }
@@ -68,7 +77,9 @@ final class InfluxReply {
   }
 
   void error(int status, String text) {
-    error(status, GrpcMetrics.senderOutcome(status), text);
+    // Telegraf's output for version 1 discards a batch after any 4xx.
+    boolean mustRetry = status == 429 && "/write".equals(request.path());
+    error(mustRetry ? 503 : status, GrpcMetrics.senderOutcome(status), text);
   }
 
   /** Version 1 reads {@code error}, version 2 {@code code} and {@code message}. */

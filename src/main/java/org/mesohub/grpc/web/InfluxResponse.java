@@ -4,23 +4,40 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.common.GrpcStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.mesohub.grpc.InfluxState;
 import org.mesohub.proto.v1.PutResponse;
 
 /**
- * Transcodes the response of a gRPC put to that of InfluxDB's write API. Telegraf repeats a batch
- * after 401, 403, 429 and 5xx, halves it after 413, and drops it after any other error.
+ * Transcodes the response of a gRPC put to that of InfluxDB's write API. Telegraf's output for
+ * version 2 repeats a batch after 401, 403, 429 and 5xx, halves it after 413, and drops it after
+ * any other error.
  */
 final class InfluxResponse extends TranscodedPutResponse {
   private static final int REJECTS_SHOWN_MAX = 5;
 
+  /** The next step that a question names for files. */
+  private static final Pattern OPTIONS_OF_PUT =
+      Pattern.compile("(?:confirm it with --accept, or )?answer on a terminal or with --mapping");
+
   private final UploadBody body;
   private final InfluxReply reply;
+  private final InfluxState state;
+  private final String network;
 
-  InfluxResponse(HttpServerRequest request, UploadBody body, InfluxReply reply) {
+  InfluxResponse(
+      HttpServerRequest request,
+      UploadBody body,
+      InfluxReply reply,
+      InfluxState state,
+      String network) {
     super(request);
     this.body = body;
     this.reply = reply;
+    this.state = state;
+    this.network = network;
   }
 
   @Override
@@ -29,6 +46,7 @@ final class InfluxResponse extends TranscodedPutResponse {
       case INVALID_ARGUMENT -> invalid(text, tooLarge);
       case UNKNOWN ->
           reply.error(504, "the lines may or may not have been stored: send them again");
+      case ABORTED -> reply.error(503, text);
       default -> reply.error(JsonResponse.httpStatus(status), text);
     }
   }
@@ -43,8 +61,12 @@ final class InfluxResponse extends TranscodedPutResponse {
 
   @Override
   void report(PutResponse done) {
+    String step = "answer with mesohub answers set --network " + network + " LINE";
+    List<String> warnings = new ArrayList<>(done.getWarningsList());
+    warnings.replaceAll(
+        text -> OPTIONS_OF_PUT.matcher(text).replaceAll(Matcher.quoteReplacement(step)));
+    warnings.forEach(text -> state.log(network, text));
     if (done.getRejected() + done.getRejectedCells() == 0) {
-      List<String> warnings = new ArrayList<>(done.getWarningsList());
       if (done.getCorrected() > 0) {
         warnings.add("stored rows that were changed: " + done.getCorrected());
       }

@@ -39,6 +39,7 @@ public record InfluxTranscoder(
     InfluxState state,
     Handler<HttpServerRequest> grpc) {
   private static final String PING = "/ping";
+  private static final String HEALTH = "/health";
   private static final String QUERY = "/query";
   private static final Set<String> WRITES = Set.of("/write", "/api/v2/write");
   private static final Set<String> ENCODINGS = Set.of("", "identity", "gzip", "x-gzip");
@@ -55,15 +56,17 @@ public record InfluxTranscoder(
   public static boolean handles(@Nullable String uri) {
     int query = uri == null ? -1 : uri.indexOf('?');
     String path = uri == null || query < 0 ? String.valueOf(uri) : uri.substring(0, query);
-    return WRITES.contains(path) || path.equals(QUERY) || path.equals(PING);
+    return WRITES.contains(path) || path.equals(QUERY) || path.equals(PING) || path.equals(HEALTH);
   }
 
   public void handle(HttpServerRequest request) {
     boolean isWrite = WRITES.contains(request.path());
     var reply = new InfluxReply(request, isWrite ? metrics : null);
     String origin = CrossOrigin.of(request.headers(), String.valueOf(request.authority()));
-    if (PING.equals(request.path())) {
-      reply.noContent("");
+    if (HEALTH.equals(request.path())) {
+      reply.healthy();
+    } else if (PING.equals(request.path())) {
+      guarded(request, reply, () -> ping(request, reply));
     } else if (!request.method().equals(HttpMethod.POST)
         && (isWrite || !request.method().equals(HttpMethod.GET))) {
       // Without CORS headers, so this also fails a browser's preflight.
@@ -73,6 +76,14 @@ public record InfluxTranscoder(
       reply.error(403, "a page of another origin (" + origin + ") may not store observations");
     } else {
       guarded(request, reply, () -> serve(request, reply, isWrite));
+    }
+  }
+
+  private static void ping(HttpServerRequest request, InfluxReply reply) {
+    if (Set.of("", "0", "false").contains(Parameters.of(request.query()).get("verbose"))) {
+      reply.noContent("");
+    } else {
+      reply.healthy();
     }
   }
 
@@ -155,7 +166,7 @@ public record InfluxTranscoder(
     RequestCodec.options(header, principal.name());
     state.remember(header.getDefaultNetwork());
     var body = new UploadBody(header, "");
-    var response = new InfluxResponse(request, body, reply);
+    var response = new InfluxResponse(request, body, reply, state, header.getDefaultNetwork());
     grpc.handle(new UploadRequest(request, token, body, response.response()));
   }
 

@@ -19,7 +19,8 @@ public record Bound(Kind kind, long micros) {
   public static final Bound LATEST = new Bound(Kind.INSTANT, TimeRange.TIME_END_MICROS);
 
   private static final Pattern DATE = Pattern.compile("[0-9]{4}(-[0-9]{2}){0,2}");
-  private static final Pattern ABSOLUTE = Pattern.compile("(?i)now.*|.{11,}(Z|UTC|[+-][0-9:]+)");
+  private static final Pattern ABSOLUTE =
+      Pattern.compile("(?i)now.*|-?[0-9]+|.{11,}(Z|UTC|[+-][0-9:]+)");
 
   /** How it was written. */
   public enum Kind {

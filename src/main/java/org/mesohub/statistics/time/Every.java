@@ -32,17 +32,15 @@ public record Every(Unit unit, long count) {
     // pandas means months by M, and other options mean minutes by m.
     Matcher parts = FORM.matcher(text.endsWith("M") ? text : text.toLowerCase(Locale.ROOT));
     Every every = null;
-    if (parts.matches() && !text.endsWith("ms")) {
+    if (text.matches("[1-9][0-9]{0,9}ms")) {
+      // Grafana asks for fractions of a second when it is zoomed in; rows show their periods.
+      every = ofSeconds(TimeExpression.duration(text).orElseThrow().plusMillis(999).toSeconds());
+    } else if (parts.matches() && !text.endsWith("ms")) {
       every = of(parts.group(1) == null ? 1 : Long.parseLong(parts.group(1)), parts.group(2));
     }
     if (every == null || every.seconds() > SECONDS_MAX) {
       throw new InvalidQueryException(
           "every: '%s' is not a period; use hour, day, week, month, season, year, all, hour-of-day, or a duration such as 10min, 6h, 5d or 3months"
-              .formatted(text));
-    }
-    if (every.seconds() < 60) {
-      throw new InvalidQueryException(
-          "every: '%s' is too short; use 1min or more, or read the rows themselves"
               .formatted(text));
     }
     return every;

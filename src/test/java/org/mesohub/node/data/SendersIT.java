@@ -241,6 +241,39 @@ class SendersIT {
   }
 
   @Test
+  void fixedFirmwareConnectsAndItsOperatorFindsTheProposalInTheLog() {
+    assertThat(http.get("/health").expect(200).text()).contains("\"status\":\"pass\"");
+    assertThat(http.get("/ping?verbose=true").expect(200).text()).contains("version");
+    try (var log = new CapturedLog()) {
+      for (String value : List.of("12.2", "12.3")) {
+        post(http, "/write?db=fixed&station=T", "temperature,device=t value=" + value).expect(204);
+      }
+      assertThat(log.text())
+          .containsOnlyOnce("mesohub answers set --network fixed")
+          .contains("air_temperature[Cel] = temperature");
+    }
+    post(http, "/write?db=fixed&station=T", "Ford,type=TPMS,id=3 temperature_C=38").expect(204);
+    assertThat(rows("fixed/T")).hasSize(2);
+    assertThat(rows("fixed/3")).isEmpty();
+  }
+
+  @Test
+  void statisticsTakeTheSortedParametersOfGrafana() {
+    String lines = "m temp_c=1 1700000010\nm temp_c=3 1700000020\nm temp_c=7 1700000040";
+    post(http, "/write?db=wx&station=G&precision=s", lines).expect(204);
+    String url =
+        "/stats.csv?from=1699999980123&stat=min%2Cmax&station=wx%2FG&to=1700000100123&var=air_temperature&zone=Asia%2FTokyo";
+
+    assertThat(follower.page(url.replace("?", "?every=30s&")))
+        .hasLineCount(3)
+        .contains("Cel,1.0,3.0,", "Cel,7.0,7.0,");
+    assertThat(follower.page(url.replace("?", "?every=200ms&"))).hasLineCount(4);
+    for (String every : List.of("5m", "2h", "7d", "30d", "1y")) {
+      assertThat(follower.page(url.replace("?", "?every=" + every + "&"))).contains("Cel,1.0,7.0,");
+    }
+  }
+
+  @Test
   void goodLinesOfABatchAreKeptAndAPageOfAnotherOriginWritesNone() {
     assertThat(post(http, "/write?db=wx", "bad\n" + LINE.formatted("PART")).expect(400).text())
         .startsWith("{\"error\":\"partial write: unable to parse line 1")

@@ -1,169 +1,319 @@
 package org.mesohub.format.source.influx;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.mesohub.format.Answers;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
+import org.mesohub.format.table.layout.columns.ColumnGuess;
+import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
+import org.mesohub.format.table.layout.columns.ColumnMeanings;
 import org.mesohub.format.table.layout.columns.LoneHeading;
+import org.mesohub.format.table.layout.columns.Meaning;
+import org.mesohub.format.table.layout.columns.Meaning.Certainty;
+import org.mesohub.format.table.layout.columns.Proposals;
+import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.ValueKind;
 
 /**
- * Decides what the fields of a point mean, as if they were the headings of a table. The result
- * depends on that point alone, and so not on how a client batches its lines.
+ * Decides what the fields of one network's points mean. A point's names choose its columns, and its
+ * values only inform the proposals, so the result does not depend on how a client batches its
+ * lines. An answer names a field as {@code FIELD}, or for one sensor as {@code TAGVALUE.FIELD}.
  */
 final class FieldColumns {
-  /** Models of rtl_433 whose lines may have no other sign of it. */
-  private static final Pattern RTL_433_MAKER =
-      Pattern.compile(
-          "(?i)(?:acurite|alectov1|ambientweather|auriol|bresser|cotech|ecowitt|emos|fineoffset|hideki|lacrosse|oregon|tfa|vevor)-.+");
-
-  private static final Pattern RTL_433_MODEL = Pattern.compile("[A-Z][A-Za-z0-9]*+-.+");
   private static final Pattern RTL_433_FIELD =
       Pattern.compile("battery_ok|wind_(?:avg|max)_(?:m_s|km_h|mi_h)");
+  private static final Pattern MAPPING_SYNTAX = Pattern.compile("[=:#|*?,$+'\"\\p{Cntrl}]");
+  private static final String COUNTER = "precipitation_gauge_total";
 
-  /** In a measurement or a tag, these say that the sensor is not in the open air. */
-  private static final Pattern ENCLOSED =
-      Pattern.compile("(?i)(?<![a-z])(indoor|inside|room|greenhouse|enclosure|cpu)s?(?![a-z])");
-
-  private static final Pattern AIR =
-      Pattern.compile("(?:air_|relative_|(?=dew_|wet_|heat_|apparent_))(?!pressure)");
-
-  private FieldColumns() {}
+  /** Where a field's values go, and by what they are multiplied. */
+  record Destination(Column column, BigDecimal factor) {}
 
   /**
-   * By field, its column; ignored fields are left out.
+   * All that the columns depend on besides the names of the measurement and the fields.
    *
+   * @param prefixes with which an answer may name a field, the most specific first
+   */
+  record Context(SensorTags sensor, Heading entity, List<String> prefixes) {}
+
+  /**
+   * @param own its column while its meaning is open
+   */
+  private record Field(
+      String key, Heading heading, String cell, ColumnGuess guess, Column own, BigDecimal factor) {}
+
+  private final Answers answers;
+  private final String mapping;
+  private final String network;
+  private final RowSink sink;
+  private final String allAnswers;
+
+  /** Accepted proposals must not join two entities. */
+  private final SensorNumbers entitySensors = new SensorNumbers();
+
+  private final Map<String, Integer> sensorOfEntity = new HashMap<>();
+
+  /**
+   * @param mapping the put's own lines about fields
+   */
+  FieldColumns(Answers answers, String mapping, String network, RowSink sink) {
+    this.answers = answers;
+    this.mapping = mapping;
+    this.network = network;
+    this.sink = sink;
+    this.allAnswers = (mapping + answers.lines(network, List.of())).toLowerCase(Locale.ROOT);
+  }
+
+  /**
    * @param stationTags the tags that name the station rather than describe the sensor
    */
-  static Map<String, Column> of(LinePoint point, List<String> stationTags, RowSink sink)
-      throws LinePoint.Invalid {
-    String sender = isRtl433(point) ? SenderNames.RTL_433 : SenderNames.WEEWX;
-    Map<String, LoneHeading> headings = new LinkedHashMap<>();
-    for (String field : point.fields().keySet()) {
-      String name =
-          field.equals("value")
-              ? point.measurement().substring(point.measurement().lastIndexOf('.') + 1)
-              : field;
-      if (!SenderNames.isIgnored(sender, name)) {
-        headings.put(field, heading(point, field, name, sender));
+  Context context(LinePoint point, List<String> stationTags) {
+    List<String> words = new ArrayList<>(List.of(point.measurement()));
+    for (Map.Entry<String, String> tag : point.tags().entrySet()) {
+      if (!stationTags.contains(tag.getKey()) && !tag.getKey().equals("host")) {
+        words.add(tag.getValue());
       }
     }
-    requireUnits(headings);
-    Optional<String> enclosure = enclosure(point, stationTags);
-    Map<String, Column> columns = new LinkedHashMap<>();
+    SensorTags sensor = SensorTags.of(point, words);
+    List<String> prefixes = new ArrayList<>();
+    if (!allAnswers.isEmpty()) {
+      Stream.concat(point.tags().values().stream(), Stream.of(point.measurement()))
+          .map(word -> reference(word + "."))
+          .filter(prefix -> allAnswers.contains(prefix.toLowerCase(Locale.ROOT)))
+          .forEach(prefixes::add);
+    }
+    if (!sensor.prefix().isEmpty()) {
+      prefixes.add(0, sensor.prefix());
+    }
+    prefixes.add("");
+    return new Context(sensor, HomeAssistant.entity(point, stationTags), prefixes);
+  }
+
+  /** By field, its destination; ignored fields are left out. */
+  Map<String, Destination> of(LinePoint point, Context context) {
+    boolean hasRadioNames =
+        context.sensor.isRadio()
+            || point.fields().keySet().stream().anyMatch(RTL_433_FIELD.asMatchPredicate());
+    String sender = hasRadioNames ? SenderNames.RTL_433 : SenderNames.WEEWX;
+    List<Field> fields =
+        point.fields().entrySet().stream()
+            .flatMap(field -> named(point.measurement(), field, sender, context).stream())
+            .flatMap(field -> answered(field, context).stream())
+            .toList();
+    List<Meaning> byName = meanings(fields, false);
+    List<Meaning> byValue = meanings(fields, true);
+    Map<String, Destination> destinations = new LinkedHashMap<>();
     var sensors = new SensorNumbers();
-    headings.forEach(
-        (field, heading) -> {
-          Column named = lacksUnit(heading) ? heading.own() : heading.column();
-          Column column =
-              sensors.distinct(enclosure.map(word -> enclosed(named, word)).orElse(named));
-          columns.put(field, column);
-          if (lacksUnit(heading)) {
-            sink.warn(
-                "field %s has no unit, and was stored as %s rather than as a known variable: add the unit to its name"
-                    .formatted(RejectReporter.quote(field), ColumnNames.describe(column)));
-          } else {
-            sink.note(RejectReporter.quote(field) + " is " + ColumnNames.describe(column));
-          }
-        });
-    return columns;
+    for (int i = 0; i < fields.size(); i++) {
+      Field field = fields.get(i);
+      Column column = field.guess.column();
+      BigDecimal factor = field.factor;
+      if (field.guess.basis() == Basis.NAME && !field.guess.lacksUnit()) {
+        column =
+            hasRadioNames && !context.sensor.isRadio() && isRadioRain(field)
+                ? rain(field)
+                : located(field, column, context.sensor);
+      } else if (field.guess.basis() != Basis.EXACT) {
+        boolean isCertain =
+            byName.get(i).certainty() == Certainty.CERTAIN && context.entity.text().isEmpty();
+        Meaning meaning = isCertain ? byName.get(i) : byValue.get(i).atMostLikely();
+        Destination chosen = unsettled(field, meaning, context);
+        column = chosen.column;
+        factor = factor.equals(BigDecimal.ONE) ? chosen.factor : factor;
+      }
+      column = sensors.distinct(column);
+      destinations.put(field.key, new Destination(column, factor));
+      sink.note(RejectReporter.quote(field.heading.text()) + " is " + ColumnNames.describe(column));
+    }
+    return destinations;
   }
 
-  /** All that {@link #of} takes from the tags of a point. */
-  static List<Object> meaningOfTags(LinePoint point, List<String> stationTags) {
-    return List.of(isRtl433(point), enclosure(point, stationTags));
-  }
-
-  private static boolean isRtl433(LinePoint point) {
-    Map<String, String> tags = point.tags();
-    String model = tags.getOrDefault("model", point.measurement());
-    return tags.containsKey("mic")
-        || RTL_433_MAKER.matcher(model).matches()
-        || (tags.containsKey("id") && RTL_433_MODEL.matcher(model).matches())
-        || point.fields().keySet().stream().anyMatch(RTL_433_FIELD.asMatchPredicate());
-  }
-
-  private static LoneHeading heading(LinePoint point, String field, String name, String sender) {
+  /** A field as its whole name reads; empty for the sender's bookkeeping. */
+  private Optional<Field> named(
+      String measurement,
+      Map.Entry<String, LinePoint.Value> field,
+      String sender,
+      Context context) {
+    String key = field.getKey();
+    boolean isValue = key.equals("value");
+    String name = isValue ? measurement.substring(measurement.lastIndexOf('.') + 1) : key;
+    String entity = context.entity.text();
+    if (SenderNames.isIgnored(sender, name)
+        || (!entity.isEmpty() && HomeAssistant.DESCRIPTION.matcher(key).matches())) {
+      return Optional.empty();
+    }
     LoneHeading alone = LoneHeading.of(name);
     // The measurement may be a part of the name: "soil temperature_C=8".
-    LoneHeading qualified = LoneHeading.of(point.measurement() + " " + name);
-    LoneHeading heading =
+    LoneHeading qualified = LoneHeading.of(measurement + " " + name);
+    Optional<Column> known =
         qualified.isKnown()
-            ? new LoneHeading(qualified.column(), alone.own(), true, qualified.isSynonym())
+            ? Optional.of(qualified.column())
             : SenderNames.column(sender, name)
-                .map(column -> new LoneHeading(column, alone.own(), true, !isVariable(column)))
-                .orElse(alone);
-    LinePoint.Value value = point.fields().get(field);
-    if (value != null && value.isString() && (!heading.isKnown() || lacksUnit(heading))) {
-      var text = Column.text(alone.own().variable());
-      return new LoneHeading(text, text, false, false);
+                .or(() -> Optional.of(alone.column()).filter(any -> alone.isKnown()));
+    boolean isSettled =
+        known.isPresent() && !known.get().unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
+    Heading heading = Heading.of(name);
+    Column own = alone.own();
+    // Home Assistant's measurement may be set to a variable, the entity, or DOMAIN__CLASS.
+    if (!entity.isEmpty() && !(isValue && isSettled && !name.contains("__"))) {
+      heading = isValue ? context.entity : Heading.of(entity + "_" + key);
+      if (!name.equals(entity) || !answers.isStored(network, own)) {
+        String variable = LoneHeading.of(heading.text()).own().variable();
+        own = ColumnNames.custom(variable, heading.unit(), ValueKind.DECIMAL);
+      }
+      known = Optional.empty();
     }
-    return heading;
+    var guess =
+        field.getValue().isString() && !(isSettled && known.isPresent())
+            ? new ColumnGuess(Column.text(own.variable()), Basis.EXACT)
+            : new ColumnGuess(known.orElse(own), known.isPresent() ? Basis.NAME : Basis.NONE);
+    return Optional.of(
+        new Field(key, heading, field.getValue().text(), guess, own, BigDecimal.ONE));
   }
 
-  /** As in a table, variables without a unit must be fewer than those with one. */
-  private static void requireUnits(Map<String, LoneHeading> headings) throws LinePoint.Invalid {
-    List<String> unclear = new ArrayList<>();
-    int clear = 0;
-    for (Map.Entry<String, LoneHeading> field : headings.entrySet()) {
-      LoneHeading heading = field.getValue();
-      if (lacksUnit(heading)) {
-        if (!heading.isSynonym()) {
-          unclear.add(RejectReporter.quote(field.getKey()));
+  /** A field as the most specific answer reads it; empty if that ignores it. */
+  private Optional<Field> answered(Field field, Context context) {
+    for (String prefix : context.prefixes) {
+      String name = reference(prefix + field.heading.text());
+      for (String lines : List.of(mapping, answers.lines(network, List.of(name)))) {
+        if (lines.isBlank()) {
+          continue;
         }
-      } else if (heading.isKnown() && !Set.of("", "%", "deg").contains(heading.column().unit())) {
-        clear++;
+        ColumnMapping answer = ColumnMapping.parse(lines + "\ncolumns : detected");
+        Optional<Column> column = lookUp(answer.values(), name);
+        Optional<BigDecimal> factor = lookUp(answer.scales(), name);
+        if (column.isPresent() || factor.isPresent()) {
+          // An answer for all sensors leaves the bedroom indoors.
+          boolean isGeneral = prefix.isEmpty() && context.entity.text().isEmpty();
+          ColumnGuess guess =
+              column
+                  .map(one -> isGeneral ? located(field, one, context.sensor) : one)
+                  .map(one -> new ColumnGuess(one, Basis.EXACT))
+                  .orElse(field.guess);
+          BigDecimal by = factor.orElse(BigDecimal.ONE);
+          return Optional.of(new Field(field.key, field.heading, field.cell, guess, field.own, by));
+        }
+        if (Glob.matchesAny(answer.source().ignored(), name)) {
+          return Optional.empty();
+        }
       }
     }
-    if (!unclear.isEmpty() && unclear.size() >= clear) {
-      throw new LinePoint.Invalid(
-          "field %s has no unit: add it to the name, as in temperature_C, wind_speed_mph, pressure_hPa or rain_mm"
-              .formatted(String.join(", ", unclear)));
-    }
+    return Optional.of(field);
   }
 
-  private static boolean lacksUnit(LoneHeading heading) {
-    return heading.column().unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
-  }
-
-  private static boolean isVariable(Column column) {
-    return VariableDictionary.variable(column.variable()).isPresent();
-  }
-
-  private static Optional<String> enclosure(LinePoint point, List<String> stationTags) {
-    return Stream.concat(
-            Stream.of(point.measurement()),
-            point.tags().entrySet().stream()
-                .filter(tag -> !stationTags.contains(tag.getKey()) && !tag.getKey().equals("host"))
-                .map(Map.Entry::getValue))
-        .map(ENCLOSED::matcher)
-        .filter(Matcher::find)
-        .map(word -> word.group(1).toLowerCase(Locale.ROOT).replace("inside", "indoor"))
+  private static <T> Optional<T> lookUp(Map<String, T> lines, String name) {
+    return lines.entrySet().stream()
+        .filter(line -> Glob.matchesAny(Glob.alternatives(line.getKey()), name))
+        .map(Map.Entry::getValue)
         .findFirst();
   }
 
-  /** A temperature or humidity under a name outside the dictionary: {@code indoor_humidity}. */
-  private static Column enclosed(Column column, String word) {
-    Matcher air = AIR.matcher(column.variable());
-    return isVariable(column) && air.lookingAt()
-        ? Column.decimal(
-            word + "_" + column.variable().substring(air.end()),
-            column.intervalSeconds(),
-            column.unit())
-        : column;
+  private static List<Meaning> meanings(List<Field> fields, boolean withValues) {
+    List<ColumnMeanings.Field> all = new ArrayList<>();
+    for (Field field : fields) {
+      List<String> cells = withValues ? List.of(field.cell) : List.of();
+      all.add(new ColumnMeanings.Field(field.heading, () -> cells, field.guess));
+    }
+    return ColumnMeanings.of(all, RowPeriod.INSTANT);
+  }
+
+  /** The destination of a field whose whole name does not give both variable and unit. */
+  private Destination unsettled(Field field, Meaning found, Context context) {
+    SensorTags sensor = context.sensor;
+    Column target = sensor.locate(found.column());
+    String prefix = sensor.prefix();
+    Column own = field.own;
+    if (!context.entity.text().isEmpty() && found.certainty() != Certainty.OWN) {
+      Column first = target;
+      prefix = "";
+      target =
+          first.withSensor(
+              sensorOfEntity.computeIfAbsent(
+                  field.heading.text(), any -> entitySensors.distinct(first).sensor()));
+    } else if (field.guess.lacksUnit() && !target.equals(found.column())) {
+      own = LoneHeading.of(prefix + own.variable()).own();
+    }
+    List<Column> others = found.alternatives().stream().map(sensor::locate).toList();
+    var meaning =
+        new Meaning(found.certainty(), target, found.factor(), found.reason(), others, own);
+    return takes(prefix + field.heading.text(), meaning)
+        ? new Destination(target, meaning.factor())
+        : new Destination(own, BigDecimal.ONE);
+  }
+
+  /** A variable at its sensor's place and level, unless a running series may be right without. */
+  private Column located(Field field, Column named, SensorTags sensor) {
+    Column located = sensor.locate(named);
+    String name = reference(sensor.prefix() + field.heading.text());
+    Column levelless = located.withLevel(named.level());
+    if (!sensor.level().isEmpty()
+        && sensor.isOrdinaryLevel(located.variable())
+        && hasOnly(levelless, located)) {
+      String why = "a tag states its level";
+      takes(
+          name, new Meaning(Certainty.LIKELY, located, BigDecimal.ONE, why, List.of(), levelless));
+      return levelless;
+    }
+    if (hasOnly(named, located)) {
+      sink.warn(
+          "'%s' is stored as %s because of its measurement or tags; if that is wrong, give 'mesohub answers set' the line '%s = %1$s'"
+              .formatted(name, ColumnNames.describe(located), ColumnNames.describe(named)));
+    }
+    return located;
+  }
+
+  private static boolean isRadioRain(Field field) {
+    return field.guess.column().variable().equals(COUNTER)
+        && SenderNames.column(SenderNames.RTL_433, field.key).isPresent();
+  }
+
+  /** Rain beside fields with the names of rtl_433, which anybody may use. */
+  private Column rain(Field field) {
+    Column counter = field.guess.column();
+    Column amount = counter.withVariable(PlainNames.PRECIPITATION);
+    Column kept = hasOnly(counter, amount) ? counter : amount;
+    sink.warn(
+        "'%s' may be an amount, or a running total as in rtl_433, and is stored as %s; give 'mesohub answers set' the line '%s = %1$s' or '%s = %1$s'"
+            .formatted(
+                field.key,
+                kept.variable(),
+                ColumnNames.describe(amount),
+                ColumnNames.describe(counter)));
+    return kept;
+  }
+
+  private boolean hasOnly(Column stored, Column absent) {
+    return !stored.equals(absent)
+        && !answers.isStored(network, absent)
+        && answers.isStored(network, stored);
+  }
+
+  private boolean takes(String name, Meaning meaning) {
+    var proposals = new Proposals(answers, sink, network, List.of(reference(name)));
+    boolean takes = proposals.takes(reference(name), meaning, RowPeriod.INSTANT);
+    proposals.report();
+    return takes;
+  }
+
+  private static String reference(String name) {
+    return MAPPING_SYNTAX.matcher(name).replaceAll("_");
   }
 
   /** A column without its unit: values of one quantity replace each other in any unit. */

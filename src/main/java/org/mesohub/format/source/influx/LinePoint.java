@@ -15,7 +15,7 @@ record LinePoint(
     SortedMap<String, String> tags,
     SortedMap<String, Value> fields,
     String time) {
-  private static final Pattern NUMBER =
+  static final Pattern NUMBER =
       Pattern.compile("-?(?:[0-9]++\\.?+[0-9]*+|\\.[0-9]++)(?:[eE][-+]?[0-9]{1,3})?");
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]++i|[0-9]++u");
   private static final Pattern TIME = Pattern.compile("(?:-?[0-9]++)?");
@@ -27,8 +27,16 @@ record LinePoint(
   static final class Invalid extends Exception {
     private static final long serialVersionUID = 1;
 
+    /** Whether the text ends within a string, which the next line may continue. */
+    final boolean isInString;
+
     Invalid(String reason) {
+      this(reason, false);
+    }
+
+    Invalid(String reason, boolean isInString) {
       super(reason, null, false, false);
+      this.isInString = isInString;
     }
   }
 
@@ -114,7 +122,7 @@ record LinePoint(
     private Value string(String key) throws Invalid {
       String text = until("\"", "\"\\");
       if (!skip('"')) {
-        throw new Invalid("field " + RejectReporter.quote(key) + " lacks its closing quote");
+        throw new Invalid("field " + RejectReporter.quote(key) + " lacks its closing quote", true);
       }
       return new Value(text, true);
     }

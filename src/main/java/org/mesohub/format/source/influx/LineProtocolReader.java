@@ -21,7 +21,10 @@ import org.mesohub.format.SourceHints;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LineReader;
 import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.read.TableCellParser;
+import org.mesohub.format.source.influx.FieldColumns.Destination;
+import org.mesohub.format.text.LineSplitter;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
@@ -39,6 +42,9 @@ public final class LineProtocolReader extends LineReader {
   private static final String DDL = "# DDL";
   private static final String DATABASE = "# CONTEXT-DATABASE:";
 
+  private static final String SEPARATION =
+      "give one another station, or another column with mesohub answers set 'VARIABLE[UNIT] = TAGVALUE.FIELD'";
+
   /** Rows whose series are remembered. */
   private static final int ROWS_MAX = 100_000;
 
@@ -50,8 +56,11 @@ public final class LineProtocolReader extends LineReader {
 
   private static final int NUMBER_CHARS_MAX = 64;
 
+  /** A string that is still open after so many lines lacks its quote. */
+  private static final int STRING_LINES_MAX = 64;
+
   /** What lines with equal names have in common. */
-  private record Shape(Series series, String station, Map<String, Column> columns) {}
+  private record Shape(Series series, String station, Map<String, Destination> columns) {}
 
   /** What a row remembers of a shape: its measurement and other tags, and what it has values of. */
   private record Series(String name, Set<Column> quantities) {
@@ -61,10 +70,11 @@ public final class LineProtocolReader extends LineReader {
   }
 
   /** What the fields of a line mean. */
-  private record Fields(Map<String, Column> columns, Set<Column> quantities) {}
+  private record Fields(Map<String, Destination> columns, Set<Column> quantities) {}
 
   private record Row(String network, String station, long micros) {}
 
+  private final ReaderOptions options;
   private final SourceHints hints;
   private final StationTags stationTags;
   private final Precision precision;
@@ -72,7 +82,7 @@ public final class LineProtocolReader extends LineReader {
   private final TableCellParser cells;
   private final Map<List<Object>, Shape> shapes = new HashMap<>();
   private final Map<Row, List<Series>> rows = new LinkedHashMap<>();
-  private final Map<String, String> firstSeries = new HashMap<>();
+  private final Map<List<Object>, String> firstSeries = new HashMap<>();
   private final Map<Set<Column>, Set<Column>> quantitySets = new HashMap<>();
   private final Map<List<Object>, Fields> meanings = new HashMap<>();
 
@@ -89,15 +99,27 @@ public final class LineProtocolReader extends LineReader {
   private boolean hasSeveralSeries;
   private boolean inDefinitions;
   private String network = "";
+  private FieldColumns fieldColumns;
+
+  /** The lines of a point whose string is still open, and the number of the first. */
+  private final List<String> held = new ArrayList<>();
+
+  private long heldFrom;
 
   public LineProtocolReader(ReaderOptions options, RowSink sink) {
     super(sink);
+    this.options = options;
     this.hints = options.hints();
     this.stationTags = new StationTags(hints.mapping());
     this.precision = Precision.of(hints.settings().timeFormat());
     this.filler = new BatchFiller(options, sink);
     this.cells = new TableCellParser(filler);
     List.of(ReadOption.MAPPING, ReadOption.TIME_FORMAT, ReadOption.NETWORK).forEach(sink::applied);
+    this.fieldColumns = fieldColumns(options.defaultNetwork());
+  }
+
+  private FieldColumns fieldColumns(String of) {
+    return new FieldColumns(options.answers(), stationTags.fieldLines, of, sink);
   }
 
   /** Whether most of the first lines of a text are points. */
@@ -127,19 +149,56 @@ public final class LineProtocolReader extends LineReader {
   @Override
   public void finish() {
     splitter.finish();
+    readHeldApart();
     filler.flush();
   }
 
   @Override
   public void line(byte[] b, int off, int len, long line) {
-    String text = new String(b, off, len, UTF_8).strip();
+    String text = new String(b, off, len, UTF_8);
+    if (!held.isEmpty()) {
+      String joined = String.join("\n", held) + "\n" + text;
+      try {
+        LinePoint.parse(joined.strip());
+        held.clear();
+        read(joined, heldFrom, false);
+        return;
+      } catch (LinePoint.Invalid e) {
+        if (e.isInString
+            && held.size() < STRING_LINES_MAX
+            && joined.length() < LineSplitter.LINE_BYTES_MAX) {
+          held.add(text);
+          return;
+        }
+        readHeldApart();
+      }
+    }
+    read(text, line, true);
+  }
+
+  /** A missing quote costs only its own line. */
+  private void readHeldApart() {
+    held.forEach(text -> read(text, heldFrom++, false));
+    held.clear();
+  }
+
+  private void read(String whole, long line, boolean mayContinue) {
+    String text = whole.strip();
     if (text.startsWith("#")) {
       comment(text);
     } else if (!text.isEmpty() && !(inDefinitions && text.startsWith("CREATE "))) {
       try {
-        add(LinePoint.parse(text)).forEach(reason -> rejects.addCell(line, reason, b, off, len));
+        for (String reason : add(LinePoint.parse(text))) {
+          byte[] bytes = whole.getBytes(UTF_8);
+          rejects.addCell(line, reason, bytes, 0, bytes.length);
+        }
       } catch (LinePoint.Invalid e) {
-        rejects.add(line, String.valueOf(e.getMessage()), b, off, len);
+        if (e.isInString && mayContinue) {
+          held.add(whole);
+          heldFrom = line;
+        } else {
+          rejects.add(line, String.valueOf(e.getMessage()), whole);
+        }
       }
     }
   }
@@ -148,6 +207,7 @@ public final class LineProtocolReader extends LineReader {
     inDefinitions |= text.equals(DDL);
     if (text.startsWith(DATABASE) && !hints.networkGiven()) {
       network = text.substring(DATABASE.length()).strip();
+      fieldColumns = fieldColumns(network);
     }
   }
 
@@ -155,8 +215,11 @@ public final class LineProtocolReader extends LineReader {
   private List<String> add(LinePoint point) throws LinePoint.Invalid {
     long micros = micros(point);
     Shape shape = shape(point);
+    if (shape.columns.isEmpty()) {
+      return List.of();
+    }
     // Columns first: a new one may end the batch, and with it the station's index.
-    shape.columns.forEach(cells::cell);
+    shape.columns.forEach((field, to) -> cells.cell(field, to.column()));
     byte[] ids = (shape.station + network).getBytes(UTF_8);
     int cut = shape.station.getBytes(UTF_8).length;
     filler.startRow();
@@ -167,10 +230,11 @@ public final class LineProtocolReader extends LineReader {
     List<Series> earlier = remember(new Row(network, shape.station, micros), shape.series);
     List<String> reasons = new ArrayList<>();
     shape.columns.forEach(
-        (field, column) -> {
+        (field, to) -> {
+          Column column = to.column();
           String reason = conflict(field, column, shape.series, earlier);
           if (reason == null) {
-            byte[] value = cell(Objects.requireNonNull(point.fields().get(field)), column);
+            byte[] value = cell(Objects.requireNonNull(point.fields().get(field)), to);
             reason = cells.put(cells.cell(field, column), value, 0, value.length);
           }
           if (reason != null) {
@@ -190,8 +254,9 @@ public final class LineProtocolReader extends LineReader {
   }
 
   private Shape shape(LinePoint point) throws LinePoint.Invalid {
-    List<Object> key = new ArrayList<>(List.of(point.measurement(), point.tags()));
+    List<Object> key = new ArrayList<>(List.of(network, point.measurement(), point.tags()));
     point.fields().forEach((field, value) -> key.add((value.isString() ? '"' : '=') + field));
+    key.add(HomeAssistant.statedUnit(point));
     Shape shape = shapes.get(key);
     if (shape == null) {
       // A tag that differs in every line makes as many shapes as lines.
@@ -210,6 +275,13 @@ public final class LineProtocolReader extends LineReader {
   }
 
   private Shape newShape(LinePoint point, List<Object> key) throws LinePoint.Invalid {
+    if (SensorTags.isAppliance(point)) {
+      sink.applied(ReadOption.STATION);
+      sink.warn(
+          "lines of %s are not stored: this device of rtl_433 is no weather sensor"
+              .formatted(RejectReporter.quote(SensorTags.model(point))));
+      return new Shape(new Series("", Set.of()), "", Map.of());
+    }
     List<String> naming = stationTags.in(point);
     String given = hints.settings().station();
     String station = naming.isEmpty() ? given : StationTags.station(point, naming);
@@ -234,28 +306,47 @@ public final class LineProtocolReader extends LineReader {
               }
             });
     String name = series.toString();
-    if (!hasSeveralSeries) {
-      String first = firstSeries.putIfAbsent(station, name);
-      hasSeveralSeries = first != null && !first.equals(name);
-      tableBytes += first == null ? ENTRY_BYTES + station.length() + name.length() : 0;
-    }
+    fields.columns.forEach((field, to) -> warnIfShared(station, name, to.column()));
     return new Shape(new Series(name, fields.quantities), station, fields.columns);
+  }
+
+  /** Warns once if several series of a station fill one column, at any times. */
+  private void warnIfShared(String station, String series, Column column) {
+    if (hasSeveralSeries) {
+      return;
+    }
+    String first =
+        firstSeries.putIfAbsent(List.of(network, station, FieldColumns.quantity(column)), series);
+    tableBytes += first == null ? ENTRY_BYTES + station.length() + series.length() : 0;
+    hasSeveralSeries = first != null && !first.equals(series);
+    if (first != null && hasSeveralSeries) {
+      sink.warn(
+          "%s and %s of station %s are both stored as %s; if they are two sensors, %s"
+              .formatted(
+                  RejectReporter.quote(first),
+                  RejectReporter.quote(series),
+                  RejectReporter.quote(station),
+                  column.variable(),
+                  SEPARATION));
+    }
   }
 
   /**
    * Interpreting names is slow, so shapes that differ only in meaningless tags share the result.
    */
-  private Fields fields(LinePoint point, List<String> naming, List<Object> shapeKey)
-      throws LinePoint.Invalid {
+  private Fields fields(LinePoint point, List<String> naming, List<Object> shapeKey) {
+    FieldColumns.Context context = fieldColumns.context(point, naming);
     var key = new ArrayList<>(shapeKey);
-    key.set(key.indexOf(point.tags()), FieldColumns.meaningOfTags(point, naming));
+    key.set(key.indexOf(point.tags()), context);
     Fields fields = meanings.get(key);
     if (fields != null) {
       return fields;
     }
-    Map<String, Column> columns = FieldColumns.of(point, naming, sink);
+    Map<String, Destination> columns = fieldColumns.of(point, context);
     Set<Column> quantities =
-        columns.values().stream().map(FieldColumns::quantity).collect(Collectors.toSet());
+        columns.values().stream()
+            .map(to -> FieldColumns.quantity(to.column()))
+            .collect(Collectors.toSet());
     Set<Column> known = quantitySets.putIfAbsent(quantities, quantities);
     tableBytes += known == null ? (long) ENTRY_BYTES * quantities.size() : 0;
     fields = new Fields(columns, known == null ? quantities : known);
@@ -305,20 +396,23 @@ public final class LineProtocolReader extends LineReader {
     Series first = first(ofRow, FieldColumns.quantity(column));
     return first == null || first.name.equals(series.name)
         ? null
-        : "field %s of %s would replace the value that %s has for this station and time: give it another name or another station"
+        : "field %s of %s would replace the value that %s has for this station and time: %s"
             .formatted(
                 RejectReporter.quote(field),
                 RejectReporter.quote(series.name),
-                RejectReporter.quote(first.name));
+                RejectReporter.quote(first.name),
+                SEPARATION);
   }
 
-  private static byte[] cell(LinePoint.Value value, Column column) {
+  private static byte[] cell(LinePoint.Value value, Destination to) {
     String text = value.text();
-    if (!value.isString()
-        && column.kind() != ValueKind.TEXT
-        && text.length() > DIGITS_MAX
-        && text.length() <= NUMBER_CHARS_MAX) {
-      var exact = new BigDecimal(text);
+    boolean isScaled = !to.factor().equals(BigDecimal.ONE);
+    if (to.column().kind() != ValueKind.TEXT
+        && (isScaled || text.length() > DIGITS_MAX || text.lastIndexOf('-') > 0)
+        && text.length() <= NUMBER_CHARS_MAX
+        && (!value.isString() || LinePoint.NUMBER.matcher(text).matches())
+        && !(isScaled && Sentinels.of(to.column()).isMissing(Double.parseDouble(text)))) {
+      var exact = new BigDecimal(text).multiply(to.factor());
       BigDecimal number = exact.scale() > 0 ? exact.round(new MathContext(DIGITS_MAX)) : exact;
       text =
           number.setScale(Math.min(number.scale(), DIGITS_MAX), RoundingMode.HALF_EVEN).toString();

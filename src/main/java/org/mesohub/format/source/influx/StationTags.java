@@ -6,6 +6,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.MappingLine;
 
 /**
  * The tags that name a point's station. Alternatives are separated by {@code |}, and the values of
@@ -15,22 +17,33 @@ final class StationTags {
   /** Stands for the measurement, which is the model in the lines of rtl_433. */
   private static final String MEASUREMENT = "measurement";
 
-  private static final Pattern MAPPING = Pattern.compile("station\\h*+=(.+)");
+  private static final Pattern MAPPING = Pattern.compile("(?m)^\\h*+station\\h*+=(.+)");
+
+  /** The other lines of the mapping. */
+  final String fieldLines;
 
   private final String text;
   private final List<List<String>> alternatives;
 
   /**
-   * @param mapping {@code station = TAGS}; empty for the tag {@code station}
+   * @param mapping may have {@code station = TAGS}; the default is the tag {@code station}
    */
   StationTags(String mapping) {
-    String rules = mapping.replaceAll("(?m)^\\h*+#.*", "").strip();
-    Matcher line = MAPPING.matcher(rules.isEmpty() ? "station = station" : rules);
-    if (!line.matches()) {
-      throw new FormatException(
-          "a mapping of InfluxDB lines has one line, which names the station's tags, as in 'station = id + channel'");
+    Matcher line = MAPPING.matcher(mapping);
+    text = line.find() ? line.group(1).strip() : "station";
+    fieldLines = line.replaceFirst("").replaceAll("(?m)^columns *: *detected", "");
+    if (!fieldLines.isBlank()) {
+      ColumnMapping rest = ColumnMapping.parse(fieldLines + "\ncolumns : detected");
+      for (MappingLine other : rest.written()) {
+        if (!other.key().matches("columns|ignore|scale .*")
+            && !(other.assigns()
+                && rest.values().containsKey(String.join(" | ", other.columns())))) {
+          throw new FormatException(
+              "'%s' does not apply to InfluxDB lines: write 'station = TAGS', 'VARIABLE[UNIT] = FIELD', 'scale FIELD : FACTOR' or 'ignore : FIELD'"
+                  .formatted(other.text()));
+        }
+      }
     }
-    text = line.group(1).strip();
     alternatives =
         Stream.of(text.split("\\|", -1))
             .map(tags -> Stream.of(tags.split("\\+", -1)).map(String::strip).toList())
@@ -57,7 +70,8 @@ final class StationTags {
     return names.stream()
         .map(name -> point.tags().getOrDefault(name, point.measurement()))
         .collect(Collectors.joining("-"))
-        .strip();
+        .strip()
+        .replace(' ', '_');
   }
 
   @Override

@@ -4,14 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.format.Collected;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
+import org.mesohub.format.TextInput;
 import org.mesohub.format.profile.Profiles;
 
 public class LineProtocolReaderTest {
@@ -84,6 +87,20 @@ public class LineProtocolReaderTest {
           m,station=A time=1,x[]!float32=2 | time_column[]=1 x[]=2
           indoor,station=A temp_c=1 | indoor_temperature[Cel]=1
           m,station=A,place=living_room humidity=40 | room_humidity[%]=40
+          m,station=A,location=bedroom temp_c=1 | bedroom_temperature[Cel]=1
+          m,station=A,location=bedroom temperature=1 | bedroom_temperature[]=1
+          m,station=A,location=kitchen_garden temp_c=1 | air_temperature[Cel]=1
+          m,station=A,sensor=soil,depth=10cm temp_c=1 | soil_temperature[Cel]@-0.1=1
+          m,station=A,height=10m temp_c=1,wind_speed_m_s=2 | air_temperature[Cel]@10=1 wind_speed[m/s]=2
+          m,station=A pressure=101325 | pressure[]=101325
+          m,station=A x=1e-20 | x[]=0.00000000000000000
+          TFA-Pool,station=A,id=1 temperature_C=1 | water_temperature[Cel]=1
+          Springfield-Soil,station=A,id=1 temperature_C=1 | soil_temperature[Cel]=1
+          Fineoffset-WN34,station=A,id=1 temperature_C=1 | probe_temperature[Cel]=1
+          %,station=A,entity_id=phone value=1,icon_str="x",age=2 | phone_age[]=2 phone[%]=1
+          km/h,station=A,entity_id=gust value=1 | gust[km/h]=1
+          sensor__humidity,station=A,entity_id=attic value=1,unit_of_measurement_str="%" | attic[%]=1
+          temp_c,station=A,entity_id=roof value=1 | air_temperature[Cel]=1
           """)
   void fields_are_read_like_headings_and_by_their_senders_names(String line, String cells) {
     assertThat(read(line + TIME).rows()).containsExactly(ROW + cells);
@@ -103,10 +120,7 @@ public class LineProtocolReaderTest {
           m,station=A x=1 12:00 | not a whole number
           m,station=A x=1 1700000000 | precision=s
           m,station=A x=1 17000000000000000000 | outside the years
-          m,station=A\\ B x=1 | station id
           m x=1 | has no tag 'station'
-          m,station=A temperature=1,humidity=50 | 'temperature' has no unit
-          m,station=A outTemp=1,pressure_hPa=1000 | 'outTemp' has no unit
           """)
   void a_bad_line_is_rejected_alone(String line, String reason) {
     Collected read = read(line + "\nm,station=A y=1" + TIME);
@@ -118,7 +132,92 @@ public class LineProtocolReaderTest {
   void a_variable_without_unit_keeps_its_name_among_more_with_units() {
     Collected read = read("m,station=A temp=1,dewpoint_C=2,pressure_hPa=1000" + TIME);
     assertThat(read.rows().get(0)).contains("temp[]=1").doesNotContain(" air_temperature");
-    assertThat(read.warnings).singleElement().asString().contains("'temp' has no unit");
+    assertThat(read.warnings).singleElement().asString().contains("'air_temperature[Cel] = temp'");
+  }
+
+  private static TextInput lines(String... lines) {
+    return TextInput.of(String.join(TIME + "\n", lines) + TIME).station("A");
+  }
+
+  private static List<String> cells(TextInput input) {
+    return input.rows().stream().map(row -> row.split(" ", 3)[2]).toList();
+  }
+
+  @Test
+  void a_field_without_unit_is_kept_until_it_is_answered() {
+    TextInput input = lines("feinstaub,node=e SDS_P1=12,temperature=21.5");
+    assertThat(cells(input)).containsExactly("SDS_P1[]=12 temperature[]=21.5");
+    assertThat(input.questions()).extracting(Question::column).containsExactly("temperature");
+    assertThat(cells(input.accept())).containsExactly("SDS_P1[]=12 air_temperature[Cel]=21.5");
+    String answer = "air_temperature[Cel] = temperature\nscale temperature : 0.1\nignore : SDS_P1";
+    for (TextInput answered : List.of(input.answered(answer), input.mapping(answer))) {
+      assertThat(cells(answered)).containsExactly("air_temperature[Cel]=2.15");
+      assertThat(answered.read().warnings).isEmpty();
+    }
+    assertThat(input.mapping("zone : UTC").refusal()).contains("does not apply");
+  }
+
+  @Test
+  void an_answer_can_name_one_sensor_and_leaves_rooms_indoors() {
+    TextInput input =
+        lines("temp,sensor=a value=1", "temp,sensor=b value=2", "temp,at=kitchen value=3");
+    assertThat(input.read().warnings).anyMatch(text -> text.contains("are both stored as temp"));
+    assertThat(cells(input.answered("air_temperature[Cel] = temp", "pond[Cel] = b.temp")))
+        .containsExactly("air_temperature[Cel]=1", "pond[Cel]=2", "kitchen_temperature[Cel]=3");
+  }
+
+  @Test
+  void each_entity_of_home_assistant_has_its_column() {
+    TextInput input =
+        lines(
+            "°C,entity_id=outdoor_temperature value=3.5",
+            "°C,entity_id=kitchen_temperature value=21",
+            "°C,entity_id=temperature value=4");
+    assertThat(cells(input))
+        .containsExactly(
+            "outdoor_temperature[Cel]=3.5", "kitchen_temperature[Cel]=21", "temperature[Cel]=4");
+    assertThat(cells(input.accept()))
+        .containsExactly(
+            "air_temperature[Cel]=3.5", "kitchen_temperature[Cel]=21", "air_temperature[Cel]#1=4");
+  }
+
+  @Test
+  void a_running_series_keeps_its_column_with_a_warning() {
+    TextInput input = lines("m BME280_humidity=3,rain_mm=1,wind_avg_m_s=2");
+    assertThat(cells(input).get(0))
+        .contains("relative_humidity[%]=3", "precipitation_amount[mm]=1");
+    TextInput running = input.stored("BME280_humidity", "precipitation_gauge_total");
+    assertThat(cells(running).get(0)).contains("BME280_humidity[]=3", "gauge_total[mm]=1");
+    assertThat(running.read().warnings).hasSize(2);
+  }
+
+  @Test
+  void only_an_ordinary_height_continues_a_series_without_one() {
+    TextInput input = lines("m,height=1.5m temp_c=1", "m,height=10m temp_c=2");
+    var running =
+        new TextInput(
+            input.text(),
+            input.hints(),
+            input.answers().withStored((network, column) -> column.level().isEmpty()));
+    assertThat(cells(running))
+        .containsExactly("air_temperature[Cel]=1", "air_temperature[Cel]@10=2");
+    assertThat(running.read().warnings).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Schrader,TPMS", "Thermopro-TP11,x", "Basics-Meat,x", "Acurite-986,x"})
+  void appliances_are_left_out_with_a_warning(String model, String type) {
+    Collected read = read("%s,type=%s,id=3 temperature_C=38".formatted(model, type) + TIME);
+    assertThat(read.rows()).isEmpty();
+    assertThat(read.rejects).isEmpty();
+    assertThat(read.warnings).singleElement().asString().contains(model);
+  }
+
+  @Test
+  void a_string_may_span_lines_and_a_station_have_blanks() {
+    Collected read = read("m,station=A s=\"open\nm,station=A\\ B s=\"a\n\n# b\",x=1" + TIME);
+    assertThat(read.reasons()).singleElement().asString().contains("closing quote");
+    assertThat(read.rows()).containsExactly(ROW.replace("/A", "/A_B") + "s[]!text=a\n\n# b x[]=1");
   }
 
   @Test

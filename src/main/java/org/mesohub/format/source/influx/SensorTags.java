@@ -1,0 +1,113 @@
+package org.mesohub.format.source.influx;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.mesohub.format.table.heading.RadioDevices;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.VariableDictionary;
+
+/**
+ * What the measurement and the tags of a point say about its sensor.
+ *
+ * @param isRadio whether rtl_433 sent it
+ * @param place where the sensor is; empty for the open air
+ * @param level in metres, negative for a depth; empty if unstated
+ * @param prefix the tag values that state place and level, each followed by a dot
+ */
+record SensorTags(boolean isRadio, String place, String level, String prefix) {
+  /** Models of rtl_433 whose lines may have no other sign of it. */
+  private static final Pattern RTL_433_MAKER =
+      Pattern.compile(
+          "(?i)(?:acurite|alectov1|ambientweather|auriol|bresser|cotech|ecowitt|emos|fineoffset|hideki|lacrosse|oregon|tfa|vevor)-.+");
+
+  private static final Pattern RTL_433_MODEL = Pattern.compile("[A-Z][A-Za-z0-9]*+-.+");
+
+  /** The second group counts only as a whole value: a kitchen garden is outdoors. */
+  private static final Pattern PLACE =
+      Pattern.compile(
+          "(?<![a-z])(indoor|inside|(?:bed|bath|living)?room|greenhouse|enclosure|cpu|fridge|freezer)s?(?![a-z])"
+              + "|^(soil|water|pool|kitchen|office|basement|cellar|attic|keller|[a-z]{0,9}zimmer)[-_ ]?[0-9]*$");
+
+  /** A greater height is rather the station's altitude. */
+  private static final Pattern LENGTH =
+      Pattern.compile("([0-9]{1,2}(?:\\.[0-9]{1,2})?) ?m|([0-9]{1,3}) ?cm");
+
+  private static final Pattern AIR =
+      Pattern.compile("(?:air_|relative_|(?=dew_|wet_|heat_|apparent_))(?!pressure)");
+
+  /**
+   * @param words the measurement, and the values of the tags that do not name the station
+   */
+  static SensorTags of(LinePoint point, List<String> words) {
+    boolean isRadio = isRadio(point);
+    String medium =
+        isRadio ? RadioDevices.medium(model(point), point.fields().keySet()) : RadioDevices.AIR;
+    String place = medium.equals(RadioDevices.AIR) ? "" : medium;
+    String prefix = place.isEmpty() ? "" : model(point) + ".";
+    for (String word : words) {
+      Matcher found = PLACE.matcher(word.toLowerCase(Locale.ROOT));
+      if (place.isEmpty() && found.find()) {
+        place = found.group(found.group(1) == null ? 2 : 1).replace("inside", "indoor");
+        prefix = word + ".";
+      }
+    }
+    String depth = point.tags().getOrDefault("depth", "");
+    Matcher length = LENGTH.matcher(point.tags().getOrDefault("height", depth));
+    if (!length.matches() || !words.contains(length.group())) {
+      return new SensorTags(isRadio, place, "", prefix);
+    }
+    var metres =
+        new BigDecimal(length.group(1) == null ? length.group(2) + "e-2" : length.group(1));
+    metres = point.tags().containsKey("height") ? metres : metres.negate();
+    return new SensorTags(
+        isRadio, place, metres.stripTrailingZeros().toPlainString(), prefix + length.group() + ".");
+  }
+
+  /** Whether rtl_433 received the point from a tyre, a grill or the like. */
+  static boolean isAppliance(LinePoint point) {
+    return isRadio(point)
+        && RadioDevices.isAppliance(
+            model(point), point.tags().getOrDefault("type", ""), point.fields().keySet());
+  }
+
+  private static boolean isRadio(LinePoint point) {
+    Map<String, String> tags = point.tags();
+    return tags.containsKey("mic")
+        || "TPMS".equals(tags.get("type"))
+        || RTL_433_MAKER.matcher(model(point)).matches()
+        || (tags.containsKey("id") && RTL_433_MODEL.matcher(model(point)).matches());
+  }
+
+  static String model(LinePoint point) {
+    return point.tags().getOrDefault("model", point.measurement());
+  }
+
+  /** A variable at this place and level, such as {@code indoor_humidity}. */
+  Column locate(Column column) {
+    String variable = column.variable();
+    if (VariableDictionary.variable(variable).isEmpty()) {
+      return column;
+    }
+    boolean isDepth = level.startsWith("-");
+    Matcher air = AIR.matcher(variable);
+    if ((isDepth || !place.isEmpty()) && air.lookingAt()) {
+      String name = (place.isEmpty() ? "probe" : place) + "_" + variable.substring(air.end());
+      return Column.decimal(name, column.intervalSeconds(), column.unit()).withLevel(level);
+    }
+    String usual = VariableDictionary.usualLevel(variable);
+    boolean applies = isDepth ? variable.matches(".*(soil|water).*") : !usual.isEmpty();
+    return applies && column.level().isEmpty() && !level.equals(usual)
+        ? column.withLevel(level)
+        : column;
+  }
+
+  /** Whether a station's only sensor of a variable may be at this level. */
+  boolean isOrdinaryLevel(String variable) {
+    String usual = VariableDictionary.usualLevel(variable);
+    return usual.isEmpty() || Double.parseDouble(level) < Double.parseDouble(usual);
+  }
+}
