@@ -41,6 +41,11 @@ class FullNodeIT {
               assertThatThrownBy(() -> node.put(row("EARLY")))
                   .hasMessageContaining("of its capacity of"));
 
+      var http = new HttpProbe(node.port());
+      var line = HttpRequest.BodyPublishers.ofString("m,station=A x=1");
+      http.send(http.request("/write?db=wx").POST(line)).expect(503);
+      http.send(http.request("/api/v2/write?bucket=wx").POST(line)).expect(429);
+
       long written = node.status().getCommitIndex();
       assertThat(ready(node)).isEqualTo(200);
       assertThat(node.status().getCommitIndex()).isEqualTo(written);
