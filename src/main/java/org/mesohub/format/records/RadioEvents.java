@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.RadioDevices;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
@@ -16,16 +17,9 @@ import org.mesohub.observation.VariableDictionary;
 final class RadioEvents {
   private static final List<String> IDENTITY = List.of("model", "id", "channel");
 
-  /** Keys of thermostats, tanks and meters, whose temperatures are not the weather's. */
-  private static final Pattern APPLIANCE_KEY =
-      Pattern.compile("setpoint_.*|depth_cm|total_m3|volume_m3|pressure_(?:PSI|psi|bar)");
-
   /** Keys of weather sensors that may have no variable of the dictionary. */
   private static final Pattern WEATHER_KEY =
       Pattern.compile("moisture|uvi?|light_lux|strike_count|pm2_5_ug_m3");
-
-  private static final Pattern GRILL = Pattern.compile("BBQ|Maverick|Thermopro-TP|Rubicson-48659");
-  private static final Pattern POOL = Pattern.compile("Pool|Rubicson-48942|Inkbird-IBS");
 
   private static final Map<String, String> COUNTERS =
       Stream.of("rain_mm", "rain_in")
@@ -42,10 +36,7 @@ final class RadioEvents {
   static List<Reading> unpack(JsonRecord event) {
     String model = event.cell("model");
     Set<String> names = event.values.keySet();
-    if (model.isEmpty()
-        || event.cell("type").equals("TPMS")
-        || GRILL.matcher(model).find()
-        || names.stream().anyMatch(APPLIANCE_KEY.asMatchPredicate())) {
+    if (model.isEmpty() || RadioDevices.isAppliance(model, event.cell("type"), names)) {
       return List.of();
     }
     String station =
@@ -56,12 +47,7 @@ final class RadioEvents {
             .replace(' ', '_');
     String time = event.cell(Sender.TIME);
     var reading = new Reading(station, time);
-    String thermometer =
-        POOL.matcher(model).find()
-            ? "water_temperature"
-            : names.contains("moisture") && !names.contains("humidity")
-                ? "soil_temperature"
-                : "air_temperature";
+    String thermometer = RadioDevices.medium(model, names) + "_temperature";
     event.values.forEach(
         (name, value) -> {
           if (!IDENTITY.contains(name)

@@ -156,6 +156,7 @@ class SenderFormatsTest {
                 + event("1714564860", "'temperature_F': 65, 'wind_avg_km_h': 9, 'wind_dir_deg': 90")
                 + event("1714564920", "'temperature_C': 11, 'moisture': 40")
                 + event("1714564980", "'temperature_C': 21, 'setpoint_C': 20")
+                + "{'time': '1714564800', 'model': 'Acurite-986', 'id': 2, 'temperature_F': 0}\n"
                 + "{'time': '1714564800', 'model': 'Toyota', 'type': 'TPMS', 'id': 'f1', 'temperature_C': 30}");
 
     assertThat(put.format).isEqualTo("rtl_433");
@@ -178,7 +179,7 @@ class SenderFormatsTest {
                 "11",
                 "moisture[]",
                 "40"));
-    assertThat(put.sink.notes).contains("records without weather observations: 3");
+    assertThat(put.sink.notes).contains("records without weather observations: 4");
   }
 
   @ParameterizedTest

@@ -145,11 +145,11 @@ public class LineProtocolReaderTest {
 
   @Test
   void a_field_without_unit_is_kept_until_it_is_answered() {
-    TextInput input = lines("feinstaub,node=e SDS_P1=12,temperature=21.5");
-    assertThat(cells(input)).containsExactly("SDS_P1[]=12 temperature[]=21.5");
+    TextInput input = lines("feinstaub,node=e samples=12,temperature=21.5");
+    assertThat(cells(input)).containsExactly("samples[]=12 temperature[]=21.5");
     assertThat(input.questions()).extracting(Question::column).containsExactly("temperature");
-    assertThat(cells(input.accept())).containsExactly("SDS_P1[]=12 air_temperature[Cel]=21.5");
-    String answer = "air_temperature[Cel] = temperature\nscale temperature : 0.1\nignore : SDS_P1";
+    assertThat(cells(input.accept())).containsExactly("samples[]=12 air_temperature[Cel]=21.5");
+    String answer = "air_temperature[Cel] = temperature\nscale temperature : 0.1\nignore : samples";
     for (TextInput answered : List.of(input.answered(answer), input.mapping(answer))) {
       assertThat(cells(answered)).containsExactly("air_temperature[Cel]=2.15");
       assertThat(answered.read().warnings).isEmpty();
@@ -183,11 +183,12 @@ public class LineProtocolReaderTest {
 
   @Test
   void a_running_series_keeps_its_column_with_a_warning() {
-    TextInput input = lines("m BME280_humidity=3,rain_mm=1,wind_avg_m_s=2");
+    TextInput input = lines("m Buiten_Max_Temperatuur_degC=3,rain_mm=1,wind_avg_m_s=2");
     assertThat(cells(input).get(0))
-        .contains("relative_humidity[%]=3", "precipitation_amount[mm]=1");
-    TextInput running = input.stored("BME280_humidity", "precipitation_gauge_total");
-    assertThat(cells(running).get(0)).contains("BME280_humidity[]=3", "gauge_total[mm]=1");
+        .contains("air_temperature_maximum[Cel]=3", "precipitation_amount[mm]=1");
+    TextInput running = input.stored("Buiten_Max_Temperatuur_degC", "precipitation_gauge_total");
+    assertThat(cells(running).get(0))
+        .contains("Buiten_Max_Temperatuur_degC[]=3", "gauge_total[mm]=1");
     assertThat(running.read().warnings).hasSize(2);
   }
 
