@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -85,8 +86,14 @@ public final class StoredColumns {
       if (days.size() > 1) {
         Collections.swap(days, 0, 1);
       }
+      var examined = new HashMap<RunRef, Boolean>(); // a run may span thousands of days
+      Predicate<RunRef> candidate =
+          run -> examined.computeIfAbsent(run, one -> mentions(one, network, column));
       Day found =
-          days.stream().filter(day -> has(state, day, network, column)).findFirst().orElse(null);
+          days.stream()
+              .filter(day -> has(state, day, network, column, candidate))
+              .findFirst()
+              .orElse(null);
       findings.put(key, new Finding(change, found));
       return found != null;
     }
@@ -108,12 +115,13 @@ public final class StoredColumns {
     return lastChange;
   }
 
-  private boolean has(CatalogueState state, Day day, String network, Column column) {
+  private boolean has(
+      CatalogueState state, Day day, String network, Column column, Predicate<RunRef> candidate) {
     DayEntry entry = state.days().get(day);
     try {
       return entry != null
           && entry.present().contains(network)
-          && entry.runs().stream().anyMatch(run -> mentions(run, network, column))
+          && entry.runs().stream().anyMatch(candidate)
           && hasValue(
               state, Selection.ALL.withNetworks(Set.of(network)).withRange(day.range()), column);
     } catch (RuntimeException e) {

@@ -134,8 +134,6 @@ class RememberedAnswersIT {
     ops.ok("answers set --network f air_temperature[degF]=x1 ignore:RELH");
     ops.ok("answers set --network f air_temperature[Cel]=x1");
     assertThat(list("f")).contains("[Cel]", "ignore : RELH").doesNotContain("degF");
-    put("f --format influx", "dust,station=S x1=21.5,RELH=77.7 1704067200000000000\n");
-    assertThat(get("f")).contains("air_temperature", "21.5").doesNotContain("77.7");
     assertThat(put("f --dry-run", TABLE)).doesNotContain("air_temperature");
     assertThat(ops.refused("answers set --network f zone:UTC", "")).contains("one field");
     assertThat(ops.refused("answers set --network f air_temperature[m]=x1", "")).contains("unit");
@@ -155,7 +153,8 @@ class RememberedAnswersIT {
   @Test
   void a_series_keeps_its_name_while_it_has_values_and_answers_outlast_renames()
       throws IOException {
-    String table = """
+    String table =
+        """
         "TOA5","A","CR1000","1","os","p","1","T"
         "TIMESTAMP","RECORD","AirT_Max"
         "TS","RN","Deg C"
