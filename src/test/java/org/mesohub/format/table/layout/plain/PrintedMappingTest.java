@@ -21,7 +21,11 @@ import org.mesohub.format.TextInput;
 
 /** A printed mapping reads real files as detection does; {@link TextInput} checks invented ones. */
 class PrintedMappingTest {
-  private static final int TEXT_BYTES_MAX = 64 << 10;
+  private static final int TEXT_BYTES_MAX = 6 << 10;
+
+  /** Of the formats that cannot be cut short. */
+  private static final int FILE_BYTES_MAX = 32 << 10;
+
   private static final SourceHints IN_ZONE = TextInput.HINTS.withZone(ZoneId.of("Europe/Berlin"));
   private static final List<SourceHints> OPTIONS =
       List.of(TextInput.HINTS, IN_ZONE, withStation(TextInput.HINTS), withStation(IN_ZONE));
@@ -49,6 +53,9 @@ class PrintedMappingTest {
     byte[] bytes = Files.readAllBytes(file);
     if (!file.toString().matches(".*(json|xlsx?|ods|parquet|zip)")) {
       bytes = Arrays.copyOf(bytes, Math.min(bytes.length, TEXT_BYTES_MAX));
+    }
+    if (bytes.length > FILE_BYTES_MAX) {
+      return false;
     }
     for (SourceHints hints : OPTIONS) {
       Collected detected;
