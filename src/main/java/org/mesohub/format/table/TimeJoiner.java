@@ -13,6 +13,8 @@ public final class TimeJoiner {
       Pattern.compile("[ T](?:0?0:00(?::00(?:\\.0+)?)?|12:00:00 AM)$|(?<=^[0-9]{1,8})\\.0+$");
 
   private static final Pattern BARE = Pattern.compile("[0-9]{1,6}(?:\\.0)?");
+  private static final Pattern PERIOD =
+      Pattern.compile("[0-9]{1,2}:[0-9]{2} ?- ?[0-9]{1,2}:[0-9]{2}");
   private static final int NONE = Integer.MAX_VALUE;
   private static final Pattern DATE_FORMAT = Pattern.compile("[yMdD ./-]+");
 
@@ -21,6 +23,9 @@ public final class TimeJoiner {
 
   private final int[] indexes;
   private final boolean clockFollows;
+
+  /** Whether the last column has periods such as 12:00-13:00, which look like an offset. */
+  private final boolean endsInPeriod;
 
   /** The first of the columns that hold the time of day as bare numbers. */
   private final int firstClockPart;
@@ -42,6 +47,14 @@ public final class TimeJoiner {
         indexes.length > 1 && table.isMostly(indexes[1], cell -> Character.isDigit(cell.charAt(0)));
     int dateParts = indexes.length > 2 && isBare(table.values(indexes[0])) ? 3 : 1;
     int last = indexes.length - 1;
+    this.endsInPeriod =
+        last > 0
+            && table.values(indexes[last]).stream()
+                    .filter(cell -> cell.indexOf('-') > 0 && PERIOD.matcher(cell).matches())
+                    .map(TimeJoiner::endOf)
+                    .distinct()
+                    .count()
+                > 2;
     this.endsInDecimalHours =
         (asClock
                 ? last == dateParts
@@ -61,6 +74,10 @@ public final class TimeJoiner {
             : hasSeconds ? 6 : HourCells.areHourMinute(table, indexes[dateParts]) ? 4 : 2;
   }
 
+  private static String endOf(String period) {
+    return period.substring(period.indexOf('-') + 1).strip().replaceFirst("^0?0:00$", "24:00");
+  }
+
   private static boolean isBare(List<String> cells) {
     long bare = cells.stream().filter(cell -> BARE.matcher(cell).matches()).count();
     return 2 * bare > cells.size();
@@ -72,7 +89,11 @@ public final class TimeJoiner {
     int end = 0;
     for (int i = 0; i < indexes.length; i++) {
       int length = fields.end(indexes[i]) - fields.start(indexes[i]);
-      if (firstClockPart != NONE || endsInDecimalHours || length == 0 || length > CELL_BYTES_MAX) {
+      if (firstClockPart != NONE
+          || endsInDecimalHours
+          || endsInPeriod
+          || length == 0
+          || length > CELL_BYTES_MAX) {
         return 0;
       }
       System.arraycopy(fields.bytes(), fields.start(indexes[i]), out, end, length);
@@ -97,6 +118,8 @@ public final class TimeJoiner {
       text.append(i == 0 ? "" : i > firstClockPart ? ":" : " ");
       if (endsInDecimalHours && i == indexes.length - 1) {
         text.append(HourCells.clock(cell));
+      } else if (endsInPeriod && i == indexes.length - 1) {
+        text.append(endOf(cell));
       } else if (i >= firstClockPart) {
         int digits = i == firstClockPart ? clockDigits : 2;
         text.append("0".repeat(Math.max(0, digits - cell.length()))).append(cell);

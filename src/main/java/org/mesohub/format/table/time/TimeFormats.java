@@ -10,6 +10,7 @@ import org.mesohub.Internal;
 import org.mesohub.Resources;
 import org.mesohub.format.Question;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 
 /**
@@ -64,7 +65,7 @@ public record TimeFormats(List<String> texts, int yearMax) {
         .filter(b -> !format.chars().allMatch(Character::isLetter) || digits(b) == format.length())
         .mapToLong(b -> syntax.parse(b, 0, b.length, time) ? time.shownMicros : Timestamps.INVALID)
         .filter(
-            micros -> micros != Timestamps.INVALID && micros < ClockTime.date(yearMax + 1, 1, 1))
+            micros -> TimeRange.ALL.contains(micros) && micros < ClockTime.date(yearMax + 1, 1, 1))
         .sorted()
         .toArray();
   }

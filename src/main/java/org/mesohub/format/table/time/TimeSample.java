@@ -164,7 +164,9 @@ public final class TimeSample {
     return counted() == null
         ? 2L * (dates + excelDates) < texts.stream().filter(text -> !text.isEmpty()).count()
         : texts.stream().allMatch(SHORT_DATE.asMatchPredicate())
-            && texts.stream().map(text -> text.substring(0, 8)).distinct().count() > 12;
+            && (texts.stream().map(text -> text.substring(0, 8)).distinct().count() > 12
+                || Long.parseLong(texts.get(0)) * ClockTime.SECOND
+                    > ClockTime.date(yearMax + 1, 1, 1));
   }
 
   /** Whether the times look like a spreadsheet's date numbers, which other day counts do too. */

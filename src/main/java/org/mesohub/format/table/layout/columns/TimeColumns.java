@@ -41,6 +41,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
   private static final int UNNAMED_COLUMNS_MAX = 64;
 
   private static final String EXCEL_NO_DATE = "1899-12-30 ";
+  private static final Pattern DASHED_CLOCK = Pattern.compile("[0-2][0-9]-[0-5][0-9]-[0-5][0-9]");
   private static final Pattern AM_PM = Pattern.compile("(?i)[ap]\\.?m\\.?");
   private static final Pattern EXCEL_DAYS = Pattern.compile("[1-6][0-9]{4}[.,][0-9]+");
   private static final Pattern BARE_CLOCK = Pattern.compile("[0-9]{1,4}");
@@ -95,7 +96,9 @@ public record TimeColumns(List<Integer> indexes, String format) {
       } else if (kind == Kind.DATE) {
         found.add(new TimeColumns(new TimeParts(table).withClock(List.of(i)), ""));
       } else if (kind == Kind.TIMESTAMP
-              && (kinds.get(i) == kind || table.isMostly(i, TimeSample::isEpoch) || i == 0)
+              && (kinds.get(i) == kind
+                  || !table.isMostly(i, EXCEL_DAYS.asMatchPredicate())
+                  || i == 0)
           || (i == 0
               && !new TimeFormats(table.values(0), table.context().yearMax())
                   .fitting()
@@ -347,7 +350,11 @@ public record TimeColumns(List<Integer> indexes, String format) {
       if (CellKinds.isNumber(cell) && !named) {
         continue;
       }
-      if (cell.startsWith(EXCEL_NO_DATE)) {
+      if (cell.startsWith(EXCEL_NO_DATE)
+          || (DASHED_CLOCK.matcher(cell).matches()
+              && KeyHeadings.isPart(table.heading(index), "hour")
+              && index > 0
+              && scanner.scan(table.rows().get(0).cell(index - 1)))) {
         clocks++;
       } else if (scanner.scan(cell)) {
         timestamps += scanner.hasClock() ? 1 : 0;

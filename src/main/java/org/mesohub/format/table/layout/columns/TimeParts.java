@@ -52,15 +52,19 @@ record TimeParts(Table table) {
     for (int year = 0; year < LEADING_COLUMNS_MAX; year++) {
       if (isWithin(year, 1800, table.context().yearMax())) {
         boolean hasMonth = isWithin(year + 1, 1, 12) && isWithin(year + 2, 1, 31);
+        boolean isYearLast = !hasMonth && isWithin(year - 2, 1, 31) && isWithin(year - 1, 1, 31);
+        hasMonth |= isYearLast;
         if (hasMonth || isWithin(year + 1, 1, 366)) {
+          int first = isYearLast ? year - 2 : year;
           int dateParts = hasMonth ? 3 : 2;
-          int end = year + dateParts;
-          while (end < year + dateParts + 3
+          int end = first + dateParts;
+          while (end < first + dateParts + 3
               && repeats(end)
-              && (end == year + dateParts ? isHour(end) : isWithin(end, 0, 59))) {
+              && (end == first + dateParts ? isHour(end) : isWithin(end, 0, 59))) {
             end++;
           }
-          return formatted(IntStream.range(year, end).boxed().toList(), dateParts);
+          List<Integer> indexes = IntStream.range(first, end).boxed().toList();
+          return isYearLast ? new TimeColumns(indexes, "") : formatted(indexes, dateParts);
         }
       }
     }

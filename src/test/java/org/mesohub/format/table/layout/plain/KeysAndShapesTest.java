@@ -67,6 +67,7 @@ class KeysAndShapesTest {
         "date,hour|2024-05-01 00:00:00,9",
         "Date (MM/DD/YYYY),Time|05/01/2024,09:00",
         "DT,formatted|767869200,2024-05-01 09:00",
+        "date,time|2024-05-01,09-00-00",
         "Year,DOY,Hour,Ts|2024,122,9,4.5",
         "hour_local,date,hour|2024-05-01T03:00:00-06:00,2024-05-01,3",
         "Timestamp,DateTime|1714554000,2024-05-01 03:00:00"
@@ -173,10 +174,7 @@ class KeysAndShapesTest {
         .extracting(Question::column)
         .contains("state", "sensor.garden_temperature");
     assertThat(input.refusal()).containsOnlyOnce("variable = entity_id");
-    assertThat(input.accept().rows())
-        .singleElement()
-        .asString()
-        .contains("relative_humidity[%]=41");
+    assertThat(input.accept().rows()).singleElement().asString().contains("RELH=41");
   }
 
   @Test
@@ -259,5 +257,19 @@ class KeysAndShapesTest {
             "2024-05-01 09:00,1.5,55,point");
 
     assertThat(input.rows()).singleElement().asString().contains("air_temperature[Cel]=1.5");
+  }
+
+  @Test
+  void periods_of_the_day_are_read_at_their_end() {
+    var input =
+        table(
+            "date,hour,temp_c",
+            "2024-05-01,09:00-10:00,1",
+            "2024-05-01,10:00-11:00,2",
+            "2024-05-01,23:00-00:00,3");
+
+    assertThat(input.rows())
+        .map(row -> row.substring(10, 18))
+        .containsExactly("01T10:00", "01T11:00", "02T00:00");
   }
 }
