@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.StringJoiner;
 import org.mesohub.Internal;
 import org.mesohub.format.FormatException;
 import org.sqlite.ProgressHandler;
@@ -34,6 +35,7 @@ public final class WeewxDatabaseReader extends SpoolingReader {
   /** Bounds the native memory of the schema, at about 1,400 tables and indexes. */
   private static final int SCHEMA_STEPS_MAX = 10_000;
 
+  private static final String KEYS = "(dateTime|usUnits|interval)";
   private static final String IS_TABLE =
       "SELECT min(sql LIKE 'CREATE TABLE %') FROM sqlite_schema WHERE name LIKE 'archive'";
 
@@ -79,7 +81,7 @@ public final class WeewxDatabaseReader extends SpoolingReader {
       if (!"ok".equals(sql.executeQuery("PRAGMA quick_check(archive)").getString(1))) {
         throw DECODING.damaged("its archive table fails the integrity check");
       }
-      copy(sql.executeQuery("SELECT * FROM archive NOT INDEXED"));
+      copy(sql.executeQuery("SELECT " + usedColumns(sql) + " FROM archive NOT INDEXED"));
     } catch (SQLException e) {
       int code = e.getErrorCode();
       throw code == SQLiteErrorCode.SQLITE_TOOBIG.code
@@ -125,9 +127,30 @@ public final class WeewxDatabaseReader extends SpoolingReader {
       if (columns.getInt("hidden") != 0) {
         return false;
       }
-      keys += columns.getString("name").matches("dateTime|usUnits|interval") ? 1 : 0;
+      keys += columns.getString("name").matches(KEYS) ? 1 : 0;
     }
     return keys == 3;
+  }
+
+  /**
+   * The keys and the columns that have a value. Each cell costs a native call, and most are NULL.
+   */
+  private static String usedColumns(Statement sql) throws SQLException {
+    var columns = sql.executeQuery("SELECT * FROM archive LIMIT 0").getMetaData();
+    var names = new String[columns.getColumnCount()];
+    for (int i = 0; i < names.length; i++) {
+      names[i] = '"' + columns.getColumnName(i + 1).replace("\"", "\"\"") + '"';
+    }
+    ResultSet counts =
+        sql.executeQuery(
+            "SELECT count(" + String.join("), count(", names) + ") FROM archive NOT INDEXED");
+    var used = new StringJoiner(",");
+    for (int i = 0; i < names.length; i++) {
+      if (counts.getLong(i + 1) > 0 || names[i].matches('"' + KEYS + '"')) {
+        used.add(names[i]);
+      }
+    }
+    return used.toString();
   }
 
   private void copy(ResultSet rows) throws SQLException {
