@@ -112,6 +112,9 @@ final class TableKeys {
                   table.name(other),
                   stationIndex < 0 ? "--station" : "'" + table.name(stationIndex) + "'"),
           "station = " + draft.reference(other));
+      if (isGiven) {
+        draft.refuse("leave out --station");
+      }
       return KeyField.station(context, other);
     }
     int likely = stationIndex < 0 ? likelyStation() : -1;
@@ -126,15 +129,6 @@ final class TableKeys {
         return KeyField.station(context, likely);
       }
       draft.propose(question(likely, reason + ", and has several, which are merged", line));
-    }
-    if (isGiven
-        && corrections.has(Role.STATION)
-        && Set.copyOf(table.values(stationIndex)).size() > 1
-        && !table.values(stationIndex).contains("")) {
-      context.sink().applied(ReadOption.STATION);
-      table.warn(
-          "--station was not used, because '%s' names the stations"
-              .formatted(table.name(stationIndex)));
     }
     if (stationIndex >= 0) {
       claim("station", stationIndex);

@@ -145,7 +145,7 @@ class KeysAndShapesTest {
 
     assertThat(stations(input)).containsExactly("1101", "2202");
     assertThat(input.station("S").refusal()).contains("--station would merge");
-    assertThat(stations(input.station("S").accept())).containsExactly("1101", "2202");
+    assertThat(input.station("S").accept().refusal()).contains("without --station");
   }
 
   @Test
