@@ -44,13 +44,13 @@ import org.mesohub.format.Answers;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
-import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutMemory;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.buffer.StationSpellings;
 import org.mesohub.ingest.commit.CacheWarmerSchedule;
 import org.mesohub.ingest.commit.CommitPreparer;
+import org.mesohub.ingest.commit.EarlierReading;
 import org.mesohub.ingest.commit.FollowerCacheWarmer;
 import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutGroupCommit;
@@ -78,6 +78,7 @@ import org.mesohub.ingest.undo.OtherReadings;
 import org.mesohub.ingest.undo.Reverter;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.IdleThreads;
 import org.mesohub.retrieval.Pins;
@@ -399,7 +400,7 @@ public final class Ingest implements AutoCloseable {
               0,
               null,
               PutFindings.NONE,
-              Fingerprint.NONE);
+              TableReading.getDefaultInstance());
       return puts.put(info, new PutRows.Stamped(new VersionBatch(ready, rows.origins(), origin)))
           .whenComplete((outcome, failure) -> slot.release());
     } catch (RuntimeException | Error e) {
@@ -551,8 +552,8 @@ public final class Ingest implements AutoCloseable {
     }
 
     @Override
-    public List<String> otherReadings(PutInfo info) {
-      return readings.of(info, catalogue.state());
+    public List<EarlierReading> earlierReadings(PutOptions options) {
+      return readings.of(options, catalogue.state());
     }
 
     @Override

@@ -24,7 +24,6 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.LogException;
 import org.mesohub.cluster.ReplicatedLog;
-import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.CommitPreparer;
 import org.mesohub.ingest.commit.PreparedCommit;
@@ -36,6 +35,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.Pins;
@@ -161,7 +161,7 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
         1,
         null,
         PutFindings.NONE,
-        Fingerprint.NONE);
+        TableReading.getDefaultInstance());
   }
 
   @Override

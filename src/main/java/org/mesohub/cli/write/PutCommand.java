@@ -421,7 +421,7 @@ public final class PutCommand extends ClientCommand {
       PutHeader.Builder header,
       Function<PutHeader, PutResponse> send) {
     PutDialog person = dialog;
-    header.setReportQuestions(json || person != null).setPreview(savedMapping != null);
+    header.setReportQuestions(person != null).setPreview(savedMapping != null);
     PutResponse done = person == null ? send.apply(header.build()) : person.put(file, header, send);
     String target = savedMapping;
     String refusal = done.getPreview().getRefusal();
@@ -429,9 +429,7 @@ public final class PutCommand extends ClientCommand {
       meter.aside(() -> PutReport.saveMapping(console, done.getPreview(), target));
     }
     if (!refusal.isEmpty()) {
-      if (json) {
-        meter.aside(() -> PutReport.printRefusal(console, file, done));
-      }
+
       throw new CliException(ExitCode.REFUSED, refusal);
     }
     undo.add(done, false);

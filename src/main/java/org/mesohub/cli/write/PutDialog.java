@@ -16,12 +16,10 @@ import org.mesohub.cli.terminal.ConfirmationPrompt;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.observation.TimeExpression;
-import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Preview;
 import org.mesohub.proto.v1.Preview.Question;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutResponse;
-import org.mesohub.proto.v1.RevertRequest;
 
 /**
  * The dialog of {@code put} on a terminal. Files share their answers; the meter's lock serializes
@@ -132,28 +130,31 @@ final class PutDialog {
         answeredFiles.remove(file)
             && !header.getRemember()
             && confirm("remember these answers for this network and these headings?");
-    if (replace) {
-      for (String id : done.getOtherReadingsList()) {
-        var request = RevertRequest.newBuilder().setPutId(id).build();
-        client.await(
-            client.unary(ObservationServiceGrpcClient.Revert, request), PutUpload.patience(client));
-        console.message(file + ": reverted put " + id);
-      }
+    if (!replace && !remember) {
+      return;
     }
-    // A revert may remove values that both readings have.
-    if (replace || remember) {
-      PutResponse again =
-          send.apply(
-              header
-                  .clearToken()
-                  .setAsk(false)
-                  .setReportQuestions(false)
-                  .setRemember(remember)
-                  .build());
+    header.setAsk(false).setReportQuestions(false).setRemember(remember);
+    try {
+      if (replace) {
+        // The node replays the token only for the same bytes: nothing is reverted if the file has
+        // changed or gone.
+        var unused = send.apply(header.clone().setRemember(false).build());
+        done.getOtherReadingsList().forEach(id -> RevertCommand.revertPut(console, client, id));
+      }
+      // A revert may remove values that both readings have.
+      PutResponse again = send.apply(header.clearToken().build());
       Stream.concat(again.getNotesList().stream(), again.getWarningsList().stream())
           .filter(
               text -> !done.getNotesList().contains(text) && !done.getWarningsList().contains(text))
           .forEach(text -> console.message(file + ": " + text));
+    } catch (RuntimeException e) {
+      console.message(
+          file
+              + (replace
+                  ? ": the replacement is incomplete, and values of a reverted put may be missing"
+                  : ": stored, but the answers may not be remembered")
+              + "; put the file again with the same answers");
+      throw e;
     }
   }
 

@@ -99,13 +99,6 @@ final class PutReport {
         + reject.getText();
   }
 
-  static void printRefusal(Console console, String file, PutResponse refused) {
-    var object = MessageJson.object(refused.toBuilder().clearPreview().build());
-    object.addProperty("file", file);
-    object.addProperty("error", refused.getPreview().getRefusal());
-    console.report(object.toString());
-  }
-
   /**
    * Writes the mapping of the input's only table to a new file, or for {@code -} to the console.
    */

@@ -97,6 +97,13 @@ public final class RevertCommand extends ClientCommand {
     }
   }
 
+  /** Acts as {@code revert --put ID --yes}. */
+  static void revertPut(Console console, NodeClient client, String id) {
+    var command = new RevertCommand(console);
+    command.put = id;
+    command.run(client, command.request().toBuilder(), true);
+  }
+
   private void run(NodeClient client, RevertRequest.Builder request, boolean confirmed) {
     String target = target(request.getCommit());
     RevertResponse preview = send(client, request.setDryRun(true).build());

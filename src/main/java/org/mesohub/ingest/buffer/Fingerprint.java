@@ -2,61 +2,123 @@ package org.mesohub.ingest.buffer;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.zip.CRC32C;
+import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.observation.ColumnLabels;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.proto.internal.v1.TableReading;
 
 /**
- * Identifies a file and how it was read. The journal stores both hashes.
- *
- * @param input of the bytes, their source name, the network and the choice of sheets
- * @param reading of the columns, stations and times, in any order
+ * Hashes a file and how it is read. A file may have grown, so the hashes are also taken where its
+ * earlier readings ended. One thread at a time.
  */
-public record Fingerprint(long input, long reading) {
-  public static final Fingerprint NONE = new Fingerprint(0, 0);
+public final class Fingerprint {
+  private final CRC32C content = new CRC32C();
+  private final Set<String> columns = new HashSet<>();
+  private final NavigableMap<Long, Long> contentByBytes = new TreeMap<>();
+  private final NavigableMap<Long, Long> readingByRows = new TreeMap<>();
+  private long bytes;
+  private long rows;
+  private long reading;
+  private boolean isTable;
 
-  /** One thread at a time. */
-  public static final class Builder {
-    private final CRC32C content = new CRC32C();
-    private final Set<String> columns = new HashSet<>();
-    private long keys;
-    private boolean isTable;
+  /** A source without the folder that each archived input has for itself. */
+  public static String fileName(String source) {
+    String folder = NodeApi.Erased.SOURCE_FOLDER;
+    return source.startsWith(folder)
+        ? source.substring(source.indexOf('/', folder.length()) + 1)
+        : source;
+  }
 
-    public void add(byte[] data, int from, int length) {
-      content.update(data, from, length);
+  public static int nameHash(PutOptions put) {
+    return List.of(fileName(put.source()), put.defaultNetwork(), put.hints().settings().sheets())
+        .hashCode();
+  }
+
+  /** Prepares {@link #differsFrom}; must precede the input. */
+  public void compareWith(TableReading earlier) {
+    contentByBytes.put(earlier.getBytes(), -1L);
+    readingByRows.put(earlier.getRows(), -1L);
+  }
+
+  /** Whether the input begins with an earlier file, and that part is now read differently. */
+  public boolean differsFrom(TableReading earlier) {
+    long now =
+        earlier.getBytes() == bytes ? reading : readingByRows.getOrDefault(earlier.getRows(), -1L);
+    return !columns.isEmpty()
+        && Objects.equals(contentByBytes.get(earlier.getBytes()), earlier.getContentHash())
+        && now != earlier.getReadingHash();
+  }
+
+  public void add(byte[] data, int from, int length) {
+    int done = 0;
+    for (var end : contentByBytes.subMap(bytes, false, bytes + length, true).entrySet()) {
+      int upTo = (int) (end.getKey() - bytes);
+      content.update(data, from + done, upTo - done);
+      end.setValue(content.getValue());
+      done = upTo;
     }
+    content.update(data, from + done, length - done);
+    bytes += length;
+  }
 
-    void startTable() {
-      isTable = true;
+  void startTable() {
+    isTable = true;
+  }
+
+  void add(ObservationBatch batch) {
+    if (!isTable) {
+      return;
     }
+    int done = 0;
+    for (var end : readingByRows.subMap(rows, false, rows + batch.rows(), true).entrySet()) {
+      int upTo = (int) (end.getKey() - rows);
+      addRows(batch, done, upTo);
+      end.setValue(reading);
+      done = upTo;
+    }
+    addRows(batch, done, batch.rows());
+    rows += batch.rows();
+  }
 
-    void add(ObservationBatch batch) {
-      if (!isTable) {
-        return;
+  /** A column counts from its first value, so that later rows do not affect the hash. */
+  private void addRows(ObservationBatch batch, int from, int to) {
+    for (ColumnVector cells : batch.columns()) {
+      int row = from;
+      while (row < to && !cells.isPresent(row)) {
+        row++;
       }
-      batch.columns().forEach(cells -> columns.add(ColumnLabels.write(cells.column())));
-      for (int row = 0; row < batch.rows(); row++) {
-        keys += mix(mix(batch.timeMicros()[row]) + batch.stationAt(row).station().hashCode());
+      String label = ColumnLabels.write(cells.column());
+      if (row < to && columns.add(label)) {
+        reading += mix(label.hashCode());
       }
     }
-
-    /** {@link #NONE} unless the input is a whole table. */
-    public Fingerprint build(PutOptions put) {
-      var settings = put.hints().settings();
-      if (columns.isEmpty() || settings.contextBytes() > 0) {
-        return NONE;
-      }
-      long name = List.of(put.source(), put.defaultNetwork(), settings.sheets()).hashCode();
-      return new Fingerprint(
-          name << 32 | content.getValue(),
-          keys + columns.stream().mapToLong(label -> mix(label.hashCode())).sum());
+    for (int row = from; row < to; row++) {
+      reading += mix(mix(batch.timeMicros()[row]) + batch.stationAt(row).station().hashCode());
     }
+  }
 
-    private static long mix(long value) {
-      long product = value * 0x9E3779B97F4A7C15L;
-      return product ^ (product >>> 29);
+  /** The record for the journal; empty unless the input is a table with values. */
+  public TableReading toProto(PutOptions put) {
+    if (columns.isEmpty()) {
+      return TableReading.getDefaultInstance();
     }
+    var record = TableReading.newBuilder().setNameHash(nameHash(put));
+    if (put.hints().settings().contextBytes() == 0) {
+      record.setBytes(bytes).setContentHash(content.getValue());
+      record.setRows(rows).setReadingHash(reading);
+    }
+    return record.setReplaces(put.hints().settings().replace()).build();
+  }
+
+  private static long mix(long value) {
+    long product = value * 0x9E3779B97F4A7C15L;
+    return product ^ (product >>> 29);
   }
 }

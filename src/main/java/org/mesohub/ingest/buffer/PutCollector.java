@@ -112,7 +112,7 @@ public final class PutCollector implements RowSink {
   private final Map<Column, Set<Column>> moves = new HashMap<>();
   private final Set<Question> questions = new LinkedHashSet<>();
   private final Map<List<String>, String> answers = new HashMap<>();
-  private final Fingerprint.Builder fingerprint = new Fingerprint.Builder();
+  private final Fingerprint fingerprint = new Fingerprint();
   private int moveCount;
   private int listLines;
   private @Nullable WholeReports reports;
@@ -398,7 +398,7 @@ public final class PutCollector implements RowSink {
     return Map.copyOf(answers);
   }
 
-  public Fingerprint.Builder fingerprint() {
+  public Fingerprint fingerprint() {
     return fingerprint;
   }
 

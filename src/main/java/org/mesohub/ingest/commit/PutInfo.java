@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
-import org.mesohub.ingest.buffer.Fingerprint;
+import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.RejectStore.Rejected;
 
@@ -34,7 +34,7 @@ public record PutInfo(
     long days,
     PutOutcome.@Nullable Span span,
     PutFindings findings,
-    Fingerprint fingerprint) {
+    TableReading reading) {
 
   public PutInfo with(List<String> notes, List<String> warnings) {
     var all =
@@ -54,6 +54,6 @@ public record PutInfo(
         days,
         span,
         all,
-        fingerprint);
+        reading);
   }
 }

@@ -117,12 +117,10 @@ public final class PutOutcomes {
     List<String> sources = jobs.stream().map(job -> job.info().options().source()).toList();
     boolean oneSource = sources.stream().allMatch(record.getSource()::equals);
     for (int i = 0; i < sources.size(); i++) {
-      PutInfo info = jobs.get(i).info();
+
       (i < shares.getPutsCount() ? record.getPutsBuilder(i) : record.addPutsBuilder())
           .setSource(oneSource ? "" : sources.get(i))
-          .setInputHash(info.fingerprint().input())
-          .setReadingHash(info.fingerprint().reading())
-          .setReplaces(info.options().hints().settings().replace());
+          .setReading(jobs.get(i).info().reading());
     }
     return oneSource ? record : record.clearSource();
   }

@@ -223,7 +223,11 @@ public record SourceCleanup(
       entry.setRecord(
           PutOutcomes.record(put)
               .setKind(CommitRecord.Kind.REPLACE)
-              .addPuts(RecordedPut.newBuilder().setId(put.putId()).setCorrected(corrected)));
+              .addPuts(
+                  RecordedPut.newBuilder()
+                      .setId(put.putId())
+                      .setReading(put.reading())
+                      .setCorrected(corrected)));
       Applied applied = catalogue.propose(entry);
       if (applied.hasRefused()) {
         throw new ApiException(

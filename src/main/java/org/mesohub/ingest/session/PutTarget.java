@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.ingest.commit.EarlierReading;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.station.Edit;
 
@@ -23,6 +24,6 @@ public interface PutTarget {
   /** Whether an outcome is recorded under an idempotency key. */
   boolean hasOutcome(PutOptions.Token token);
 
-  /** The ids of the puts that read the same file differently. Not for an event loop. */
-  List<String> otherReadings(PutInfo info);
+  /** The puts of tables with the same name, newest first. Not for an event loop. */
+  List<EarlierReading> earlierReadings(PutOptions options);
 }

@@ -30,10 +30,10 @@ import org.mesohub.format.KnownStations;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.hash.Sha256;
-import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PreviewCollector;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.ingest.commit.EarlierReading;
 import org.mesohub.ingest.commit.PutFootprint;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.observation.ColumnVector;
@@ -64,9 +64,6 @@ public final class StreamingPutSession implements PutSession {
 
   /** Estimated size of a cell in a batch. */
   private static final int CELL_BYTES = 9;
-
-  private static final String OTHER_READING =
-      "this file was stored before under other columns, stations or times, and that reading stays; to replace it, run 'mesohub revert --put %s --yes' and repeat this put";
 
   /**
    * The services that all puts of a node share.
@@ -106,6 +103,7 @@ public final class StreamingPutSession implements PutSession {
   private @Nullable ContractText contract;
   private String format = "";
   private Set<String> networks = Set.of();
+  private List<EarlierReading> earlier = List.of();
   private List<String> otherReadings = List.of();
   private List<Piece> buffered = new ArrayList<>();
   private int bufferedBytes;
@@ -493,10 +491,12 @@ public final class StreamingPutSession implements PutSession {
             collector.days(),
             collector.span(),
             collector.findings(),
-            collector.fingerprint().build(options));
-    if (!replaces() && !info.fingerprint().equals(Fingerprint.NONE)) {
-      otherReadings = shared.target.otherReadings(info);
-      info = info.with(List.of(), otherReadings.stream().map(OTHER_READING::formatted).toList());
+            collector.fingerprint().toProto(options));
+    List<EarlierReading> others =
+        earlier.stream().filter(one -> collector.fingerprint().differsFrom(one.reading())).toList();
+    if (!others.isEmpty()) {
+      otherReadings = EarlierReading.toRevert(others);
+      info = info.with(List.of(), List.of(EarlierReading.warning(otherReadings)));
     }
     return new Prepared(info, rows, ticket == null ? null : PutFootprint.of(info, rows));
   }
@@ -510,10 +510,14 @@ public final class StreamingPutSession implements PutSession {
       if (piece instanceof Piece.Bytes bytes) {
         digest(bytes.data(), bytes.from(), bytes.length());
         guard.received(bytes.length());
-        collector.fingerprint().add(bytes.data(), bytes.from(), bytes.length());
         if (reader == null) {
           reader = FormatReaders.detect(readerOptions(), guard);
+          if (!replaces() && options.hints().settings().contextBytes() == 0) {
+            earlier = shared.target.earlierReadings(options);
+            earlier.forEach(one -> collector.fingerprint().compareWith(one.reading()));
+          }
         }
+        collector.fingerprint().add(bytes.data(), bytes.from(), bytes.length());
         FormatReader feeding = reader;
         parse(() -> feeding.feed(bytes.data(), bytes.from(), bytes.length()));
         collector.reserveStations(stations == null ? 0 : stations.size());

@@ -1,67 +1,87 @@
 package org.mesohub.ingest.undo;
 
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.mesohub.api.PutOptions;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Journal;
 import org.mesohub.catalog.Reversals;
-import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.ingest.buffer.Fingerprint;
+import org.mesohub.ingest.commit.EarlierReading;
 import org.mesohub.ingest.commit.PutShares;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RecordedPut;
+import org.mesohub.proto.internal.v1.Reversal;
+import org.mesohub.proto.internal.v1.TableReading;
 
-/** Finds the puts in the journal that read the same file differently. Thread-safe. */
+/** Finds the puts in the journal that read a table of the same name. Thread-safe. */
 public final class OtherReadings {
-  private static final int FILES_MAX = 20_000;
-  private static final int COMMITS_PER_FILE_MAX = 8;
+  private static final int PUTS_MAX = 20_000;
+  private static final int PUTS_PER_NAME_MAX = 100;
 
-  /** The latest commits of the latest files, by input hash. */
-  private final Map<Long, List<Long>> commits = new LinkedHashMap<>();
+  /** By name hash, least recently used first. */
+  private final Map<Integer, Deque<EarlierReading>> puts = new LinkedHashMap<>(16, 0.75f, true);
 
+  private int count;
   private long indexed;
 
-  /** The ids of those that are not reverted, newest first. */
-  public synchronized List<String> of(PutInfo info, CatalogueState state) {
+  /** Those that are not reverted, newest first. */
+  public synchronized List<EarlierReading> of(PutOptions put, CatalogueState state) {
     Journal journal = state.retention().journal();
     for (long commit : journal.records().tailMap(indexed, false).keySet()) {
-      index(Objects.requireNonNull(journal.get(commit)));
+      CommitRecord record = Objects.requireNonNull(journal.get(commit));
+      record.getPutsList().stream()
+          .filter(one -> one.getReading().getNameHash() != 0)
+          .forEach(one -> index(record, one));
+      indexed = commit;
     }
-    var ids = new ArrayList<String>();
-    for (long commit : commits.getOrDefault(info.fingerprint().input(), List.of())) {
-      CommitRecord record =
-          Objects.requireNonNullElse(journal.get(commit), CommitRecord.getDefaultInstance());
-      for (RecordedPut put : record.getPutsList()) {
-        String source = Journal.source(record, put);
-        if (put.getInputHash() == info.fingerprint().input()
-            && put.getReadingHash() != info.fingerprint().reading()
-            && source.equals(info.options().source())
-            && PutShares.networks(record, put).stream().allMatch(info.options().scope()::permits)
-            && state.retention().reversals().active().stream()
-                .noneMatch(one -> Reversals.undoes(one, commit, source, put.getId()))) {
-          ids.add(put.getId());
-        }
-      }
-    }
-    return ids.stream().distinct().toList();
+    List<Reversal> reverts = state.retention().reversals().active();
+    return puts.getOrDefault(Fingerprint.nameHash(put), new ArrayDeque<>()).stream()
+        .filter(
+            one -> Fingerprint.fileName(one.source()).equals(Fingerprint.fileName(put.source())))
+        .filter(one -> one.networks().stream().allMatch(put.scope()::permits))
+        .filter(
+            one ->
+                reverts.stream()
+                    .noneMatch(
+                        revert ->
+                            Reversals.undoes(revert, one.commit(), one.source(), one.putId())))
+        .toList();
   }
 
-  private void index(CommitRecord record) {
-    indexed = record.getCommit();
-    for (RecordedPut put : record.getPutsList()) {
-      List<Long> ofFile = commits.computeIfAbsent(put.getInputHash(), any -> new ArrayList<>(1));
-      if (put.getReplaces()) {
-        ofFile.clear();
-      }
-      ofFile.add(0, indexed);
-      if (ofFile.size() > COMMITS_PER_FILE_MAX) {
-        ofFile.remove(COMMITS_PER_FILE_MAX);
-      }
-      if (commits.size() > FILES_MAX) {
-        commits.remove(commits.keySet().iterator().next());
-      }
+  private void index(CommitRecord record, RecordedPut put) {
+    TableReading reading = put.getReading();
+    Deque<EarlierReading> named =
+        puts.computeIfAbsent(reading.getNameHash(), any -> new ArrayDeque<>(1));
+    count -= named.size();
+    if (reading.getReplaces()) {
+      named.clear();
+    }
+    if (reading.getBytes() > 0) {
+      named.addFirst(
+          new EarlierReading(
+              put.getId(),
+              record.getCommit(),
+              Journal.source(record, put),
+              PutShares.networks(record, put),
+              reading,
+              !reading.getReplaces()));
+    } else if (!named.isEmpty()) {
+      named.addFirst(named.removeFirst().withUnlistedPuts());
+    }
+    if (named.size() > PUTS_PER_NAME_MAX) {
+      named.removeLast();
+      named.addLast(named.removeLast().withUnlistedPuts());
+    }
+    count += named.size();
+    for (var oldest = puts.values().iterator();
+        Math.max(count, puts.size()) > PUTS_MAX;
+        oldest.remove()) {
+      count -= oldest.next().size();
     }
   }
 }

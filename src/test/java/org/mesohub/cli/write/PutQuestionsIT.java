@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,9 +16,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.dhatim.fastexcel.Workbook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -108,8 +112,7 @@ class PutQuestionsIT {
     assertThat(terminal(LIKELY, "put - --network piped").err).contains("warning", "--accept");
     Run json = terminal("A\n", "put @a.csv --json");
     assertThat(json.code).isEqualTo(script("put @a.csv").code).isNotZero();
-    assertThat(new JsonObject(json.out).getJsonArray("questions").encode())
-        .contains("\"option\":\"zone\"", "\"column\":\"Wind\"");
+    assertThat(json.out).as("scripts take an object for a stored file").isEmpty();
   }
 
   @Test
@@ -180,9 +183,97 @@ class PutQuestionsIT {
     write("a.csv", RAIN);
     String put = "put @a.csv --network replaced --zone UTC --station ";
     script(put + "A");
+    script(put + "B");
     script(put + "B --replace");
 
     assertThat(script(put + "B").err).doesNotContain("stored before");
+  }
+
+  @Test
+  void aPutThatReplacedItsSourceIsNotReverted() throws IOException {
+    write("a.csv", RAIN);
+    String put = "put @a.csv --network twice --source twice --zone UTC --station ";
+    script(put + "A");
+    script(put + "B --replace");
+
+    assertThat(terminal("y\n", put + "C").err).contains("stored before", "--replace");
+    assertThat(rows("twice")).doesNotContain("twice,A");
+  }
+
+  @Test
+  void allPutsOfAGrownFileAreReplaced() throws IOException {
+    String put = "put @a.csv --network grown --station A --zone ";
+    var text =
+        new StringBuilder("time,Rain (mm),RH (%)\n2024-02-01 08:00,3,\n2024-02-01 09:00,0,\n");
+    for (int hour = 10; hour < 20; hour++) {
+      text.append("2024-02-01 %d:00,%d,%s\n".formatted(hour, hour % 2, hour < 15 ? "" : "70"));
+      write("a.csv", text.toString());
+      assertThat(script(put + "UTC").err).doesNotContain("stored before");
+    }
+    write("a.csv", text + "2024-02-01 20:00,2,70\n");
+
+    Run replaced = terminal("y\n", put + "+05:30");
+
+    assertThat(replaced.code).as(replaced.err).isZero();
+    assertThat(rows("grown")).doesNotContain(":00:00Z").hasLineCount(14);
+  }
+
+  @Test
+  void nothingIsRevertedIfTheFileIsRotatedAtThePrompt() throws IOException {
+    write("a.csv", RAIN);
+    write("a.map", "columns : detected\nignore : Rain (mm)");
+    String put = "put @a.csv --network rotated --station A --zone UTC";
+    script(put);
+    var typed =
+        new FilterInputStream(new ByteArrayInputStream("y\n".getBytes(UTF_8))) {
+          @Override
+          public int read() throws IOException {
+            write("a.csv", RAIN.replace("-02-", "-03-"));
+            return super.read();
+          }
+        };
+
+    assertThat(run(true, typed, put + " --quiet --mapping @a.map").err).contains("incomplete");
+    assertThat(rows("rotated")).contains("2024-02-01T10");
+  }
+
+  @Test
+  void aFollowedFileKeepsItsAcceptedColumns() throws IOException {
+    String watch = "watch @a.csv --follow --once --state @state --network followed --accept";
+    write("a.csv", LIKELY);
+    script(watch);
+    write("a.csv", LIKELY + "A,2024-02-01T12:00Z,6,50\n");
+    script(watch);
+
+    assertThat(rows("followed")).contains("RELH").doesNotContain("xyz").hasLineCount(4);
+    assertThat(script("put @a.csv --network followed").err).contains("stored before", "--replace");
+  }
+
+  @Test
+  void aSeriesAndAWatchedFolderAcceptProposalsOfTablesAndSheets() throws IOException {
+    for (int i = 0; i < 32; i++) {
+      write(i + ".csv", LIKELY.replace("A,", "S" + i + ","));
+    }
+    try (var out = Files.newOutputStream(folder.resolve("a.xlsx"));
+        var book = new Workbook(out, "test", "1.0")) {
+      for (String name : List.of("X", "Y")) {
+        var sheet = book.newWorksheet(name);
+        String[] cells = LIKELY.replace("A,", name + ",").split("[,\n]", -1);
+        for (int i = 0; i < cells.length - 1; i++) {
+          sheet.value(i / 4, i % 4, cells[i]);
+        }
+      }
+    }
+
+    for (String command : List.of("put", "watch --once --interval 10ms")) {
+      String network = command.substring(0, 3);
+      Run done = script(command + " @ --accept --network " + network);
+      assertThat(rows(network))
+          .as(done.err)
+          .contains("RELH")
+          .doesNotContain("xyz")
+          .hasLineCount(69);
+    }
   }
 
   @Test
@@ -204,20 +295,20 @@ class PutQuestionsIT {
   }
 
   private Run script(String command) {
-    return run(false, "", command);
+    return run(false, InputStream.nullInputStream(), command);
   }
 
   private Run terminal(String typed, String command) {
-    return run(true, typed, command + " --quiet");
+    return run(true, new ByteArrayInputStream(typed.getBytes(UTF_8)), command + " --quiet");
   }
 
   /** In the command, {@code @} stands for the test's folder. */
-  private Run run(boolean terminal, String typed, String command) {
+  private Run run(boolean terminal, InputStream typed, String command) {
     var out = new ByteArrayOutputStream();
     var err = new ByteArrayOutputStream();
     var console =
         new Console(
-            new ByteArrayInputStream(typed.getBytes(UTF_8)),
+            typed,
             out,
             new PrintStream(err, true, UTF_8),
             terminal,

@@ -36,7 +36,6 @@ import org.mesohub.catalog.Tombstones;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.IngestWorld.Row;
 import org.mesohub.ingest.Leases;
-import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.buffer.SpillRun;
 import org.mesohub.ingest.commit.PreparedCommit;
@@ -49,6 +48,7 @@ import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.proto.internal.v1.DeleteRows;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.RaiseFloor;
+import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Query;
@@ -195,7 +195,7 @@ class PutQueueTest {
         1,
         null,
         PutFindings.NONE,
-        Fingerprint.NONE);
+        TableReading.getDefaultInstance());
   }
 
   @Test

@@ -18,11 +18,11 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.IngestWorld.Row;
-import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
@@ -69,7 +69,7 @@ class SharedSourcesTest {
               1,
               null,
               PutFindings.NONE,
-              Fingerprint.NONE);
+              TableReading.getDefaultInstance());
       outcomes.add(at.world.committer.put(info, new PutRows.Few(IngestWorld.batch(put.row)), null));
     }
     queued.complete(true);

@@ -22,7 +22,6 @@ import org.mesohub.deletion.Deletion;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.ingest.Space;
-import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.observation.BatchBuilder;
@@ -37,6 +36,7 @@ import org.mesohub.proto.internal.v1.DayInputs;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.RaiseFloor;
 import org.mesohub.proto.internal.v1.ReplaceRuns;
+import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.CommittedRows;
@@ -105,7 +105,7 @@ final class UndoWorld implements AutoCloseable {
         1,
         null,
         PutFindings.NONE,
-        Fingerprint.NONE);
+        TableReading.getDefaultInstance());
   }
 
   private static ObservationBatch batch(Map<RowKey, Map<Column, String>> rows) {

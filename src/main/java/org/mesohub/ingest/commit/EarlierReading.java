@@ -1,0 +1,36 @@
+package org.mesohub.ingest.commit;
+
+import java.util.List;
+import org.mesohub.proto.internal.v1.TableReading;
+
+/**
+ * A recorded put of a table.
+ *
+ * @param revertSuffices false if a revert would leave other puts of the file, or restore a reading
+ *     that this put replaced
+ */
+public record EarlierReading(
+    String putId,
+    long commit,
+    String source,
+    List<String> networks,
+    TableReading reading,
+    boolean revertSuffices) {
+  public EarlierReading withUnlistedPuts() {
+    return new EarlierReading(putId, commit, source, networks, reading, false);
+  }
+
+  /** The ids of the puts; empty if reverting them does not remove their reading. */
+  public static List<String> toRevert(List<EarlierReading> others) {
+    return others.stream().allMatch(EarlierReading::revertSuffices)
+        ? others.stream().map(EarlierReading::putId).toList()
+        : List.of();
+  }
+
+  public static String warning(List<String> toRevert) {
+    return "this file, or its beginning, was stored before under other columns, stations or times, and that reading stays; if it is wrong, "
+        + (toRevert.size() == 1
+            ? "run 'mesohub revert --put %s --yes' and repeat this put".formatted(toRevert.get(0))
+            : "put the file with --replace, which also removes what other files of the same name stored");
+  }
+}
