@@ -2,8 +2,10 @@ package org.mesohub.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -25,6 +27,9 @@ public final class Collected implements RowSink {
   public final Set<Question> questions = new LinkedHashSet<>();
   public final List<StationRecord> stations = new ArrayList<>();
 
+  /** By former variable, the one that has its values now. */
+  public final Map<String, String> moves = new HashMap<>();
+
   /** The printed mapping of each table; empty for one that was not detected. */
   public final Set<String> mappings = new LinkedHashSet<>();
 
@@ -38,6 +43,11 @@ public final class Collected implements RowSink {
   /** The printed mapping, if one serves the whole input; else empty. */
   public String mapping() {
     return mappings.size() == 1 ? mappings.iterator().next() : "";
+  }
+
+  @Override
+  public void moved(Column former, Column current) {
+    moves.put(former.variable(), current.variable());
   }
 
   @Override

@@ -20,13 +20,6 @@ public final class Fields {
         : NumberField.of(table, index, column);
   }
 
-  /** As {@link #of}, with a name for messages, and without learning from a sample. */
-  public static FieldReader named(TableContext context, String name, int index, Column column) {
-    return column.kind() == ValueKind.TEXT
-        ? new TextField(context, name, index, column)
-        : new NumberField(context, name, index, column);
-  }
-
   /** The same value in every row. It does not count as a value of a row that has no other. */
   public static FieldReader constant(
       TableContext context, String name, Column column, String value) {

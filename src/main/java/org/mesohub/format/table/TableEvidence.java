@@ -149,7 +149,7 @@ public final class TableEvidence {
               .collect(
                   Collectors.joining(
                       "\n",
-                      "the values contradict how the table was read; nothing was stored. A mapping with these answers begins with 'columns : detected'.\n",
+                      "the values contradict how the table was read; nothing was stored. A mapping with these answers begins with 'columns : detected', or for a profile's file with 'columns : profile'.\n",
                       "")),
           List.copyOf(questions.values()),
           null);

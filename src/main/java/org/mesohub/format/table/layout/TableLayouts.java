@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
@@ -42,14 +40,15 @@ import org.mesohub.format.table.layout.providers.Wis2boxLayout;
 import org.mesohub.format.table.layout.stationlist.StationListLayout;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
-import org.mesohub.format.table.mapping.MappingLine;
 import org.mesohub.format.text.LineCutter;
 
 /** Makes the reader of a delimited table: by its mapping, a known layout, or its headings. */
 public final class TableLayouts {
   private static final ColumnMapping NO_CORRECTIONS = ColumnMapping.parse("");
-  private static final Pattern DETECTED =
-      Pattern.compile("(?im)^[\\h\\uFEFF]*+columns\\h*+[:=]\\h*+detected");
+  private static final Pattern KEEPS_PROFILE =
+      Pattern.compile("(?im)^[\\h\\uFEFF]*+columns\\h*+[:=]\\h*+profile");
+  private static final Pattern PROFILE_SETTING =
+      Pattern.compile("columns|station|zone|(missing|scale)\\s.+");
   private static final TableLayout TOA5 = new Toa5Layout();
 
   /** The most specific first. */
@@ -114,13 +113,13 @@ public final class TableLayouts {
 
   /**
    * The reader of a producer's file under the sender's mapping; null if that replaces the profile,
-   * as all but corrections of variables do.
+   * as it does without {@code columns : profile}.
    */
   public static @Nullable FormatReader corrected(
       Supplier<@Nullable Profile> finder, ReaderOptions options, RowSink sink) {
     // Other readers have mappings that a table could not take, so the text is not parsed first.
     String text = options.hints().mapping();
-    Profile profile = DETECTED.matcher(text).find() ? finder.get() : null;
+    Profile profile = KEEPS_PROFILE.matcher(text).find() ? finder.get() : null;
     if (profile == null) {
       return null;
     }
@@ -130,26 +129,13 @@ public final class TableLayouts {
         || own.isLong()
         || own.isWide()
         || own.isStationList()
-        || !own.source().question().isEmpty()) {
-      return null;
+        || !given.written().stream()
+            .allMatch(line -> line.assigns() || PROFILE_SETTING.matcher(line.key()).matches())) {
+      throw new FormatException(
+          "'columns : profile' corrects only variables that have a column each, and takes 'ignore', 'scale', 'missing COLUMN', 'station : ID' and 'zone'; nothing was stored: remove the other lines, or write a complete mapping");
     }
-    String lines =
-        Stream.concat(
-                own.written().stream(),
-                given.written().stream()
-                    .filter(line -> !line.assigns() && !line.key().matches("columns|zone")))
-            .map(MappingLine::text)
-            .collect(Collectors.joining("\n"));
-    // The producer's codes stay missing beside the sender's.
-    String missing =
-        given.settings().missing().isEmpty()
-            ? ""
-            : Stream.of(own, given)
-                .flatMap(one -> one.settings().missing().stream())
-                .collect(Collectors.joining(", ", "\nmissing : ", ""));
     sink.applied(ReadOption.MAPPING);
-    return reader(
-        new Profile(profile.name(), ColumnMapping.parse(lines + missing)), given, options, sink);
+    return reader(profile, given, options, sink);
   }
 
   private static FormatReader reader(

@@ -194,8 +194,11 @@ final class MappingParser {
   /** The first = or :, whichever comes first outside of the brackets of a unit. */
   private int cut(String line) {
     // The name of a column may contain either, as in "Ch: 1".
-    if (line.indexOf(" : ") > "missing".length() && OF_COLUMN.matcher(line).matches()) {
-      return line.indexOf(" : ") + 1;
+    int colon = line.indexOf(" : ");
+    if (colon > "missing".length()
+        && line.lastIndexOf(" = ", colon) < 0
+        && OF_COLUMN.matcher(line).matches()) {
+      return colon + 1;
     }
     int depth = 0;
     for (int i = 0; i < line.length(); i++) {

@@ -132,7 +132,7 @@ final class RuleParser {
       case "widths" -> widths(value);
       case "stationdigits" -> stationDigits = numbers(value.replace('+', ' '));
       case "interval" -> interval(value, isConstant);
-      case "columns" -> choose(name, value, "optional", "required", "detected");
+      case "columns" -> choose(name, value, "optional", "required", "detected", "profile");
       case "stamp" -> choose(name, value, "start", "end", "date");
       case "clock" -> choose(name, value, "standard", "local");
       default -> texts.put(name, value);
@@ -222,6 +222,7 @@ final class RuleParser {
   }
 
   SourceRules source(String header) {
+    boolean corrects = Set.of("detected", "profile").contains(text("columns"));
     return new SourceRules(
         text("about"),
         matches,
@@ -232,10 +233,10 @@ final class RuleParser {
         patterns("members"),
         patterns("skipmembers"),
         text("columns").equals("optional"),
-        text("columns").equals("detected"),
+        corrects,
         patterns("keep"),
         // Corrections add up, while a variant of a profile replaces the shared line.
-        text("columns").equals("detected") ? allIgnored : patterns("ignore"),
+        corrects ? allIgnored : patterns("ignore"),
         text("emptyafter"),
         stationDigits,
         text("stationprefix"),

@@ -25,7 +25,7 @@ public final class ColumnUses {
   /** Names that a mapping would read as its own syntax. */
   private static final Pattern RESERVED =
       Pattern.compile(
-          "[\\p{Cntrl}\\v\\uFEFF*]| [+|:] |^\\?$|^\\p{javaWhitespace}|\\p{javaWhitespace}$");
+          "[\\p{Cntrl}\\v\\uFEFF*]| [+|:=] |^\\?$|^\\p{javaWhitespace}|\\p{javaWhitespace}$");
 
   private static final int EXAMPLES = 3;
 
@@ -59,7 +59,12 @@ public final class ColumnUses {
             && hasWrittenNames
             && Collections.frequency(table.names(), name) == 1
             && !RESERVED.matcher(name).find();
-    return usable ? name : "$" + (index + 1);
+    if (usable) {
+      return name;
+    }
+    String position = "$" + (index + 1);
+    // A heading goes before a position that is written alike.
+    return table.indexOf(position) < 0 || name.equals(position) ? position : "$0" + (index + 1);
   }
 
   public Use of(int index) {

@@ -39,13 +39,17 @@ record MappedLongTable(FoundTable found, ColumnMapping mapping, UnaryOperator<Ta
     fields.checkColumnSettings(List.of(value));
     table.context().numbers().observe(table.values(value));
     int variable = columns.indexes(Role.VARIABLE)[0];
+    int unitIndex = unit.length == 0 ? -1 : unit[0];
     var all =
         new LongField(
             table,
             variable,
             value,
-            unit.length == 0 ? -1 : unit[0],
-            this::longMeaning,
+            unitIndex,
+            name ->
+                found.otherNames != null && isOtherQuantity(name, variable, unitIndex)
+                    ? found.otherNames.apply(name)
+                    : longMeaning(name),
             (name, column) -> fields.named(name, value, new Target(name, column, Style.USUAL)));
     return isProfile ? onlyMapped(all, variable) : all;
   }
@@ -72,6 +76,22 @@ record MappedLongTable(FoundTable found, ColumnMapping mapping, UnaryOperator<Ta
         }
       }
     };
+  }
+
+  /** Whether the line for a name means other rows, as for rain in mm beside rain in mm/h. */
+  private boolean isOtherQuantity(Heading name, int variable, int unit) {
+    Column mapped = mapping.values().get(name.text());
+    return mapped != null
+        && Heading.of(name.text()).unit().isEmpty()
+        && UnitNames.code(name.unit()).isPresent()
+        && !fits(name.unit(), mapped)
+        && found.table.rows().stream()
+            .anyMatch(
+                row -> row.cell(variable).equals(name.text()) && fits(row.cell(unit), mapped));
+  }
+
+  private static boolean fits(String unit, Column mapped) {
+    return unit.isEmpty() || UnitNames.code(unit, mapped.unit()).isPresent();
   }
 
   /** By the mapping's line for the name; else by the name and unit; else as a mapping's target. */

@@ -30,7 +30,12 @@ import org.mesohub.observation.Column;
  * the detection for the columns that they name; any other mapping names none.
  */
 public final class MappingOverrides {
+  /** Lines that say nothing about the rows. */
+  private static final Set<String> UNUSED =
+      Set.of("columns", "name", "state", "country", "status", "timezone");
+
   private final Table table;
+  private final ColumnMapping given;
   public final ColumnMapping mapping;
   private final Map<Integer, Column> targets = new HashMap<>();
   private final Set<Integer> ignored = new HashSet<>();
@@ -41,12 +46,12 @@ public final class MappingOverrides {
   /** Adds the remembered answers for the table to the sender's lines. */
   public MappingOverrides(Table table, ColumnMapping given) {
     this.table = table;
+    this.given = given;
     TableContext context = table.context();
     this.proposals =
-        new Proposals(
-            context.options().answers(), context.sink(), network(given), table.signature());
+        new Proposals(context.options().answers(), context.sink(), network(), table.signature());
     String answered = proposals.answered();
-    this.mapping = answered.isBlank() ? given : merged(given, answered);
+    this.mapping = answered.isBlank() ? given : merged(answered);
     applySettings(mapping, context);
     mapping
         .values()
@@ -71,7 +76,7 @@ public final class MappingOverrides {
   }
 
   /** The network of the first row. */
-  private String network(ColumnMapping given) {
+  private String network() {
     List<String> stated = given.roles().get(Role.NETWORK);
     int index = stated == null ? table.indexOfKey(KeyHeadings.NETWORK) : index(stated.get(0));
     String first = index < 0 || table.rows().isEmpty() ? "" : table.rows().get(0).cell(index);
@@ -80,7 +85,7 @@ public final class MappingOverrides {
   }
 
   /** An answer yields to the sender's line, or a later answer, for the same setting or column. */
-  private ColumnMapping merged(ColumnMapping given, String answered) {
+  private ColumnMapping merged(String answered) {
     List<MappingLine> lines = new ArrayList<>(given.written());
     List<Target> variables = new ArrayList<>();
     Set<String> settled = new HashSet<>();
@@ -141,7 +146,7 @@ public final class MappingOverrides {
   /** The lines that a complete mapping takes over as they are. */
   public List<String> settings() {
     return mapping.written().stream()
-        .filter(line -> !line.assigns() && !line.key().equals("columns"))
+        .filter(line -> !line.assigns() && !UNUSED.contains(line.key()))
         .map(MappingLine::text)
         .toList();
   }
@@ -195,6 +200,13 @@ public final class MappingOverrides {
 
   public @Nullable Column target(int index) {
     return targets.get(index);
+  }
+
+  /** Whether a column's target comes from an answer, and not from the sender's mapping. */
+  public boolean isAnswered(int index) {
+    return targets.containsKey(index)
+        && given.values().keySet().stream()
+            .noneMatch(name -> References.findExact(table, name) == index);
   }
 
   /** The target of a variable of a long or wide table. */

@@ -64,6 +64,10 @@ record OtherColumns(FoundTable found, ColumnMapping profile, Proposals proposals
         certain.put(index, meaning.column());
       }
     }
+    if (!proposals.questions().isEmpty()) {
+      table.warn(
+          "a --mapping replaces this file's profile, unless it begins with 'columns : profile'");
+    }
     proposals.report();
     return certain;
   }

@@ -15,7 +15,7 @@ import org.mesohub.format.table.mapping.Glob;
 
 /** Finds the columns that a mapping names by heading, position or pattern. */
 public final class References {
-  private static final Pattern POSITION = Pattern.compile("\\$([1-9][0-9]{0,3})");
+  private static final Pattern POSITION = Pattern.compile("\\$0?([1-9][0-9]{0,3})");
 
   private References() {}
 

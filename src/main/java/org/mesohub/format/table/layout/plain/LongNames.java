@@ -116,7 +116,7 @@ final class LongNames {
 
   /** A name below the sample is only proposed, since the mapping is already being executed. */
   private ColumnGuess unlisted(Heading name) {
-    ColumnMeanings.Field field = field(name, List.of());
+    var field = new ColumnMeanings.Field(name, List::of, columns.names.guess(name));
     if (field.former().lacksUnit()) {
       seen.remove(name.text());
     }

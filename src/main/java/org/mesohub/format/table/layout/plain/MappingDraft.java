@@ -15,12 +15,10 @@ import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.NumberField;
-import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableEvidence;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.layout.columns.ColumnUses;
-import org.mesohub.format.table.layout.columns.ExportKind;
 import org.mesohub.format.table.layout.mapped.FoundTable;
 import org.mesohub.format.table.layout.mapped.MappedPlanner;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
@@ -58,10 +56,6 @@ public final class MappingDraft {
     this.uses = new ColumnUses(found.table);
     this.corrections = new MappingOverrides(found.table, given);
     found.corrections = corrections;
-  }
-
-  MappingDraft(Table table) {
-    this(new FoundTable(table, ExportKind.NONE), ColumnMapping.parse(""));
   }
 
   /** Begins the mapping of a table with headings. */

@@ -50,10 +50,7 @@ final class Toa5Columns {
   private final @Nullable TableRow processing;
   private final MappingDraft draft;
 
-  /**
-   * By position, the column of release 0.1.0 or before a correction, and the variable that has
-   * taken its place.
-   */
+  /** By position, the column of release 0.1.0 or before a correction. */
   private final Map<Integer, Column> moved = new HashMap<>();
 
   private final Map<Integer, String> firstNames = new HashMap<>();
@@ -120,6 +117,14 @@ final class Toa5Columns {
     for (int index : indexes) {
       Column former = former(index);
       Column corrected = corrections.target(index);
+      // An answer also serves the logger's other tables with these headings.
+      if (corrected != null
+          && corrections.isAnswered(index)
+          && LoggerColumns.isAggregate(processing(index))
+          && (usual(index).isPresent()
+              || VariableDictionary.variable(corrected.variable()).isEmpty())) {
+        corrected = corrected.withInterval(0);
+      }
       Optional<Column> known =
           Optional.ofNullable(corrected)
               .or(() -> usual(index).map(one -> atHeight(index, one, indexes)));

@@ -9,6 +9,8 @@ import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.source.campbell.LoggerColumns;
+import org.mesohub.format.source.campbell.TableInterval;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableLayout;
@@ -21,6 +23,7 @@ import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.layout.columns.ExportKind;
 import org.mesohub.format.table.layout.mapped.FoundTable;
 import org.mesohub.format.table.layout.mapped.MappedPlanner;
+import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.layout.plain.MappingDraft;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
@@ -82,10 +85,7 @@ public final class Toa5Layout implements TableLayout {
     var found = new FoundTable(table, ExportKind.NONE);
     if (mapping.describesColumns()) {
       found.station = station(table);
-      int seconds = table.context().options().hints().settings().intervalSeconds();
-      if (mapping.targets().stream().anyMatch(one -> one.column().intervalSeconds() == seconds)) {
-        table.context().sink().applied(ReadOption.INTERVAL);
-      }
+      checkInterval(table, timeIndex, processing, mapping);
       return MappedPlanner.open(mapping, found);
     }
     var draft = new MappingDraft(found, mapping);
@@ -119,6 +119,35 @@ public final class Toa5Layout implements TableLayout {
       draft.checkSample(null, new TimeField(table, TimeField.Known.NOTHING, timeIndex));
     }
     return draft.execute();
+  }
+
+  /** The tables of a logger often have equal headings, but a saved mapping suits only one. */
+  private static void checkInterval(
+      Table table, int timeIndex, @Nullable TableRow processing, ColumnMapping mapping) {
+    List<Integer> mapped =
+        mapping.targets().stream()
+            .filter(
+                one ->
+                    processing != null
+                        && LoggerColumns.isAggregate(
+                            processing.cell(References.find(table, one.reference()))))
+            .map(one -> one.column().intervalSeconds())
+            .toList();
+    int seconds = table.context().options().hints().settings().intervalSeconds();
+    table.context().sink().applied(ReadOption.INTERVAL);
+    if (seconds == 0) {
+      var time = new TimeField(table, TimeField.Known.NOTHING, timeIndex);
+      time.orUtc();
+      seconds =
+          TableInterval.seconds(
+              item(logger(table), TABLE),
+              time.formatQuestion().isEmpty() ? time.sampledClockTimes() : new long[0]);
+    }
+    if (seconds > 0 && !mapped.isEmpty() && !mapped.contains(seconds)) {
+      throw new FormatException(
+          "the table's interval is %d s, but the mapping's is %d s; nothing was stored: save a mapping for this table, or pass --table-interval"
+              .formatted(seconds, mapped.get(0)));
+    }
   }
 
   /** The sampled times, which need no zone; none while their pattern is open. */

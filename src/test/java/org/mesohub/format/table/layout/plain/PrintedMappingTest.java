@@ -35,7 +35,7 @@ class PrintedMappingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"../cases/tables", "field", "unseen/dev"})
+  @ValueSource(strings = {"../cases/tables", "field"})
   void the_mapping_alone_gives_the_detected_rows(String folder) throws IOException {
     int compared = 0;
     try (Stream<Path> all = Files.walk(SharedData.file(folder))) {

@@ -2,9 +2,11 @@ package org.mesohub.format.table.layout.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.format.Answers;
 import org.mesohub.format.Question;
 import org.mesohub.format.TextInput;
 
@@ -131,9 +133,81 @@ class ProposedColumnsTest {
     TextInput input = hobo("Stillwater", "X");
     String lines = "soil_temperature[Cel] = $3\nscale $3 : 0.1\nignore : X";
 
-    assertThat(only(input.mapping(DETECTED, lines)))
+    assertThat(only(input.mapping("columns : profile", lines)))
         .isEqualTo("1 2024-01-14T15:00:00Z soil_temperature[Cel]=4.11")
         .isEqualTo(only(input.answered(lines)));
+  }
+
+  @Test
+  void detected_columns_replace_a_profile() {
+    TextInput input =
+        TextInput.of(
+                "Time,Outdoor Temperature(C),ABS Pressure(hPa),Timestamp,X",
+                "2024-05-01 12:00,3,990,7,4")
+            .station("S")
+            .zone("UTC");
+
+    assertThat(only(input.mapping("columns : profile", "ignore : X")))
+        .doesNotContain("Timestamp", "X[");
+    assertThat(input.mapping(DETECTED, "ignore : Timestamp").read().mapping())
+        .startsWith("layout : plain");
+    assertThat(input.mapping("columns : profile", "time = Time").refusal())
+        .contains("corrects only variables");
+  }
+
+  @Test
+  void a_column_that_a_profile_skips_is_proposed() {
+    TextInput input = TextInput.of("# STN,YYYYMMDD,TG,Humidity (%)", "260,20240502,31,62");
+
+    assertThat(only(input)).doesNotContain("=62");
+    assertThat(input.read().warnings).anyMatch(text -> text.contains("columns : profile"));
+    assertThat(only(input.accept())).contains("relative_humidity[%]/86400s=62");
+    assertThat(input.answered("ignore : Humidity (%)").questions()).isEmpty();
+  }
+
+  @Test
+  void an_answer_withdraws_the_own_name_unless_it_keeps_it() {
+    for (TextInput input : List.of(row("temp_c,Probe", "3,62"), LOGGER)) {
+      assertThat(input.answered("relative_humidity[%] = Probe").read().moves)
+          .containsEntry("Probe", "relative_humidity");
+      assertThat(input.answered("Probe[] = Probe").read().moves).doesNotContainKey("Probe");
+    }
+  }
+
+  @Test
+  void answers_are_looked_up_with_the_row_of_units() {
+    Answers answers =
+        Answers.NONE.withLines(
+            (network, headings) -> headings.contains("AirT_Max [Deg C]") ? "ignore : Probe" : "");
+    String other = LOGGER.text().replace("Deg C", "Deg F");
+
+    assertThat(only(new TextInput(LOGGER.text(), LOGGER.hints(), answers))).doesNotContain("Probe");
+    assertThat(only(new TextInput(other, LOGGER.hints(), answers))).contains("Probe");
+  }
+
+  @Test
+  void a_logger_table_does_not_take_the_interval_of_another() {
+    var hourly = new TextInput(LOGGER.text().replace("Daily", "Hourly"), LOGGER.hints());
+    String kept = "AirT_Max[Cel]/86400s = AirT_Max";
+
+    assertThat(hourly.mapping(LOGGER.read().mapping()).refusal()).contains("interval is 3600 s");
+    assertThat(only(hourly.answered(kept))).contains("AirT_Max[Cel]/3600s=");
+  }
+
+  @Test
+  void a_line_for_a_long_table_spares_another_quantity_of_that_name() {
+    TextInput input = row("variable,value,unit", "rain,3,\nB,2024-05-01T12:00Z,rain,40,mm/h");
+
+    assertThat(only(input.mapping(DETECTED, "lwe_thickness_of_precipitation_amount[mm] = rain")))
+        .contains("amount[mm]=3", "[mm/h]=40");
+  }
+
+  @Test
+  void headings_and_values_may_look_like_the_syntax_of_a_mapping() {
+    assertThat(only(row("temp_c,x,x,$4", "1,2,3,4"))).contains("x[]=2", "x[]#1=3", "_4[]=4");
+    assertThat(
+            row("temp_c,x", "1,a : b").mapping(DETECTED, "where x = a : b", "name : Hill").rows())
+        .hasSize(1);
   }
 
   @Test
