@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What the words of a heading state: tags, unit, factor, height and period. */
 final class HeadingParts {
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,4}(?:[.,p][0-9]{1,3})?");
-  private static final Pattern TENTHS = Pattern.compile("(?i)\\btenths?\\b|\\b1/10");
+  private static final Pattern FRACTION = Pattern.compile("(?i)\\btenths?\\b|\\b1/10(0*)");
   private static final Pattern SERIAL_NUMBER = Pattern.compile("(?:LGR|SEN) S/N: ?[0-9-]+|LBL:");
   private static final Map<String, Integer> SECONDS =
       Map.of("minute", 60, "hour", 3_600, "day", 86_400);
@@ -56,6 +57,17 @@ final class HeadingParts {
     }
   }
 
+  /** Whether two parts agree on the weather, so that an unknown word is rather a sensor's name. */
+  boolean isCorroborated() {
+    return has("air", "outdoor", "rel", "dew", "press")
+        || (has("wind") && has("speed", "dir", "gust"))
+        || (has("wind", "gust", "rain") && !unit.isEmpty());
+  }
+
+  boolean has(String... anyOf) {
+    return Stream.of(anyOf).anyMatch(tags::containsKey);
+  }
+
   private boolean mayHave(String tag) {
     return tags.containsKey(tag)
         || abbreviations.values().stream().anyMatch(all -> all.contains(tag));
@@ -64,7 +76,7 @@ final class HeadingParts {
   private void read(String text) {
     List<String> words =
         HeadingWords.of(
-            TENTHS.matcher(SERIAL_NUMBER.matcher(text).replaceAll("")).replaceAll("0.1 "));
+            FRACTION.matcher(SERIAL_NUMBER.matcher(text).replaceAll("")).replaceAll("0.$1\\1 "));
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
       if (!HeadingWords.tags(word).isEmpty()) {
@@ -119,11 +131,13 @@ final class HeadingParts {
         if (mayBeMinimum
             || seconds == 0
             || (seconds > 3_600 && !(mayHave("rain") && 86_400 % seconds == 0))) {
-          unknown.add(digits + word);
+          tags.put("partial", digits + word);
         }
         return true;
       }
-      if (tag.startsWith("=") && number.scale() > 0 && number.unscaledValue().intValue() == 1) {
+      if ((tag.startsWith("=") || tag.equals("in"))
+          && number.scale() > 0
+          && number.unscaledValue().intValue() == 1) {
         factor = number;
         add(tag, word);
         return true;

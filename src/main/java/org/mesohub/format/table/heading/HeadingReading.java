@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.mesohub.Resources;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
@@ -21,6 +22,7 @@ import org.mesohub.observation.VariableDictionary;
  * @param reason why the target is likely; empty if the parts name it
  * @param unexplained the words that the reading does not account for
  * @param isNamed whether a word names the quantity, rather than a letter or the unit
+ * @param isWeak whether the heading could as well name something else
  */
 public record HeadingReading(
     List<Column> columns,
@@ -29,7 +31,8 @@ public record HeadingReading(
     String reason,
     List<String> unexplained,
     boolean isNamed,
-    boolean isOutdoor) {
+    boolean isOutdoor,
+    boolean isWeak) {
   /** How far a reading is trusted, the best first. */
   public enum Use {
     SURE,
@@ -47,6 +50,11 @@ public record HeadingReading(
 
   private static final List<String> QUANTITIES =
       list("temp dew hum wind speed dir gust press rain");
+
+  /** Tags that raise a doubt, but do not name something else. */
+  private static final List<String> NEUTRAL = list("vague chip extra mean height sonic station");
+
+  private static final Pattern WORD = Pattern.compile("\\p{L}{3,}|\\p{IsIdeographic}+");
 
   private static final List<String> DOUBTFUL_UNITS = list("Cel [degF] K m/s mm m");
 
@@ -93,64 +101,67 @@ public record HeadingReading(
       }
     }
     tags.addAll(parts.tags.keySet());
-    Set<String> named = Set.copyOf(tags);
     parts.abbreviations.values().forEach(tags::addAll);
     if (!parts.unit.isEmpty() && !parts.unit.equals("deg")) {
       tags.add("unit");
     }
-    List<HeadingReading> readings = readings(parts, tags, named);
+    List<HeadingReading> readings = readings(parts, tags);
     // The unit may be a slip, or a letter that means something else, as in FLUXNET's WS_F.
     if (DOUBTFUL_UNITS.contains(parts.unit)) {
       parts.tags.put("extra", parts.unit);
       parts.unit = "";
       tags.remove("unit");
-      readings.addAll(readings(parts, tags, named));
+      readings.addAll(readings(parts, tags));
     }
     readings.sort(Comparator.comparing(reading -> !reading.isNamed));
     return List.copyOf(readings);
   }
 
-  private static List<HeadingReading> readings(
-      HeadingParts parts, Set<String> tags, Set<String> named) {
+  private static List<HeadingReading> readings(HeadingParts parts, Set<String> tags) {
     List<HeadingReading> readings = new ArrayList<>();
     for (Rule rule : RULES) {
       if (tags.containsAll(rule.needs)) {
         if (rule.use.equals("-")) {
           break;
         }
-        read(
-                rule,
-                parts,
-                rule.needs.stream()
-                    .anyMatch(tag -> named.contains(tag) && QUANTITIES.contains(tag)))
-            .ifPresent(readings::add);
+        read(rule, parts).ifPresent(readings::add);
       }
     }
     return readings;
   }
 
-  private static Optional<HeadingReading> read(Rule rule, HeadingParts parts, boolean isNamed) {
+  private static Optional<HeadingReading> read(Rule rule, HeadingParts parts) {
+    boolean isNamed =
+        rule.needs.stream().anyMatch(tag -> parts.has(tag) && QUANTITIES.contains(tag));
     List<Column> columns =
         rule.targets.stream().flatMap(target -> column(target, parts).stream()).toList();
     Set<String> unexplained = new LinkedHashSet<>(parts.unknown);
-    parts.tags.forEach(
-        (tag, word) -> {
-          // HR is the hour only if it is not the humidity.
-          if (!rule.allows.contains(tag) && !(word.equals("hr") && !isNamed)) {
-            unexplained.add(word);
-          }
-        });
+    boolean isWeak =
+        rule.use.equals("weak")
+            || (!parts.isCorroborated()
+                && parts.unknown.stream().anyMatch(WORD.asMatchPredicate()));
+    for (String tag : parts.tags.keySet()) {
+      String word = parts.tags.get(tag);
+      // HR is the hour only if it is not the humidity.
+      if (!rule.allows.contains(tag) && !(word.equals("hr") && !isNamed)) {
+        unexplained.add(word);
+        isWeak |= !NEUTRAL.contains(tag);
+      }
+    }
     parts.abbreviations.forEach(
         (word, tags) -> {
           if (Collections.disjoint(tags, rule.allows) && !parts.tags.containsValue(word)) {
             unexplained.add(word);
           }
         });
+    isWeak |= rule.needs.contains("unit") && !unexplained.isEmpty();
     boolean isSpare =
-        parts.tags.containsKey("extra")
-            || (!isNamed && parts.unit.isEmpty() && !unexplained.isEmpty());
+        parts.has("extra") || (!isNamed && parts.unit.isEmpty() && !unexplained.isEmpty());
     boolean isBare = rule.use.equals("bare");
-    Use use = isBare ? Use.SPARE : Use.valueOf(rule.use.toUpperCase(Locale.ROOT));
+    Use use =
+        isBare || rule.use.equals("weak")
+            ? Use.SPARE
+            : Use.valueOf(rule.use.toUpperCase(Locale.ROOT));
     return columns.isEmpty() || (isBare && !(unexplained.isEmpty() && parts.unit.isEmpty()))
         ? Optional.empty()
         : Optional.of(
@@ -161,7 +172,8 @@ public record HeadingReading(
                 rule.reason.equals("-") ? "" : rule.reason,
                 List.copyOf(unexplained),
                 isNamed,
-                parts.tags.containsKey("outdoor") || parts.tags.containsKey("air")));
+                parts.has("outdoor", "air"),
+                isWeak));
   }
 
   /** Empty if the heading's unit is one of another quantity. */

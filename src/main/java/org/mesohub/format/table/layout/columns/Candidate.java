@@ -37,6 +37,7 @@ final class Candidate {
   Column column;
   BigDecimal factor = BigDecimal.ONE;
   boolean isOwn;
+  boolean isWeak;
 
   /** Why the variable is likely; empty if it is certain. */
   String reason = "";
@@ -50,7 +51,8 @@ final class Candidate {
   Candidate(Field field, RowPeriod period) {
     this.field = field;
     column = field.former().column();
-    reading = new HeadingReading(List.of(column), factor, Use.SURE, "", List.of(), true, false);
+    reading =
+        new HeadingReading(List.of(column), factor, Use.SURE, "", List.of(), true, false, false);
     isOwn = field.former().basis() == Basis.NONE;
     if (!isSettled()) {
       List<HeadingReading> all =
@@ -122,6 +124,7 @@ final class Candidate {
     boolean keepsColumn = !isOwn && like(target).equals(like(column));
     column = keepsColumn ? column : target;
     reading = taken;
+    isWeak = taken.isWeak() && !keepsColumn;
     factor = taken.factor();
     reason = taken.reason();
     if (lacksUnit()) {
@@ -172,6 +175,9 @@ final class Candidate {
         propose(
             sample().returnsToZero() ? DAILY_COUNTER : COUNTER,
             "its values hardly ever fall, as those of a running total");
+      } else if (is(AMOUNT) && reading.use() == Use.LIKELY && sample().high > 0) {
+        // A total is proposed as amounts only if it falls like them.
+        isWeak |= Double.isNaN(falls) || falls < AMOUNT_FALLS_MIN;
       }
     }
   }

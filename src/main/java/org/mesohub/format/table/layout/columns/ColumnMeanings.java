@@ -44,6 +44,7 @@ public final class ColumnMeanings {
   private static final Comparator<Candidate> PRECEDENCE =
       Comparator.comparing((Candidate one) -> !one.isSettled())
           .thenComparing(one -> one.field.former().basis())
+          .thenComparing(one -> one.isWeak)
           .thenComparing(one -> !one.reason.isEmpty())
           .thenComparing(one -> !one.isSettled() && Double.isNaN(one.sample().high))
           .thenComparing(one -> one.reading.use())
@@ -120,7 +121,7 @@ public final class ColumnMeanings {
             ? "; nothing shows its unit"
             : one.unitReason.isEmpty() ? "" : ", and " + one.unitReason;
     return new Meaning(
-        Certainty.LIKELY,
+        one.isWeak ? Certainty.POSSIBLE : Certainty.LIKELY,
         one.column,
         one.factor,
         one.reason + unit,

@@ -8,7 +8,8 @@ import org.mesohub.observation.Column;
 /**
  * What a column holds, and how sure that is.
  *
- * @param column the target, with its sensor and the rows' period; only a likely one can lack a unit
+ * @param column the target, with its sensor and the rows' period; only an uncertain one can lack a
+ *     unit
  * @param factor by what the cells are multiplied to have the target's unit
  * @param reason a clause that completes "because"; of a certain column, empty unless its values
  *     settled the unit
@@ -27,6 +28,8 @@ public record Meaning(
     CERTAIN,
     /** Proposed to the user. */
     LIKELY,
+    /** Offered without a default, so accepting the proposals does not take it. */
+    POSSIBLE,
     /** Stored under its own name. */
     OWN
   }

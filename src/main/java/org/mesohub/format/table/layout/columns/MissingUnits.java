@@ -44,7 +44,10 @@ final class MissingUnits {
       if (scale.is(one.column.unit())
           && (one.reading.isNamed() || one.reading.unexplained().isEmpty())) {
         examples.putIfAbsent(scale.like(), one);
-        examples.putIfAbsent(scale.system(), one);
+        // Miles per hour are also used with °C and mm, and beside tenths any column may be scaled.
+        if (!scale.like().equals("m/s") && one.factor.equals(BigDecimal.ONE)) {
+          examples.putIfAbsent(scale.system(), one);
+        }
       }
     }
   }
@@ -94,7 +97,10 @@ final class MissingUnits {
         return;
       }
     }
-    if (first.evidence() == Evidence.RANGE && !isEmpty) {
+    Candidate wind = examples.get("m/s");
+    boolean mayBeEnglish =
+        first.system().equals("metric") && wind != null && wind.column.unit().equals("[mi_i]/h");
+    if (first.evidence() == Evidence.RANGE && !isEmpty && !mayBeEnglish) {
       one.factor = first.factor();
       one.setUnit(first.unit(), false, values + " suggest the unit " + first.unit());
     }

@@ -43,7 +43,7 @@ public final class Proposals {
     if (meaning.certainty() == Certainty.OWN) {
       return false;
     }
-    if (meaning.certainty() == Certainty.LIKELY) {
+    if (meaning.certainty() != Certainty.CERTAIN) {
       add(question(reference, meaning, period, "because " + meaning.reason()));
       return false;
     }
@@ -87,14 +87,15 @@ public final class Proposals {
     String label = ColumnNames.describe(kept);
     var keep = new Question.Choice(Target.line(kept, reference), "keep it as " + label);
     choices.add(meaning.column().equals(meaning.former()) ? 0 : choices.size(), keep);
+    boolean isProposed = !meaning.lacksUnit() && meaning.certainty() != Certainty.POSSIBLE;
     String finding =
         meaning.lacksUnit()
             ? "has no unit, and may be " + meaning.column().variable()
-            : "is probably " + ColumnNames.describe(meaning.column());
+            : (isProposed ? "is probably " : "may be ") + ColumnNames.describe(meaning.column());
     return Question.ofColumn(
         reference,
         "'%s' %s, %s".formatted(reference, finding, reason),
-        meaning.lacksUnit() ? "" : choices.get(0).value(),
+        isProposed ? choices.get(0).value() : "",
         choices);
   }
 

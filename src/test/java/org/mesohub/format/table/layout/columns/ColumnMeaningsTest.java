@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Resources;
+import org.mesohub.format.Answers;
+import org.mesohub.format.Question;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.layout.columns.ColumnMeanings.Field;
 import org.mesohub.observation.Column;
@@ -85,7 +87,7 @@ class ColumnMeaningsTest {
   void aWholeNameKeepsTheFirstSensorAndTheOutdoorOneComesNext() {
     assertThat(read("A (°C)=9", "Suhu luar (°C)=9", "temp_c=9"))
         .containsExactly(
-            "LIKELY air_temperature[Cel]#2",
+            "POSSIBLE air_temperature[Cel]#2",
             "CERTAIN air_temperature[Cel]#1",
             "CERTAIN air_temperature[Cel]");
   }
@@ -117,6 +119,39 @@ class ColumnMeaningsTest {
   void aReadingAtAnHourIsNotCertainInADailyRow() {
     assertThat(meanings(RowPeriod.DAY, "Suhu 14h (°C)=21", "RH 9am=60"))
         .extracting(Meaning::certainty)
-        .containsOnly(Meaning.Certainty.LIKELY);
+        .containsOnly(Meaning.Certainty.POSSIBLE);
+  }
+
+  @Test
+  void aRatePerDayIsNotReadPerHour() {
+    assertThat(describe(meanings(RowPeriod.DAY, "Rain rate (mm/day)=2").get(0)))
+        .isEqualTo("POSSIBLE lwe_thickness_of_precipitation_amount[mm]/86400s");
+  }
+
+  @Test
+  void hundredthsAreScaled() {
+    assertThat(meanings(RowPeriod.INSTANT, "Rain (0.01 in)=12", "Rain (1/100 mm)=12"))
+        .extracting(Meaning::factor)
+        .containsOnly(new BigDecimal("0.01"));
+  }
+
+  @Test
+  void neitherMilesPerHourNorTenthsSuggestOtherUnits() {
+    assertThat(meanings(RowPeriod.INSTANT, "temp=12.5", "rain=0.2", "Wind (mph)=4"))
+        .extracting(Meaning::lacksUnit)
+        .containsExactly(true, true, false);
+    assertThat(meanings(RowPeriod.INSTANT, "rain=12", "Suhu (0.1 °C)=251").get(0).lacksUnit())
+        .isTrue();
+  }
+
+  @Test
+  void aPossibleMeaningIsAskedWithoutADefault() {
+    var proposals = new Proposals(Answers.NONE, null, "n", List.of());
+    for (Meaning meaning : meanings(RowPeriod.INSTANT, "Hive (°C)=30", "Suhu=21.5")) {
+      assertThat(proposals.takes("x", meaning, RowPeriod.INSTANT)).isFalse();
+    }
+    assertThat(proposals.questions())
+        .extracting(Question::proposal)
+        .containsExactly("", "air_temperature[Cel] = x");
   }
 }
