@@ -97,7 +97,7 @@ public record HeadingReading(
       tags.addAll(list(isMonthly ? "summary monthly" : "summary"));
       parts.tags.remove(isMonthly ? "month" : "day");
       if (parts.seconds > 0 && parts.seconds != key.rowSeconds) {
-        parts.unknown.add(parts.tags.getOrDefault("period", ""));
+        parts.tags.put("partial", parts.tags.getOrDefault("period", ""));
       }
     }
     tags.addAll(parts.tags.keySet());

@@ -85,9 +85,9 @@ class ColumnMeaningsTest {
 
   @Test
   void aWholeNameKeepsTheFirstSensorAndTheOutdoorOneComesNext() {
-    assertThat(read("A (°C)=9", "Suhu luar (°C)=9", "temp_c=9"))
+    assertThat(read("Suhu (°C)=9", "Suhu luar (°C)=9", "temp_c=9"))
         .containsExactly(
-            "POSSIBLE air_temperature[Cel]#2",
+            "CERTAIN air_temperature[Cel]#2",
             "CERTAIN air_temperature[Cel]#1",
             "CERTAIN air_temperature[Cel]");
   }
@@ -117,7 +117,7 @@ class ColumnMeaningsTest {
 
   @Test
   void aReadingAtAnHourIsNotCertainInADailyRow() {
-    assertThat(meanings(RowPeriod.DAY, "Suhu 14h (°C)=21", "RH 9am=60"))
+    assertThat(meanings(RowPeriod.DAY, "Suhu 14h (°C)=21", "RH 9am=60", "Yağış 4 hrs (mm)=0"))
         .extracting(Meaning::certainty)
         .containsOnly(Meaning.Certainty.POSSIBLE);
   }
@@ -126,6 +126,11 @@ class ColumnMeaningsTest {
   void aRatePerDayIsNotReadPerHour() {
     assertThat(describe(meanings(RowPeriod.DAY, "Rain rate (mm/day)=2").get(0)))
         .isEqualTo("POSSIBLE lwe_thickness_of_precipitation_amount[mm]/86400s");
+  }
+
+  @Test
+  void aUnitAloneIsNotAskedBesideANamedTemperature() {
+    assertThat(read("k=", "Hive (°C)=30", "temp_c=9")).startsWith("OWN -", "OWN -");
   }
 
   @Test
