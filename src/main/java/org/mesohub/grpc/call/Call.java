@@ -377,6 +377,14 @@ public final class Call {
     end(Buffer.buffer(message.toByteArray()));
   }
 
+  /** Sends a response that describes a refusal. Metrics and the audit log record a failure. */
+  @Internal
+  public void endRefused(MessageLite message) {
+    if (tryFinish(GrpcStatus.INVALID_ARGUMENT)) {
+      outflow.end(() -> response.end(Buffer.buffer(message.toByteArray())), false, stalls);
+    }
+  }
+
   public void end() {
     if (tryFinish(GrpcStatus.OK)) {
       if (profile != null) {

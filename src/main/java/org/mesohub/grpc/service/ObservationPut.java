@@ -194,6 +194,10 @@ final class ObservationPut {
   }
 
   private void stored(PutOutcome outcome) {
+    if (!dryRun && outcome.findings().preview() != null) {
+      call.endRefused(ResponseCodec.put(outcome));
+      return;
+    }
     call.metrics().put(outcome, dryRun);
     call.end(ResponseCodec.put(outcome));
   }

@@ -117,7 +117,9 @@ class PutQuestionsIT {
 
   @Test
   void httpGivesQuestionsAsDataAndAcceptsThem() throws Exception {
+    String counted = putsMetric();
     HttpResponse<String> refused = post("network=http", UNCLEAR);
+    assertThat(putsMetric()).isEqualTo(counted);
     assertThat(refused.statusCode()).isEqualTo(400);
     assertThat(new JsonObject(refused.body()).fieldNames()).containsExactly("error", "questions");
     JsonObject question =
@@ -317,6 +319,16 @@ class PutQuestionsIT {
             Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port()));
     int code = Cli.run(command.replace("@", folder + "/").split(" "), console);
     return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
+  }
+
+  private static String putsMetric() throws IOException {
+    try (var in = URI.create("http://127.0.0.1:" + node.port() + "/metrics").toURL().openStream()) {
+      return new String(in.readAllBytes(), UTF_8)
+          .lines()
+          .filter(line -> line.startsWith("mesohub_puts_total"))
+          .findFirst()
+          .orElseThrow();
+    }
   }
 
   private static HttpResponse<String> post(String query, String body) throws Exception {
