@@ -141,7 +141,8 @@ final class ObservationSection implements TableSection {
     stationEnd = series.station().write(row, key, 0);
     networkEnd = plan.network.write(row, key, stationEnd);
     if (plan.evidence != null) {
-      plan.evidence.startRow(key, networkEnd, micros + offsetMicros);
+      // In a wide table, the columns already separate the stations.
+      plan.evidence.startRow(key, plan.series.size() > 1 ? 0 : networkEnd, micros + offsetMicros);
     }
   }
 

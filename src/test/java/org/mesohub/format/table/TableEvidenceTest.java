@@ -95,10 +95,10 @@ class TableEvidenceTest {
   void each_station_of_a_wide_table_is_judged_alone() {
     assertProposes(
         lines(
-            "time,A - rain_mm,B - rain_mm",
+            "time,AL - rain_mm,BA - rain_mm",
             400,
             i -> START.plusHours(i) + "," + amount(i) + "," + sinceMidnight(i)),
-        DAILY.replace("rain_mm", "B - rain_mm"));
+        DAILY.replace("rain_mm", "BA - rain_mm"));
   }
 
   @Test
@@ -141,6 +141,68 @@ class TableEvidenceTest {
     }
     assertThat(every(10, 6, "temp_c", i -> 70.5 + i).rows()).hasSize(6);
     assertThat(every(10, 60, "temp_c", i -> 85).rows()).hasSize(60);
+  }
+
+  @Test
+  void unusual_weather_is_neither_refused_nor_converted() {
+    for (TextInput input :
+        List.of(
+            every(1, 60, "rain_mm", i -> i % 4 == 0 ? 0.4 : 0.2),
+            every(1_380, 31, "wind_dir", i -> 15 + i % 18),
+            every(1, 30, "temp_c", i -> 55 + i / 10.0),
+            every(1, 30, "Wind Gust (m/s)", i -> 45.5 + i),
+            every(1, 30, "Sea Level Pressure (hPa)", i -> 910 + i))) {
+      assertThat(input.read().questions).allMatch(one -> one.proposal().isEmpty());
+    }
+    assertThat(
+            every(1_020, 90, "rain_mm", i -> i % 2 * 3)
+                .mapping("columns : detected", DAILY)
+                .read()
+                .warnings)
+        .isEmpty();
+  }
+
+  @Test
+  void many_stations_with_few_rows_are_no_contradiction() {
+    IntFunction<String> key = i -> "S" + i / 3 + "," + START.plusHours(i % 3) + ",";
+    assertThat(lines("station,time,rain_mm", 90, i -> key.apply(i) + (1 + i % 3 / 5.0)).rows())
+        .hasSize(90);
+    assertThat(
+            lines(
+                    "station,time,elevation (m),Station Pressure (hPa)",
+                    90,
+                    i -> key.apply(i) + (i < 3 ? "1500,850" : "0," + (1005 + i % 9)))
+                .read()
+                .warnings)
+        .isEmpty();
+  }
+
+  @Test
+  void an_event_counter_is_asked() {
+    assertProposes(
+        every(60, 400, "rain_mm", i -> total(i - 2, i) == 0 ? 0 : total(i - 9, i)),
+        "precipitation_gauge_total[mm] = rain_mm");
+  }
+
+  @Test
+  void the_counter_of_one_shower_and_a_light_rate_are_doubted() {
+    assertThat(every(60, 14, "rain_mm", i -> total(0, i)).read().questions).hasSize(1);
+    assertThat(every(10, 200, "rain_mm", i -> 1.2 * amount(i)).read().questions).hasSize(1);
+  }
+
+  @Test
+  void a_doubt_about_the_times_does_not_hide_the_cause_of_a_refusal() {
+    assertThat(
+            lines(
+                    "station,time,temp_c",
+                    12_000,
+                    i ->
+                        "A,"
+                            + START.plusDays(i % 6_000 / 12).plusHours(1 + i % 12)
+                            + ","
+                            + (5 + i / 6_000))
+                .refusal())
+        .contains("would replace each other");
   }
 
   @ParameterizedTest
@@ -211,6 +273,11 @@ class TableEvidenceTest {
     assertThat(every(60, 48, "t", i -> 9).mapping(mapping, "interval : day").read().warnings)
         .anyMatch(text -> text.contains("share their date"));
     assertProposes(every(1_440, 40, "temp_c", i -> 9), "interval : day");
+    assertThat(
+            lines("station,time,temp_c", 9, i -> "A," + START.plusHours(1 + 24L * i) + ",9")
+                .read()
+                .warnings)
+        .anyMatch(text -> text.contains("one a day"));
   }
 
   @Test

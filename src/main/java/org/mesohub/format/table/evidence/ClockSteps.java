@@ -95,13 +95,20 @@ public final class ClockSteps extends Steps {
 
   /** Whether rows that are stored as readings are daily summaries. */
   public @Nullable Finding asReadings(boolean hasBareDates, boolean isStated) {
-    boolean areDaily =
-        nextDays >= (hasBareDates ? 2 : 6) && 2 * nextDays > steps && 20 * midnights >= 19 * steps;
-    return areDaily || (hasBareDates && isStated && 2 * midnights >= steps)
-        ? Finding.proposal(
-            "the rows have only dates or midnights, like daily summaries, but were read as readings, which replace those of midnight",
-            hasBareDates || nextDays >= 27,
-            new Choice("interval : day", "each row summarizes its date"))
+    Choice daily = new Choice("interval : day", "each row summarizes its date");
+    boolean areDaily = nextDays >= (hasBareDates ? 2 : 6) && 2 * nextDays > steps;
+    if ((areDaily && 20 * midnights >= 19 * steps)
+        || (hasBareDates && isStated && 2 * midnights >= steps)) {
+      return Finding.proposal(
+          "the rows have only dates or midnights, like daily summaries, but were read as readings, which replace those of midnight",
+          hasBareDates || nextDays >= 27,
+          daily);
+    }
+    // Some consoles show midnight UTC as local time.
+    return areDaily && byHour[0] + byHour[1] + byHour[2] == steps
+        ? Finding.doubt(
+            "the rows are one a day, soon after midnight, like daily summaries, but were read as readings",
+            daily)
         : null;
   }
 }

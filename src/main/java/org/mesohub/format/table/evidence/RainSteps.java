@@ -20,6 +20,7 @@ final class RainSteps extends Steps {
   static final List<String> VARIABLES = List.of(AMOUNT, DAILY, RUNNING);
 
   private static final int WET_STEPS_MIN = 12;
+  private static final double TIP_MM_MAX = 0.55;
 
   /** A weighing gauge jitters by less than this share. */
   private static final double JITTER = 0.03;
@@ -37,7 +38,13 @@ final class RainSteps extends Steps {
   private long wet;
   private long rises;
   private long falls;
+  private long partialFalls;
   private long overnight;
+  private long longestSpell;
+  private double smallest = Double.MAX_VALUE;
+
+  /** A bit for each date with a fall, modulo 64. */
+  private long fallDates;
 
   // Of the wet spells that ended.
   private long spells;
@@ -62,13 +69,17 @@ final class RainSteps extends Steps {
     risen += after > before ? after - before : 0;
     if (before > 0.005) { // more than a trace
       sum += before;
-      hasFractions |= value != Math.rint(value);
+      hasFractions |= before != Math.rint(before);
       wet++;
       wetHours += (double) gap / HOUR;
       last.spell += gap;
+      longestSpell = Math.max(longestSpell, last.spell);
+      smallest = Math.min(smallest, before);
       rises += after > before ? 1 : 0;
       if (after < before * (1 - JITTER)) {
         falls++;
+        partialFalls += after > 0 ? 1 : 0;
+        fallDates |= 1L << Day.epochDayOf(Math.max(clock, last.clock));
         fallsByHour[Math.floorMod(Math.floorDiv(Math.max(clock, last.clock), HOUR), 24)]++;
       } else if (Day.epochDayOf(clock) != Day.epochDayOf(last.clock)) {
         overnight++;
@@ -84,7 +95,7 @@ final class RainSteps extends Steps {
 
   @Override
   public @Nullable Finding finding(ColumnReading reading) {
-    if (wet < WET_STEPS_MIN && !holdsLevels()) {
+    if (wet < WET_STEPS_MIN && !resemblesCounter()) {
       return null;
     }
     // Two adjacent hours, because of daylight saving time.
@@ -103,7 +114,7 @@ final class RainSteps extends Steps {
     Choice daily =
         reading.as(column.withVariable(DAILY).withInterval(0), "a counter that restarts daily");
     Choice running = reading.as(column.withVariable(RUNNING).withInterval(0), "a running total");
-    if (isDaily && resets >= 4 && rises > 0 && !column.variable().equals(DAILY)) {
+    if (isDaily && Long.bitCount(fallDates) >= 4 && rises > 0 && !column.variable().equals(DAILY)) {
       return Finding.proposal(
           "it falls only once a day, as a daily counter does", true, daily, running);
     }
@@ -118,10 +129,11 @@ final class RainSteps extends Steps {
           ? total(reading, isDaily || rises > 5 * falls, daily, running)
           : total(reading, true, running, daily);
     }
+    // A daily counter that is seldom read falls at any hour.
     if (sum < 3 * risen
         && falls >= 6
         && 3 * falls > wet
-        && (!fallsAtOneHour || column.variable().equals(RUNNING))) {
+        && ((!fallsAtOneHour && wetHours / wet <= 3) || column.variable().equals(RUNNING))) {
       return Finding.proposal(
           "it falls after most rises, as amounts do",
           falls >= WET_STEPS_MIN,
@@ -135,26 +147,41 @@ final class RainSteps extends Steps {
         : null;
   }
 
-  /** Amounts seldom repeat unless they are small. */
-  private boolean holdsLevels() {
-    long repeats = wet - rises - falls;
-    return repeats >= 4 && 2 * repeats > wet && sum > 1.5 * wet;
+  /** Amounts ease about as often as they rise, and seldom repeat unless they are small. */
+  private boolean resemblesCounter() {
+    boolean holdsLevels =
+        repeats() >= 4 && 2 * repeats() > wet && sum > (partialFalls == 0 ? TIP_MM_MAX : 1.5) * wet;
+    return holdsLevels || (neverEases(3) && longestSpell >= 2 * HOUR);
+  }
+
+  private boolean neverEases(int risesMin) {
+    return rises >= risesMin + 10 * partialFalls && repeats() >= falls && wetHours / wet <= 3;
+  }
+
+  private long repeats() {
+    return wet - rises - falls;
   }
 
   /** Whether a column of amounts holds totals or rates. */
   private @Nullable Finding total(
       ColumnReading reading, boolean fallsLikeCounter, Choice likelier, Choice other) {
     double stepHours = wetHours / wet;
-    boolean hardlyFalls = 10 * falls <= wet;
+    boolean hardlyFalls = 10 * falls <= wet && (wet >= WET_STEPS_MIN || repeats() > rises);
     // Steady drizzle does not fall either, but it neither climbs nor is high.
     boolean climbs = rises >= 3 && rises >= 2 * falls;
     boolean isHigh = sum / wet > 5 && sum / wetHours > 5 && wet >= 2 * WET_STEPS_MIN && spells == 0;
     if (fallsLikeCounter && hardlyFalls && sum >= 4 * risen && (climbs || isHigh)) {
       return Finding.proposal(
           "its values hardly ever fall, as those of a daily counter or running total, whose sum would be far too high",
-          wetHours >= 6 && wet > 1.5 * WET_STEPS_MIN,
+          longestSpell >= 6 * HOUR && wet > 1.5 * WET_STEPS_MIN,
           likelier,
           other);
+    }
+    if (neverEases(WET_STEPS_MIN) && spells >= 3) {
+      return Finding.proposal(
+          "it rises until it falls to zero, as the total of each rain does, whose sum would be far too high",
+          Long.bitCount(fallDates) >= 4,
+          reading.as(column.withVariable(RUNNING).withInterval(0), "a running total"));
     }
     Choice hour = reading.as(column.withInterval(3600), "the total of the last hour");
     Choice day = reading.as(column.withInterval(86_400), "the total of the last 24 hours");
@@ -180,7 +207,9 @@ final class RainSteps extends Steps {
                 .withUnit(column.unit() + "/h")
                 .withInterval(0),
             "a rate per hour");
-    if (hardlyFalls || holdsLevels() || ((sum > 5 * risen || climbs) && wet >= 4 * WET_STEPS_MIN)) {
+    if (hardlyFalls
+        || resemblesCounter()
+        || ((sum > 5 * risen || climbs) && wet >= 4 * WET_STEPS_MIN)) {
       return Finding.doubt(
           "its values persist like those of a running total or a rate, whose sum would be far too high",
           likelier,
@@ -190,9 +219,13 @@ final class RainSteps extends Steps {
           rate);
     }
     // Over many wet rows, the mean amount grows about as the root of a row's duration.
-    return wet >= 4 * WET_STEPS_MIN
+    boolean isHeavy =
+        wet >= 4 * WET_STEPS_MIN
             && sum / wet > Math.max(1.5, (hasFractions ? 8 : 5) * Math.sqrt(stepHours))
-            && stepHours < 48
+            && stepHours < 48;
+    // A gauge that resolves fractions records a single tip in some short row.
+    boolean lacksTips = hasFractions && smallest > TIP_MM_MAX && stepHours < 1 && spells >= 3;
+    return isHeavy || lacksTips
         ? Finding.doubt(
             "its wet rows average %.0f mm, which suggests a rate or another unit"
                 .formatted(sum / wet),

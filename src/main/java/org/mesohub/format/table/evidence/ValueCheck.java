@@ -16,16 +16,20 @@ import org.mesohub.observation.Units;
  * Compares the reading of a column with the quantiles of its values and those of its neighbours.
  */
 public final class ValueCheck {
-  /** Where most values of a quantity lie, in the first of the units in which it is written. */
-  private record Usual(double min, double max, List<String> units) {}
+  /**
+   * Where most values of a quantity lie, in the first of the units in which it is written. A storm
+   * or a hot afternoon can reach {@code peak}.
+   */
+  private record Usual(double min, double max, double peak, List<String> units) {}
 
   private static final String STATION = "surface_air_pressure";
   private static final String SEA_LEVEL = "air_pressure_at_mean_sea_level";
-  private static final Usual TEMPERATURE = new Usual(-85, 55, List.of("Cel", "[degF]", "K"));
-  private static final Usual HUMIDITY = new Usual(1.05, 110, List.of("%", "1"));
-  private static final Usual WIND = new Usual(0, 45, List.of("m/s", "km/h", "[mi_i]/h", "[kn_i]"));
+  private static final Usual TEMPERATURE = new Usual(-85, 55, 60, List.of("Cel", "[degF]", "K"));
+  private static final Usual HUMIDITY = new Usual(1.05, 110, 110, List.of("%", "1"));
+  private static final Usual WIND =
+      new Usual(0, 45, 90, List.of("m/s", "km/h", "[mi_i]/h", "[kn_i]"));
   private static final Usual PRESSURE =
-      new Usual(300, 1090, List.of("hPa", "Pa", "kPa", "[in_i'Hg]", "mm[Hg]"));
+      new Usual(300, 1090, 1090, List.of("hPa", "Pa", "kPa", "[in_i'Hg]", "mm[Hg]"));
 
   /** For a variable, the one that it cannot exceed. */
   private static final Map<String, String> UPPER =
@@ -47,7 +51,7 @@ public final class ValueCheck {
   private final ColumnReading reading;
   private final Column column;
   private final double[] sorted;
-  private final long count;
+  private final ValueSample values;
   private final double days;
 
   /** The table's rows span {@code days}. */
@@ -55,7 +59,7 @@ public final class ValueCheck {
     this.reading = reading;
     this.column = reading.column();
     this.sorted = values.sorted();
-    this.count = values.count;
+    this.values = values;
     this.days = days;
   }
 
@@ -119,7 +123,13 @@ public final class ValueCheck {
                 quantile(0.1),
                 quantile(0.9),
                 String.join(" or ", fitting.stream().map(Choice::label).toList()));
-    return fitting.isEmpty() ? null : new Finding(reason, isAmple(), fitting.size() == 1, fitting);
+    boolean isClear =
+        days >= WEATHER_DAYS
+            || quantile(0.75, unit) > usual.peak
+            || quantile(0.9, unit) < usual.min;
+    return fitting.isEmpty()
+        ? null
+        : new Finding(reason, isClear && isAmple(), isClear && fitting.size() == 1, fitting);
   }
 
   private boolean fits(Usual usual, String unit, double factor) {
@@ -156,7 +166,9 @@ public final class ValueCheck {
                     : reading.scaled("57.3", "radians");
     String missing =
         codes.length < sorted.length ? "\nmissing " + reading.reference() + " : 88, 99" : "";
-    boolean isClear = days >= WEATHER_DAYS && isAmple() && (areWhole() || top < 6.3);
+    // A trade wind or a stuck vane stays in a narrow sector for weeks.
+    boolean veers = codes[codes.length / 20] <= top / 3;
+    boolean isClear = veers && days >= WEATHER_DAYS && isAmple() && (areWhole() || top < 6.3);
     return new Finding(
         "hardly any value exceeds %.0f, as in %s".formatted(Math.ceil(top), other.label()),
         isClear,
@@ -168,11 +180,11 @@ public final class ValueCheck {
     // Columns with different gaps may cover different seasons.
     if (upper == null
         || sorted.length < DOUBT_VALUES_MIN
-        || Math.abs(count - upper.count) > count / 10) {
+        || Math.abs(values.count - upper.values.count) > values.count / 10) {
       return null;
     }
     boolean areExtremes = column.variable().endsWith("_minimum");
-    double margin = areExtremes && count == upper.count ? 0.1 : 1;
+    double margin = areExtremes && values.count == upper.values.count ? 0.1 : 1;
     if (!(quantile(0.5) > upper.quantile(0.5, column.unit()) + margin
         && quantile(0.9) > upper.quantile(0.9, column.unit()))) {
       return null;
@@ -196,18 +208,19 @@ public final class ValueCheck {
     }
     Choice station = reading.as(STATION, "the pressure at the station");
     boolean mayBeMercury = Math.abs(quantile(0.5) - 760) < 25 && !column.unit().equals("mm[Hg]");
+    boolean mayBeCyclone = days < WEATHER_DAYS && quantile(0.5, "hPa") > 880;
     return new Finding(
         "its values are too low for sea level",
-        isAmple(),
-        !mayBeMercury,
+        isAmple() && !mayBeCyclone,
+        !mayBeMercury && !mayBeCyclone,
         mayBeMercury ? List.of(station, in("mm[Hg]")) : List.of(station));
   }
 
   private @Nullable Finding stationPressure(@Nullable ValueCheck elevation) {
     double hectopascals = quantile(0.5, "hPa");
-    boolean isAtZero = elevation != null && elevation.count > 0 && elevation.sorted.length == 0;
     // Of several stations, only the low ones may have a barometer.
-    double metres = elevation == null ? Double.NaN : isAtZero ? 0 : elevation.quantile(0, "m");
+    double metres =
+        elevation == null ? Double.NaN : elevation.converted(elevation.values.min(), "m");
     // The ICAO standard atmosphere.
     double expected = 1013.25 * Math.pow(1 - 2.25577e-5 * metres, 5.25588);
     Choice reduced = reading.as(SEA_LEVEL, "the pressure at sea level");
@@ -254,8 +267,12 @@ public final class ValueCheck {
   }
 
   private double quantile(double share, String unit) {
+    return converted(quantile(share), unit);
+  }
+
+  private double converted(double value, String unit) {
     return Units.convertible(column.unit(), unit)
-        ? Units.convert(quantile(share), column.unit(), unit)
+        ? Units.convert(value, column.unit(), unit)
         : Double.NaN;
   }
 }

@@ -36,6 +36,10 @@ public final class ValueSample {
     next += gaps.nextLong(1, 2 * stride);
   }
 
+  double min() {
+    return Arrays.stream(values, 0, size).min().orElse(Double.NaN);
+  }
+
   /** Without zeros, which loggers write for calm and for an absent sensor. */
   double[] sorted() {
     return Arrays.stream(values, 0, size).filter(value -> value != 0).sorted().toArray();
