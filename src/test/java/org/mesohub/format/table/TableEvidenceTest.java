@@ -181,7 +181,7 @@ class TableEvidenceTest {
   void an_event_counter_is_asked() {
     assertProposes(
         every(60, 400, "rain_mm", i -> total(i - 2, i) == 0 ? 0 : total(i - 9, i)),
-        "precipitation_gauge_total[mm] = rain_mm");
+        "event_rain[mm] = rain_mm");
   }
 
   @Test

@@ -123,6 +123,15 @@ final class RainSteps extends Steps {
       if (overlaps) {
         return null;
       }
+      if (neverEases(WET_STEPS_MIN) && spells >= 3 && !fallsAtOneHour && wetHours < 120 * falls) {
+        // As a running total, its small resets would be taken for jitter.
+        return Finding.proposal(
+            "it rises until it falls to zero, as the total of each rain does, whose sum would be far too high",
+            Long.bitCount(fallDates) >= 4,
+            reading.as("event_rain", "a column of its own, which totals ignore"),
+            daily,
+            running);
+      }
       boolean restarts =
           isDaily || (falls == 0 ? overnight == 0 && risen >= sum / wet : wetHours <= 24 * falls);
       return restarts
@@ -176,12 +185,6 @@ final class RainSteps extends Steps {
           longestSpell >= 6 * HOUR && wet > 1.5 * WET_STEPS_MIN,
           likelier,
           other);
-    }
-    if (neverEases(WET_STEPS_MIN) && spells >= 3) {
-      return Finding.proposal(
-          "it rises until it falls to zero, as the total of each rain does, whose sum would be far too high",
-          Long.bitCount(fallDates) >= 4,
-          reading.as(column.withVariable(RUNNING).withInterval(0), "a running total"));
     }
     Choice hour = reading.as(column.withInterval(3600), "the total of the last hour");
     Choice day = reading.as(column.withInterval(86_400), "the total of the last 24 hours");
