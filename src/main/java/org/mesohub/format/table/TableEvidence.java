@@ -132,8 +132,8 @@ public final class TableEvidence {
 
   /** Throws {@link FormatException} if the rows contradict a detected reading. */
   void finish(TablePlan plan) {
-    judgeTimes(clocks.misread(plan.variableIndex >= 0));
     judgeTimes(replacements.finding());
+    judgeTimes(clocks.misread(plan.variableIndex >= 0));
     if (plan.series.get(0).fields().stream().anyMatch(SummaryDate.class::isInstance)) {
       isTimeStated |= isIntervalStated;
       judgeTimes(clocks.asDaily());
@@ -217,14 +217,10 @@ public final class TableEvidence {
           "%s; it was stored as stated: if that is wrong, correct it%s and put the file with --replace"
               .formatted(question.reason(), remedy));
     } else {
+      if (finding.isDecisive() || !questions.containsKey(question.column())) {
+        questions.put(question.column(), question);
+      }
       isContradicted |= finding.isDecisive();
-      questions.merge(
-          question.column(),
-          question,
-          (first, later) ->
-              finding.isDecisive() && first.proposal().isEmpty() && !later.column().isEmpty()
-                  ? later
-                  : first);
     }
   }
 }
