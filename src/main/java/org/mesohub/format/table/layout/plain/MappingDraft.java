@@ -207,13 +207,15 @@ public final class MappingDraft {
   FormatException refusal() {
     corrections.proposals.questions().forEach(this::offerAnswer);
     String text = offered.stream().map(Supplier::get).collect(Collectors.joining("\n"));
-    return FormatException.asking(summary() + "\n\n" + text, List.copyOf(asked), uses.build(text));
+    return FormatException.asking(
+        summary(text) + "\n\n" + text, List.copyOf(asked), uses.build(text));
   }
 
   /** Puts a question's proposal in the place of the lines that it would replace. */
   private void offerAnswer(Question question) {
     ask(question);
     if (question.proposal().isEmpty() || !question.option().equals("mapping")) {
+      offer("# Open: " + question.reason().replaceAll("\\R", " ") + ".");
       return;
     }
     String assignment = " = " + question.column();
@@ -225,12 +227,15 @@ public final class MappingDraft {
   }
 
   /** The next step, and the first reasons for it. */
-  private String summary() {
+  private String summary(String text) {
     if (unclear.isEmpty()) {
       return String.join("; ", reasons)
           + "; nothing was stored. Or save these lines as a file, replace each ?, and pass it as --mapping:";
     }
-    boolean isProposed = asked.stream().noneMatch(one -> one.proposal().isEmpty());
+    boolean isProposed =
+        asked.stream().anyMatch(one -> !one.proposal().isEmpty())
+            && asked.stream().noneMatch(one -> one.proposal().isEmpty() && one.column().isEmpty())
+            && text.lines().noneMatch(line -> !line.startsWith("#") && line.contains("[?]"));
     String step =
         isProposed
             ? "confirm the proposals below with --accept, or correct the lines and pass them as --mapping"

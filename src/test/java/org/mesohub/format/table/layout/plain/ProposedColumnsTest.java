@@ -91,6 +91,9 @@ class ProposedColumnsTest {
   @Test
   void a_refusal_begins_with_the_next_step() {
     assertThat(row("temp", "15").refusal()).startsWith("confirm the proposals below with --accept");
+    assertThat(row("temp,Compost temp (C)", "15,20").refusal())
+        .startsWith("confirm")
+        .contains("# Open: 'Compost");
     assertThat(row("wind_speed", "3").refusal()).startsWith("save the lines below");
   }
 
