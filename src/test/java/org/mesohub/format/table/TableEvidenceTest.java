@@ -178,6 +178,17 @@ class TableEvidenceTest {
   }
 
   @Test
+  void a_daily_counter_is_found_if_the_logger_is_off_at_night() {
+    int[] hours = IntStream.range(0, 900).filter(i -> i % 24 >= 6 && i % 24 < 20).toArray();
+    assertProposes(
+        lines(
+            "station,time,rain_mm",
+            hours.length,
+            i -> "A," + START.plusHours(hours[i]) + "," + sinceMidnight(hours[i])),
+        DAILY);
+  }
+
+  @Test
   void an_event_counter_is_asked() {
     assertProposes(
         every(60, 400, "rain_mm", i -> total(i - 2, i) == 0 ? 0 : total(i - 9, i)),

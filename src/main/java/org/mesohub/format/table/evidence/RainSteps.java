@@ -63,7 +63,9 @@ final class RainSteps extends Steps {
     previousGap = gap;
     double before = millimetres * (clock > last.clock ? last.value : value);
     double after = millimetres * (clock > last.clock ? value : last.value);
-    if (isOutage || before < 0 || after < 0) {
+    // A logger that is off at night shows its reset only across that gap.
+    boolean mayBeReset = after < before && gap < 18 * HOUR;
+    if ((isOutage && !mayBeReset) || before < 0 || after < 0) {
       return;
     }
     risen += after > before ? after - before : 0;
