@@ -45,8 +45,7 @@ final class Decoded implements RowSink {
 
   void wrongClock() {
     usesArrival = true;
-    warn(
-        "the sender's clock is not set, so the time of arrival is used; set it, or send old rows in a JSON array");
+    warn("the sender's clock is not set, so the time of arrival is used; set the clock");
   }
 
   void fail(String cause) {

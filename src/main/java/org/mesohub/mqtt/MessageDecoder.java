@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.config.MqttSettings.Subscription;
 import org.mesohub.format.Answers;
 import org.mesohub.format.ConsoleReport;
@@ -21,7 +22,7 @@ import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
-import org.mesohub.observation.Day;
+import org.mesohub.observation.Horizon;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
@@ -43,7 +44,7 @@ final class MessageDecoder {
   private static final Pattern CONSOLE_FORM =
       Pattern.compile("(?:\\w+=.*&)?(?:PASSKEY|PASSWORD|stationtype|dateutc|tempf)=");
 
-  /** Where clocks begin that were never set, in any zone. Other old times may be an archive's. */
+  /** Where clocks begin that were never set, in any zone. */
   private static final Pattern UNSET_CLOCK =
       Pattern.compile("1970|(?:1969|1999|2006)-12-31|(?:2000|2007)-01");
 
@@ -93,7 +94,7 @@ final class MessageDecoder {
     return wanted.length == levels.length;
   }
 
-  /** Throws only {@link StoreException}: any other failure is the message's fault. */
+  /** Throws only the node's own failures: any other is the message's fault. */
   Decoded decode(ReceivedMessage message) {
     Route route =
         routes.stream()
@@ -113,7 +114,7 @@ final class MessageDecoder {
                 .strip()
                 .replaceAll("\\s*\n\\s*", " | ");
         decoded.fail(OPTION.matcher(cause).replaceAll("set the subscription's $1"));
-      } catch (StoreException e) {
+      } catch (StoreException | ApiException e) {
         throw e;
       } catch (RuntimeException e) {
         decoded.fail(e.toString());
@@ -198,10 +199,13 @@ final class MessageDecoder {
     }
     long[] times = decoded.rows.get(0).timeMicros();
     long arrival = decoded.message.arrivalMicros();
-    if (UNSET_CLOCK.matcher(Timestamps.format(times[0])).lookingAt()
-        || times[0] > arrival + 365 * Day.MICROS) {
+    String time = Timestamps.format(times[0]);
+    // The rows of an archive of 1970 are at whole minutes.
+    if (time.matches("(1970|1969-12-31).*") && times[0] % 60_000_000 != 0) {
       times[0] = arrival;
       decoded.wrongClock();
+    } else if (UNSET_CLOCK.matcher(time).lookingAt() || times[0] >= Horizon.at(arrival)) {
+      decoded.warn("a message is stored at its time " + time + "; check the sender's clock");
     }
   }
 

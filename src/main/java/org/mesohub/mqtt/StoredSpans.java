@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
+import org.slf4j.event.Level;
 
 /**
  * By topic and station, the replicated span of the times that were stored. A broker replays its
@@ -18,7 +19,7 @@ import org.mesohub.observation.TimeRange;
  */
 final class StoredSpans {
   /** Fits a register. */
-  static final int ENTRIES_MAX = 2_560;
+  private static final int ENTRIES_MAX = 2_560;
 
   /** Recent changes have their own register, which keeps most writes small. */
   private static final int RECENT_MAX = 128;
@@ -32,9 +33,10 @@ final class StoredSpans {
   private final String name;
   private final Map<Long, TimeRange> all = new HashMap<>();
   private final Map<Long, TimeRange> recent = new HashMap<>();
-  private boolean isSaved = true;
+  private final BrokerLog log;
 
-  StoredSpans(SessionStore store, String name) {
+  StoredSpans(SessionStore store, String name, BrokerLog log) {
+    this.log = log;
     this.store = store;
     this.name = name;
   }
@@ -55,7 +57,7 @@ final class StoredSpans {
             stored -> {
               decode(stored, all);
               all.putIfAbsent(ANY, unrecorded);
-              return stored.length == 0 ? saveAll() : Future.succeededFuture();
+              return stored.length == 0 ? write(name, all) : Future.succeededFuture();
             });
   }
 
@@ -78,16 +80,14 @@ final class StoredSpans {
   Future<Void> record(List<Decoded> messages) {
     Map<Long, TimeRange> before = Map.copyOf(recent);
     messages.forEach(one -> add(one, recent));
-    isSaved &= recent.equals(before);
-    if (isSaved) {
+    if (recent.equals(before)) {
       return Future.succeededFuture();
     }
     recent.forEach((key, span) -> all.merge(key, span, TimeRange::span));
-    return (recent.size() > RECENT_MAX ? saveAll() : store.write(name + "/recent", encode(recent)))
-        .andThen(result -> isSaved = result.succeeded());
-  }
-
-  private Future<Void> saveAll() {
+    if (recent.size() <= RECENT_MAX) {
+      return write(name + "/recent", recent);
+    }
+    recent.clear();
     all.entrySet().stream()
         .filter(entry -> entry.getKey() != ANY)
         .sorted(Comparator.comparingLong(entry -> entry.getValue().toMicros()))
@@ -95,7 +95,19 @@ final class StoredSpans {
         .map(Map.Entry::getKey)
         .toList()
         .forEach(oldest -> all.merge(ANY, all.remove(oldest), TimeRange::span));
-    return store.write(name, encode(all)).onSuccess(written -> recent.clear());
+    return write(name, all);
+  }
+
+  /** A failure, as of full registers, must not stop the feed; a later write has these spans too. */
+  private Future<Void> write(String register, Map<Long, TimeRange> spans) {
+    return store
+        .write(register, encode(spans))
+        .onFailure(
+            e ->
+                log.similar(
+                    Level.WARN,
+                    "retained messages may be stored again after a restart: " + e.getMessage()))
+        .otherwiseEmpty();
   }
 
   private static void add(Decoded one, Map<Long, TimeRange> to) {

@@ -3,15 +3,15 @@ package org.mesohub.retrieval;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
@@ -20,6 +20,7 @@ import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.ChunkSource;
@@ -36,6 +37,9 @@ import org.mesohub.store.StoreException;
 @Internal(shared = true)
 public final class StoredColumns {
   private static final int FINDINGS_MAX = 10_000;
+
+  /** The most that one query searches: a query for each day takes seconds for a long archive. */
+  private static final long PERIOD_MICROS = 32 * Day.MICROS;
 
   /** A day with a value, or null for none, as of a change. */
   private record Finding(long change, @Nullable Day day) {}
@@ -62,7 +66,7 @@ public final class StoredColumns {
     this.engine = engine;
   }
 
-  /** Blocks. Values in lost chunks do not count. */
+  /** Blocks. A period with a lost chunk may count as empty. */
   public boolean has(String network, Column column) {
     var key = Map.entry(network, column);
     Finding known = findings.getIfPresent(key);
@@ -82,16 +86,20 @@ public final class StoredColumns {
         long searched = known == null || known.day != null ? 0 : known.change;
         days = new ArrayList<>(daysByChange.tailMap(searched, false).descendingMap().values());
       }
-      // A feed soon changes the newest day again, so the one before is the better finding.
-      if (days.size() > 1) {
-        Collections.swap(days, 0, 1);
-      }
+
       var examined = new HashMap<RunRef, Boolean>(); // a run may span thousands of days
       Predicate<RunRef> candidate =
           run -> examined.computeIfAbsent(run, one -> mentions(one, network, column));
+      var periods = new LinkedHashMap<Long, List<Day>>();
+      for (Day day : days) {
+        periods
+            .computeIfAbsent(day.startMicros() / PERIOD_MICROS, any -> new ArrayList<>())
+            .add(day);
+      }
       Day found =
-          days.stream()
-              .filter(day -> has(state, day, network, column, candidate))
+          periods.values().stream()
+              .map(period -> search(state, period, network, column, candidate))
+              .filter(Objects::nonNull)
               .findFirst()
               .orElse(null);
       findings.put(key, new Finding(change, found));
@@ -115,18 +123,29 @@ public final class StoredColumns {
     return lastChange;
   }
 
-  private boolean has(
-      CatalogueState state, Day day, String network, Column column, Predicate<RunRef> candidate) {
-    DayEntry entry = state.days().get(day);
+  private @Nullable Day search(
+      CatalogueState state,
+      List<Day> days,
+      String network,
+      Column column,
+      Predicate<RunRef> candidate) {
     try {
-      return entry != null
-          && entry.present().contains(network)
-          && entry.runs().stream().anyMatch(candidate)
-          && hasValue(
-              state, Selection.ALL.withNetworks(Set.of(network)).withRange(day.range()), column);
+      var range = new TimeRange(0, 0);
+      for (Day day : days) {
+        DayEntry entry = state.days().get(day);
+        if (entry != null
+            && entry.present().contains(network)
+            && entry.runs().stream().anyMatch(candidate)) {
+          range = range.span(day.range());
+        }
+      }
+      return range.isEmpty()
+          ? null
+          : dayWithValue(
+              state, Selection.ALL.withNetworks(Set.of(network)).withRange(range), column);
     } catch (RuntimeException e) {
       if (StoreException.isDamage(e)) {
-        return false;
+        return null;
       }
       throw e;
     }
@@ -141,18 +160,20 @@ public final class StoredColumns {
         .anyMatch(chunk -> chunk.networks().contains(network) && chunk.columns().contains(column));
   }
 
-  private boolean hasValue(CatalogueState state, Selection selection, Column column) {
+  private @Nullable Day dayWithValue(CatalogueState state, Selection selection, Column column) {
     // All columns: as a query's variable, an own name could be taken for a source's.
     try (Answer answer = engine.open(state, Query.builder(selection).rules(RuleMode.RAW).build())) {
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         for (ColumnVector cells : batch.rows().columns()) {
-          if (cells.column().equals(column)
-              && IntStream.range(0, batch.rows().rows()).anyMatch(cells::isPresent)) {
-            return true;
+          int rows = cells.column().equals(column) ? batch.rows().rows() : 0;
+          for (int row = 0; row < rows; row++) {
+            if (cells.isPresent(row)) {
+              return Day.of(batch.rows().timeMicros()[row]);
+            }
           }
         }
       }
-      return false;
+      return null;
     }
   }
 }

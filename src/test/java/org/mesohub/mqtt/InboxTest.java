@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.hash.Sha256;
 import org.mesohub.node.CapturedLog;
 import org.slf4j.event.Level;
 
@@ -188,5 +190,42 @@ class InboxTest extends WithFakeNode {
                 && offer(upgraded, "wx/b", now, true, null));
 
     assertThat(complete(null)).containsExactly(clock.get());
+  }
+
+  @Test
+  void full_registers_do_not_stop_timed_messages() throws Exception {
+    beforeStoring = () -> Future.failedFuture("the registers are full");
+    Inbox inbox = inbox();
+    assertThat(onContext(() -> inbox.open(false)).succeeded()).isTrue();
+    onContext(() -> offer(inbox, "wx/a", 1_700_000_000, true, () -> acknowledged.add(1)));
+    complete(null);
+    expectAcknowledged(1);
+  }
+
+  @Test
+  void spans_are_bounded_and_keep_their_stored_form() throws Exception {
+    ByteBuffer spans = ByteBuffer.allocate(2_560 * 24);
+    spans
+        .put(Sha256.of("wx/old\nhome/S"), 0, 8)
+        .putLong(1_600_000_000_000_000L)
+        .putLong(1_600_000_000_000_001L);
+    while (spans.hasRemaining()) {
+      spans
+          .putLong(spans.position())
+          .putLong(1_650_000_000_000_000L)
+          .putLong(1_650_000_000_000_001L);
+    }
+    stored.put("a/spans", spans.array());
+    for (long seconds : List.of(1_700_000_000L, 1_700_000_060L)) {
+      Inbox inbox = inbox(false);
+      onContext(
+          () ->
+              offer(inbox, "wx/old", 1_600_000_000, true, () -> acknowledged.add(1))
+                  && IntStream.range(0, 130)
+                      .allMatch(i -> offer(inbox, "wx/" + i, seconds, true, null)));
+      assertThat(complete(null)).hasSize(130);
+      expectAcknowledged(1);
+      assertThat(stored.get("a/spans")).hasSize(spans.capacity()).isNotEqualTo(spans.array());
+    }
   }
 }

@@ -2,6 +2,7 @@ package org.mesohub.mqtt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.api.ApiException;
 import org.mesohub.format.Answers;
 import org.mesohub.format.Collected;
 import org.mesohub.format.profile.Profiles;
@@ -169,6 +171,10 @@ class MessageDecoderTest {
           {'m': [{'name': 'Air Temperature', 'unit': 'C', 'value': 4}, 7]} | | air_temperature=4 | 'm.1'
           {'m': [{'n': 'temp_c', 'v': 4}, {'n': 'temp_c', 'v': 5}, {'n': 'humidity', 'v': 50}]} | | relative_humidity=50 | 'm.0.v'
           {'valid': true, 'm': [{'t': 4}]} | air_temperature[Cel] = m.0.t | air_temperature=4 |
+          {'humidity': 50, 'm': [{'n': 'temp_c', 'v': 4, 't': -600}]} | | relative_humidity=50 | 'm.0.v'
+          {'humidity': 50, 'm': [{'room': 'attic', 's': [{'n': 'temp_c', 'v': 4}]}]} | | relative_humidity=50 | 'm.0.s.0.v'
+          {'humidity': 50, 'alarms': [{'name': 'temp_c', 'value': 30}]} | | relative_humidity=50 | 'alarms.0.value'
+          {'humidity': 50, 'm': [{'name': 'station', 'value': 7}]} | | relative_humidity=50 | 'm.0.value'
           {'m': [[40]]} | air_temperature[Cel] = m[0][0]\\nscale m[0][0] : 0.1 | air_temperature=4.0 |
           {'t': 4} | air_temperature[Cel] = t\\nwind_speed[m/s] = m.9 | air_temperature=4 | 'm.9' has matched no field
           """)
@@ -176,7 +182,12 @@ class MessageDecoderTest {
       String fields, String mapping, String cells, String warning) {
     String keys = mapping == null ? "" : ", mapping: \"" + mapping + "\"";
     for (String payload : plainAndUplink(fields)) {
-      assertCells(keys, payload, cells);
+      String row = String.join("", rows("station: S" + keys, payload));
+      String numbers = row.replaceAll(", \\w+=\\[.*](?=.)|\\w+=\\[.*], ", "");
+      assertThat(numbers).isEqualTo("home/S " + ARRIVAL + " [" + cells + "]");
+      // A plain message keeps an array with unread numbers as a text.
+      assertThat(row.contains("=["))
+          .isEqualTo(payload.equals(fields) && mapping == null && warning != null);
       assertThat(decode("station: S" + keys, payload, false).warnings)
           .hasSize(warning == null ? 0 : 1)
           .allMatch(text -> text.contains(warning));
@@ -188,8 +199,6 @@ class MessageDecoderTest {
       strings = {
         "{'Time': '1970-01-01T00:00:12', 'temp_c': 3}",
         "{'timestamp': 12, 'temp_c': 3}",
-        "{'ts': 946684812, 'temp_c': 3}",
-        "{'time': '2036-02-07T06:28:16Z', 'temp_c': 3}",
         "{'dateTime': 12, 'outTemp_C': 3}",
         "PASSKEY=12&dateutc=2000-01-01+00%3A00%3A12&tempf=3"
       })
@@ -238,5 +247,35 @@ class MessageDecoderTest {
 
     assertThat(decoded.outcome()).isEqualTo(Outcome.UNREADABLE);
     assertThat(decoded.fault).contains(cause);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1970-01-01T00:00:00Z",
+        "1970-06-01T12:00:00Z",
+        "2000-01-01T00:00:12Z",
+        "2007-01-18T18:00:00Z",
+        "2070-01-01T00:00:00Z"
+      })
+  void a_time_that_may_be_an_archives_is_kept_with_a_warning(String time) {
+    String payload = "{'time': '%s', 'temp_c': 3}".formatted(time);
+    assertThat(rows("station: S", payload))
+        .containsExactly("home/S " + time + " [air_temperature=3]");
+    assertThat(decode("station: S", payload, false).warnings)
+        .anyMatch(text -> text.contains("check the sender's clock"));
+  }
+
+  @Test
+  void a_failed_search_for_a_column_does_not_discard_the_message() {
+    var failure = ApiException.unavailable("no replica responds");
+    answers =
+        answers.withStored(
+            (network, column) -> {
+              throw failure;
+            });
+    for (String payload : plainAndUplink("{'Temparature_degC': 15}")) {
+      assertThatThrownBy(() -> decode("station: S", payload, false)).isSameAs(failure);
+    }
   }
 }

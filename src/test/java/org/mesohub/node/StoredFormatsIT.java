@@ -224,4 +224,23 @@ class StoredFormatsIT {
       NodeFixture.await(Future.join(founder.close(), invited.close()));
     }
   }
+
+  /** The backup has an answer for a field, and one for a table with a row of units and a zone. */
+  @Test
+  void restored_answers_keep_their_effect() throws IOException {
+    unpack("answers");
+    Path table =
+        Files.writeString(
+            folder.resolve("a.csv"), "time,Outside,RELH\n,°C,%\n2024-02-01 12:00,4.5,40\n");
+    Path lines =
+        Files.writeString(folder.resolve("b.txt"), "dust,station=B x1=21.5 1704067200000000000\n");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).succeeded();
+      RecoveryRig.run(node, "put", table.toString(), "--network=lab", "--station=A").succeeded();
+      RecoveryRig.run(node, "put", lines.toString(), "--network=lab", "--format=influx")
+          .succeeded();
+      assertThat(RecoveryRig.run(node, "get", "--var=air_temperature", "-f", "csv").out())
+          .contains("A,2024-02-01T10:00:00Z,4.5", "B,2024-01-01T00:00:00Z,21.5");
+    }
+  }
 }

@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonParts;
@@ -24,6 +27,18 @@ import org.mesohub.format.text.LineDecoder;
 final class ArrayFields {
   private static final List<String> VALUES = List.of("measurementValue", "value", "v");
   private static final List<String> NAMES = List.of("name", "n", "variable", "value_type", "type");
+
+  /** Any other member, such as a time or a place, may change what a value means. */
+  private static final Pattern MEMBERS =
+      Pattern.compile(
+          "[0-9]+|unit|u|measurementId|"
+              + String.join("|", VALUES)
+              + "|"
+              + String.join("|", NAMES));
+
+  private static final Pattern NOT_OBSERVED =
+      Pattern.compile(
+          "(?i)forecast|alarm|alert|threshold|limit|setting|setpoint|config|calib|offset");
 
   private ArrayFields() {}
 
@@ -44,14 +59,16 @@ final class ArrayFields {
 
   private static void expand(
       String array, JsonRecord leaves, JsonRecord row, Predicate<String> isMapped, RowSink sink) {
-    boolean hasTimes =
+    Set<String> qualified =
         leaves.values.keySet().stream()
-            .map(ArrayFields::key)
-            .distinct()
-            .anyMatch(key -> KeyHeadings.isOnlyTime(Heading.of(key)));
+            .filter(
+                path -> !MEMBERS.matcher(key(path)).matches() || NOT_OBSERVED.matcher(path).find())
+            .map(ArrayFields::object)
+            .collect(Collectors.toSet());
     Map<String, Integer> counts = new HashMap<>();
     leaves.values.keySet().forEach(path -> counts.merge(ownName(leaves, path), 1, Integer::sum));
     String unread = "";
+    int fieldsBefore = row.values.size();
     for (Map.Entry<String, JsonRecord.Value> leaf : leaves.values.entrySet()) {
       String path = leaf.getKey();
       String own = ownName(leaves, path);
@@ -59,10 +76,15 @@ final class ArrayFields {
           Stream.of(path, path.replaceAll("\\.([0-9]+)(?=\\.|$)", "[$1]"))
               .filter(isMapped)
               .findFirst()
-              .orElse(hasTimes || counts.getOrDefault(own, 0) > 1 ? "" : own);
+              .orElse(
+                  counts.getOrDefault(own, 0) > 1
+                          || isKey(own)
+                          || qualified.stream().anyMatch(path::startsWith)
+                      ? ""
+                      : own);
       if (!name.isEmpty() && !row.values.containsKey(name)) {
         row.put(name, leaf.getValue());
-        row.values.remove(array);
+
       } else if (unread.isEmpty()
           && !path.endsWith("Id")
           && CellKinds.isNumber(leaf.getValue().text())) {
@@ -73,7 +95,21 @@ final class ArrayFields {
       sink.warn(
           "numbers in an array are not read, such as %s; name them so in a mapping or with 'mesohub answers set'"
               .formatted(RejectReporter.quote(unread)));
+    } else if (row.values.size() > fieldsBefore) {
+      row.values.remove(array);
     }
+  }
+
+  /** Whether a field would change the time or station of its message. */
+  private static boolean isKey(String name) {
+    Heading heading = Heading.of(name);
+    return KeyHeadings.isTime(heading)
+        || Stream.of(KeyHeadings.STATION, KeyHeadings.STATION_FALLBACK, KeyHeadings.NETWORK)
+            .anyMatch(keys -> keys.contains(heading.key()));
+  }
+
+  private static String object(String path) {
+    return path.substring(0, path.lastIndexOf('.') + 1);
   }
 
   private static String key(String path) {
@@ -85,7 +121,7 @@ final class ArrayFields {
     if (!VALUES.contains(key(path))) {
       return "";
     }
-    String object = path.substring(0, path.lastIndexOf('.') + 1);
+    String object = object(path);
     String unit = leaves.cell(object + "unit") + leaves.cell(object + "u");
     return SenderNames.column("sensecap", leaves.cell(object + "measurementId"))
         .map(ColumnNames::describe)

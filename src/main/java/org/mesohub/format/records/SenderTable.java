@@ -149,9 +149,9 @@ final class SenderTable {
     return readings.stream().anyMatch(reading -> reading.time().isEmpty());
   }
 
-  /** The epoch for the time of a clock that counts from its start, which needs no zone. */
+  /** A time just after the epoch for a clock that counts from its start, which needs no zone. */
   static String epochIfUnset(String time) {
-    return time.matches("[0-9]{1,7}|1970-.*") ? Instant.EPOCH.toString() : time;
+    return time.matches("[0-9]{1,7}|1970-.{11}:(?!00).*") ? "1970-01-01T00:00:01Z" : time;
   }
 
   /** Resolves a local time that the end of summer time repeats, if it has only just passed. */

@@ -134,6 +134,8 @@ class RememberedAnswersIT {
     ops.ok("answers set --network f air_temperature[degF]=x1 ignore:RELH");
     ops.ok("answers set --network f air_temperature[Cel]=x1");
     assertThat(list("f")).contains("[Cel]", "ignore : RELH").doesNotContain("degF");
+    put("f --format influx", "dust,station=S x1=21.5,RELH=77.7 1704067200000000000\n");
+    assertThat(get("f")).contains("air_temperature", "21.5").doesNotContain("77.7");
     assertThat(put("f --dry-run", TABLE)).doesNotContain("air_temperature");
     assertThat(ops.refused("answers set --network f zone:UTC", "")).contains("one field");
     assertThat(ops.refused("answers set --network f air_temperature[m]=x1", "")).contains("unit");
