@@ -3,15 +3,23 @@ package org.mesohub.format;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 
 /** What a reader knows about the answers to its {@link Question}s. */
 @Internal(shared = true)
 public record Answers(
-    Mode mode, BiFunction<String, List<String>, String> given, BiPredicate<String, Column> stored) {
+    Mode mode,
+    BiFunction<String, List<String>, String> given,
+    BiPredicate<String, Column> stored,
+    Function<String, ColumnWriters> writers) {
   public static final Answers NONE =
-      new Answers(Mode.DEFAULT, (network, headings) -> "", (network, column) -> false);
+      new Answers(
+          Mode.DEFAULT,
+          (network, headings) -> "",
+          (network, column) -> false,
+          network -> new ColumnWriters());
 
   /** What happens to a column whose meaning is only likely. */
   @Internal(shared = true)
@@ -38,14 +46,19 @@ public record Answers(
   }
 
   public Answers withMode(Mode other) {
-    return new Answers(other, given, stored);
+    return new Answers(other, given, stored, writers);
   }
 
   public Answers withLines(BiFunction<String, List<String>, String> lines) {
-    return new Answers(mode, lines, stored);
+    return new Answers(mode, lines, stored, writers);
   }
 
   public Answers withStored(BiPredicate<String, Column> isStored) {
-    return new Answers(mode, given, isStored);
+    return new Answers(mode, given, isStored, writers);
+  }
+
+  /** Gives, by network, what earlier puts have recorded; by default each put starts empty. */
+  public Answers withWriters(Function<String, ColumnWriters> byNetwork) {
+    return new Answers(mode, given, stored, byNetwork);
   }
 }

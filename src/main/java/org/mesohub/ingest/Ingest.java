@@ -41,6 +41,7 @@ import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.format.Answers;
+import org.mesohub.format.ColumnWriters;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
@@ -300,9 +301,11 @@ public final class Ingest implements AutoCloseable {
   @Internal(shared = true)
   public Answers answerFrom(RememberedAnswers store, StoredColumns columns) {
     remembered = store;
+    var writers = new ColumnWriters();
     answers =
         Answers.NONE
             .withLines(store::lines)
+            .withWriters(network -> writers)
             .withStored(
                 (network, column) -> columns.has(settings.networks.network(network), column));
     return answers;

@@ -11,6 +11,7 @@ import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.format.Answers;
+import org.mesohub.format.ColumnWriters;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.MappingLine;
@@ -46,7 +47,12 @@ public final class PutAnswers {
     return all.withLines(
             (network, headings) -> store.permits(scope, network) ? lines(network, headings) : "")
         .withStored(
-            (network, column) -> store.permits(scope, network) && all.isStored(network, column));
+            (network, column) -> store.permits(scope, network) && all.isStored(network, column))
+        .withWriters(
+            network ->
+                store.permits(scope, network) && !options.dryRun()
+                    ? all.writers().apply(network)
+                    : new ColumnWriters());
   }
 
   private String lines(String network, List<String> headings) {
@@ -62,7 +68,8 @@ public final class PutAnswers {
     if (zone != null) {
       lines.add("zone : " + zone);
     }
-    for (String own : stated(headings)) {
+    // Readers of senders have mappings of their own form, and rank them above a field's answer.
+    for (String own : headings.size() == 1 ? List.<String>of() : stated(headings)) {
       lines = AnswerLines.unaffected(lines, own, headings);
     }
     if (!lines.isEmpty()) {

@@ -258,6 +258,26 @@ class SendersIT {
   }
 
   @Test
+  void sensorsInSeparateRequestsAreNoticedAndAnAnswerSeparatesThem() {
+    String url = "/write?db=two&station=T";
+    try (var log = new CapturedLog()) {
+      post(http, url, "m,sensor=a temp_c=1").expect(204);
+      post(http, url, "m,sensor=b temp_c=2").expect(204);
+      assertThat(log.text()).contains("'m,sensor=a' and 'm,sensor=b' of station 'T'");
+    }
+    post(
+            http,
+            "/mesohub.v1.AnswerService/Set",
+            "{\"network\": \"two\", \"lines\": [\"pond[Cel] = b.temp_c\"]}",
+            "Content-Type",
+            "application/json")
+        .expect(200);
+    post(http, url, "m,sensor=b temp_c=3").expect(204);
+    post(http, url, "m,height=10m temp_c=4").expect(204);
+    assertThat(rows("two/T").toString()).contains("pond[Cel]=3", "@10=4");
+  }
+
+  @Test
   void statisticsTakeTheSortedParametersOfGrafana() {
     String lines = "m temp_c=1 1700000010\nm temp_c=3 1700000020\nm temp_c=7 1700000040";
     post(http, "/write?db=wx&station=G&precision=s", lines).expect(204);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.mesohub.format.Answers;
+import org.mesohub.format.ColumnWriters;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.heading.ColumnNames;
@@ -50,18 +51,24 @@ final class FieldColumns {
    * All that the columns depend on besides the names of the measurement and the fields.
    *
    * @param prefixes with which an answer may name a field, the most specific first
+   * @param station empty unless the tags state a place or level
    */
-  record Context(SensorTags sensor, Heading entity, List<String> prefixes) {}
+  record Context(SensorTags sensor, Heading entity, List<String> prefixes, String station) {}
 
   /**
    * @param own its column while its meaning is open
    */
   private record Field(
-      String key, Heading heading, String cell, ColumnGuess guess, Column own, BigDecimal factor) {}
+      String key, Heading heading, String cell, ColumnGuess guess, Column own, BigDecimal factor) {
+    Field readAs(ColumnGuess other, Optional<BigDecimal> scale) {
+      return new Field(key, heading, cell, other, own, scale.orElse(factor));
+    }
+  }
 
+  final String network;
+  final ColumnWriters writers;
   private final Answers answers;
   private final String mapping;
-  private final String network;
   private final RowSink sink;
   private final String allAnswers;
 
@@ -77,6 +84,7 @@ final class FieldColumns {
     this.answers = answers;
     this.mapping = mapping;
     this.network = network;
+    this.writers = answers.writers().apply(network);
     this.sink = sink;
     this.allAnswers = (mapping + answers.lines(network, List.of())).toLowerCase(Locale.ROOT);
   }
@@ -84,7 +92,7 @@ final class FieldColumns {
   /**
    * @param stationTags the tags that name the station rather than describe the sensor
    */
-  Context context(LinePoint point, List<String> stationTags) {
+  Context context(LinePoint point, List<String> stationTags, String station) {
     List<String> words = new ArrayList<>(List.of(point.measurement()));
     for (Map.Entry<String, String> tag : point.tags().entrySet()) {
       if (!stationTags.contains(tag.getKey()) && !tag.getKey().equals("host")) {
@@ -103,7 +111,11 @@ final class FieldColumns {
       prefixes.add(0, sensor.prefix());
     }
     prefixes.add("");
-    return new Context(sensor, HomeAssistant.entity(point, stationTags), prefixes);
+    return new Context(
+        sensor,
+        HomeAssistant.entity(point, stationTags),
+        prefixes,
+        sensor.prefix().isEmpty() ? "" : station);
   }
 
   /** By field, its destination; ignored fields are left out. */
@@ -128,8 +140,8 @@ final class FieldColumns {
       if (field.guess.basis() == Basis.NAME && !field.guess.lacksUnit()) {
         column =
             hasRadioNames && !context.sensor.isRadio() && isRadioRain(field)
-                ? rain(field)
-                : located(field, column, context.sensor);
+                ? rain(field, point)
+                : located(field, column, context);
       } else if (field.guess.basis() != Basis.EXACT) {
         boolean isCertain =
             byName.get(i).certainty() == Certainty.CERTAIN && context.entity.text().isEmpty();
@@ -190,6 +202,7 @@ final class FieldColumns {
 
   /** A field as the most specific answer reads it; empty if that ignores it. */
   private Optional<Field> answered(Field field, Context context) {
+    Optional<BigDecimal> factor = Optional.empty();
     for (String prefix : context.prefixes) {
       String name = reference(prefix + field.heading.text());
       for (String lines : List.of(mapping, answers.lines(network, List.of(name)))) {
@@ -197,25 +210,27 @@ final class FieldColumns {
           continue;
         }
         ColumnMapping answer = ColumnMapping.parse(lines + "\ncolumns : detected");
-        Optional<Column> column = lookUp(answer.values(), name);
-        Optional<BigDecimal> factor = lookUp(answer.scales(), name);
-        if (column.isPresent() || factor.isPresent()) {
+        factor = factor.or(() -> lookUp(answer.scales(), name));
+        Column column = lookUp(answer.values(), name).orElse(null);
+        if (column != null) {
+          boolean isEntity = !context.entity.text().isEmpty();
+          if (isEntity
+              && factor.isEmpty()
+              && !List.of("", column.unit()).contains(field.own.unit())) {
+            sink.warn(
+                "'%s' is sent in %s, but its answer says %s; change it with 'mesohub answers set'"
+                    .formatted(name, field.own.unit(), column.unit()));
+          }
           // An answer for all sensors leaves the bedroom indoors.
-          boolean isGeneral = prefix.isEmpty() && context.entity.text().isEmpty();
-          ColumnGuess guess =
-              column
-                  .map(one -> isGeneral ? located(field, one, context.sensor) : one)
-                  .map(one -> new ColumnGuess(one, Basis.EXACT))
-                  .orElse(field.guess);
-          BigDecimal by = factor.orElse(BigDecimal.ONE);
-          return Optional.of(new Field(field.key, field.heading, field.cell, guess, field.own, by));
+          column = prefix.isEmpty() && !isEntity ? located(field, column, context) : column;
+          return Optional.of(field.readAs(new ColumnGuess(column, Basis.EXACT), factor));
         }
-        if (Glob.matchesAny(answer.source().ignored(), name)) {
+        if (factor.isEmpty() && Glob.matchesAny(answer.source().ignored(), name)) {
           return Optional.empty();
         }
       }
     }
-    return Optional.of(field);
+    return Optional.of(field.readAs(field.guess, factor));
   }
 
   private static <T> Optional<T> lookUp(Map<String, T> lines, String name) {
@@ -248,7 +263,8 @@ final class FieldColumns {
               sensorOfEntity.computeIfAbsent(
                   field.heading.text(), any -> entitySensors.distinct(first).sensor()));
     } else if (field.guess.lacksUnit() && !target.equals(found.column())) {
-      own = LoneHeading.of(prefix + own.variable()).own();
+      Column placed = LoneHeading.of(prefix + own.variable()).own();
+      own = continues(own, placed, context) ? own : placed;
     }
     List<Column> others = found.alternatives().stream().map(sensor::locate).toList();
     var meaning =
@@ -259,17 +275,15 @@ final class FieldColumns {
   }
 
   /** A variable at its sensor's place and level, unless a running series may be right without. */
-  private Column located(Field field, Column named, SensorTags sensor) {
+  private Column located(Field field, Column named, Context context) {
+    SensorTags sensor = context.sensor;
     Column located = sensor.locate(named);
     String name = reference(sensor.prefix() + field.heading.text());
-    Column levelless = located.withLevel(named.level());
-    if (!sensor.level().isEmpty()
-        && sensor.isOrdinaryLevel(located.variable())
-        && hasOnly(levelless, located)) {
-      String why = "a tag states its level";
-      takes(
-          name, new Meaning(Certainty.LIKELY, located, BigDecimal.ONE, why, List.of(), levelless));
-      return levelless;
+    Column plain = sensor.essential().locate(named);
+    if (continues(plain, located, context)) {
+      String why = "its measurement or tags say so";
+      takes(name, new Meaning(Certainty.LIKELY, located, BigDecimal.ONE, why, List.of(), plain));
+      return plain;
     }
     if (hasOnly(named, located)) {
       sink.warn(
@@ -279,16 +293,25 @@ final class FieldColumns {
     return located;
   }
 
+  /** Whether a stored column may be this sensor's series, since none elsewhere wrote it last. */
+  private boolean continues(Column stored, Column absent, Context context) {
+    int location = context.sensor.prefix().hashCode();
+    return hasOnly(stored, absent)
+        && writers.last(network, context.station, stored).stream()
+            .allMatch(last -> last.location() == location);
+  }
+
   private static boolean isRadioRain(Field field) {
     return field.guess.column().variable().equals(COUNTER)
         && SenderNames.column(SenderNames.RTL_433, field.key).isPresent();
   }
 
   /** Rain beside fields with the names of rtl_433, which anybody may use. */
-  private Column rain(Field field) {
+  private Column rain(Field field, LinePoint point) {
     Column counter = field.guess.column();
     Column amount = counter.withVariable(PlainNames.PRECIPITATION);
-    Column kept = hasOnly(counter, amount) ? counter : amount;
+    Column kept =
+        point.fields().containsKey("battery_ok") || hasOnly(counter, amount) ? counter : amount;
     sink.warn(
         "'%s' may be an amount, or a running total as in rtl_433, and is stored as %s; give 'mesohub answers set' the line '%s = %1$s' or '%s = %1$s'"
             .formatted(

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ColumnWriters.Writer;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
@@ -82,7 +83,7 @@ public final class LineProtocolReader extends LineReader {
   private final TableCellParser cells;
   private final Map<List<Object>, Shape> shapes = new HashMap<>();
   private final Map<Row, List<Series>> rows = new LinkedHashMap<>();
-  private final Map<List<Object>, String> firstSeries = new HashMap<>();
+  private final Map<List<Object>, Writer> firstSeries = new HashMap<>();
   private final Map<Set<Column>, Set<Column>> quantitySets = new HashMap<>();
   private final Map<List<Object>, Fields> meanings = new HashMap<>();
 
@@ -294,7 +295,8 @@ public final class LineProtocolReader extends LineReader {
     if (station.equals(given) || !hints.mapping().isEmpty()) {
       sink.applied(ReadOption.STATION);
     }
-    Fields fields = fields(point, naming, key);
+    FieldColumns.Context context = fieldColumns.context(point, naming, station);
+    Fields fields = fields(point, context, key);
     var series = new StringBuilder(point.measurement());
     point
         .tags()
@@ -306,25 +308,27 @@ public final class LineProtocolReader extends LineReader {
               }
             });
     String name = series.toString();
-    fields.columns.forEach((field, to) -> warnIfShared(station, name, to.column()));
+    var writer = new Writer(name, context.sensor().prefix());
+    fields.quantities.forEach(quantity -> warnIfShared(station, writer, quantity));
     return new Shape(new Series(name, fields.quantities), station, fields.columns);
   }
 
-  /** Warns once if several series of a station fill one column, at any times. */
-  private void warnIfShared(String station, String series, Column column) {
+  /** Warns once if several series of a station fill one column, in this put or in earlier ones. */
+  private void warnIfShared(String station, Writer series, Column column) {
+    Writer last = fieldColumns.writers.put(fieldColumns.network, station, column, series);
     if (hasSeveralSeries) {
       return;
     }
-    String first =
-        firstSeries.putIfAbsent(List.of(network, station, FieldColumns.quantity(column)), series);
-    tableBytes += first == null ? ENTRY_BYTES + station.length() + series.length() : 0;
-    hasSeveralSeries = first != null && !first.equals(series);
-    if (first != null && hasSeveralSeries) {
+    Writer first = firstSeries.putIfAbsent(List.of(network, station, column), series);
+    tableBytes += first == null ? ENTRY_BYTES + station.length() + series.quoted().length() : 0;
+    Writer other = first == null ? last : first;
+    hasSeveralSeries = !other.equals(series);
+    if (hasSeveralSeries) {
       sink.warn(
           "%s and %s of station %s are both stored as %s; if they are two sensors, %s"
               .formatted(
-                  RejectReporter.quote(first),
-                  RejectReporter.quote(series),
+                  other.quoted(),
+                  series.quoted(),
                   RejectReporter.quote(station),
                   column.variable(),
                   SEPARATION));
@@ -334,8 +338,7 @@ public final class LineProtocolReader extends LineReader {
   /**
    * Interpreting names is slow, so shapes that differ only in meaningless tags share the result.
    */
-  private Fields fields(LinePoint point, List<String> naming, List<Object> shapeKey) {
-    FieldColumns.Context context = fieldColumns.context(point, naming);
+  private Fields fields(LinePoint point, FieldColumns.Context context, List<Object> shapeKey) {
     var key = new ArrayList<>(shapeKey);
     key.set(key.indexOf(point.tags()), context);
     Fields fields = meanings.get(key);

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.format.table.heading.RadioDevices;
@@ -26,11 +27,17 @@ record SensorTags(boolean isRadio, String place, String level, String prefix) {
 
   private static final Pattern RTL_433_MODEL = Pattern.compile("[A-Z][A-Za-z0-9]*+-.+");
 
-  /** The second group counts only as a whole value: a kitchen garden is outdoors. */
-  private static final Pattern PLACE =
-      Pattern.compile(
-          "(?<![a-z])(indoor|inside|(?:bed|bath|living)?room|greenhouse|enclosure|cpu|fridge|freezer)s?(?![a-z])"
-              + "|^(soil|water|pool|kitchen|office|basement|cellar|attic|keller|[a-z]{0,9}zimmer)[-_ ]?[0-9]*$");
+  /** By precedence. The last count only as whole values: a kitchen garden is outdoors. */
+  private static final List<Pattern> PLACES =
+      List.of(
+          Pattern.compile("(?<![a-z])(indoor|inside|room|greenhouse|enclosure|cpu)s?(?![a-z])"),
+          Pattern.compile("(?<![a-z])((?:bed|bath|living)room|fridge|freezer)s?(?![a-z])"),
+          Pattern.compile(
+              "^(soil|water|pool|kitchen|office|basement|cellar|attic|keller|[a-z]{0,9}zimmer)[-_ ]?[0-9]*$"));
+
+  /** Places that may instead be the site of an outdoor station, or of its console. */
+  private static final Pattern SITE =
+      Pattern.compile("pool|kitchen|office|basement|cellar|attic|keller");
 
   /** A greater height is rather the station's altitude. */
   private static final Pattern LENGTH =
@@ -48,11 +55,13 @@ record SensorTags(boolean isRadio, String place, String level, String prefix) {
         isRadio ? RadioDevices.medium(model(point), point.fields().keySet()) : RadioDevices.AIR;
     String place = medium.equals(RadioDevices.AIR) ? "" : medium;
     String prefix = place.isEmpty() ? "" : model(point) + ".";
-    for (String word : words) {
-      Matcher found = PLACE.matcher(word.toLowerCase(Locale.ROOT));
-      if (place.isEmpty() && found.find()) {
-        place = found.group(found.group(1) == null ? 2 : 1).replace("inside", "indoor");
-        prefix = word + ".";
+    for (Pattern places : PLACES) {
+      for (String word : words) {
+        Matcher found = places.matcher(word.toLowerCase(Locale.ROOT));
+        if (place.isEmpty() && found.find()) {
+          place = found.group(1).replace("inside", "indoor");
+          prefix = word + ".";
+        }
       }
     }
     String depth = point.tags().getOrDefault("depth", "");
@@ -69,9 +78,10 @@ record SensorTags(boolean isRadio, String place, String level, String prefix) {
 
   /** Whether rtl_433 received the point from a tyre, a grill or the like. */
   static boolean isAppliance(LinePoint point) {
+    // A named station's depth_cm may be that of snow.
+    Set<String> keys = point.tags().containsKey("station") ? Set.of() : point.fields().keySet();
     return isRadio(point)
-        && RadioDevices.isAppliance(
-            model(point), point.tags().getOrDefault("type", ""), point.fields().keySet());
+        && RadioDevices.isAppliance(model(point), point.tags().getOrDefault("type", ""), keys);
   }
 
   private static boolean isRadio(LinePoint point) {
@@ -105,9 +115,9 @@ record SensorTags(boolean isRadio, String place, String level, String prefix) {
         : column;
   }
 
-  /** Whether a station's only sensor of a variable may be at this level. */
-  boolean isOrdinaryLevel(String variable) {
-    String usual = VariableDictionary.usualLevel(variable);
-    return usual.isEmpty() || Double.parseDouble(level) < Double.parseDouble(usual);
+  /** Without the level and the site, which a station's only sensor does not need. */
+  SensorTags essential() {
+    String medium = place.isEmpty() && level.startsWith("-") ? "probe" : place;
+    return new SensorTags(isRadio, SITE.matcher(place).matches() ? "" : medium, "", prefix);
   }
 }

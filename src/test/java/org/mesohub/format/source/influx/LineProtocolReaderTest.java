@@ -93,6 +93,9 @@ public class LineProtocolReaderTest {
           m,station=A,sensor=soil,depth=10cm temp_c=1 | soil_temperature[Cel]@-0.1=1
           m,station=A,height=10m temp_c=1,wind_speed_m_s=2 | air_temperature[Cel]@10=1 wind_speed[m/s]=2
           m,station=A pressure=101325 | pressure[]=101325
+          m,station=A,at=office,type=indoor temp_c=1 | indoor_temperature[Cel]=1
+          Snow-Pole,station=A,id=1 depth_cm=3 | depth_cm[]=3
+          m,station=A battery_ok=1,rain_mm=9 | battery_ok[]=1 precipitation_gauge_total[mm]=9
           m,station=A x=1e-20 | x[]=0.00000000000000000
           TFA-Pool,station=A,id=1 temperature_C=1 | water_temperature[Cel]=1
           Springfield-Soil,station=A,id=1 temperature_C=1 | soil_temperature[Cel]=1
@@ -193,8 +196,37 @@ public class LineProtocolReaderTest {
   }
 
   @Test
-  void only_an_ordinary_height_continues_a_series_without_one() {
-    TextInput input = lines("m,height=1.5m temp_c=1", "m,height=10m temp_c=2");
+  void an_office_continues_a_series_but_a_bedroom_does_not() {
+    TextInput office = lines("m,at=office temp_c=1").stored("air_temperature");
+    assertThat(cells(office)).containsExactly("air_temperature[Cel]=1");
+    assertThat(office.questions())
+        .extracting(Question::proposal)
+        .containsExactly("office_temperature[Cel] = office.temp_c");
+    assertThat(cells(lines("m,at=office temp=1").stored("temp"))).containsExactly("temp[]=1");
+    assertThat(cells(lines("m,at=bedroom temp_c=1").stored("air_temperature")))
+        .containsExactly("bedroom_temperature[Cel]=1");
+  }
+
+  @Test
+  void the_scale_of_one_sensor_adds_to_the_answer_for_all() {
+    TextInput input =
+        lines("m,sensor=b t=25").answered("air_temperature[Cel] = t", "scale b.t : 0.1");
+    assertThat(cells(input)).containsExactly("air_temperature[Cel]=2.5");
+  }
+
+  @Test
+  void an_entity_in_another_unit_than_its_answer_gets_a_warning() {
+    String answer = "air_temperature[Cel] = roof";
+    assertThat(lines("°C,entity_id=roof value=4").answered(answer).read().warnings).isEmpty();
+    assertThat(lines("°F,entity_id=roof value=40").answered(answer).read().warnings)
+        .singleElement()
+        .asString()
+        .contains("is sent in [degF]");
+  }
+
+  @Test
+  void only_the_first_height_continues_a_series_without_one() {
+    TextInput input = lines("m,height=3m temp_c=1", "m,height=10m temp_c=2");
     var running =
         new TextInput(
             input.text(),
