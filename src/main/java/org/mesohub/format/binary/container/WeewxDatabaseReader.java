@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.FormatException;
 import org.sqlite.ProgressHandler;
@@ -65,24 +65,27 @@ public final class WeewxDatabaseReader extends SpoolingReader {
   private void read(Path file) {
     var config = new SQLiteConfig();
     config.setReadOnly(true);
+    var progress = new Progress();
     String url = "jdbc:sqlite:" + file.toUri() + "?immutable=1";
     try (var database = (SQLiteConnection) config.createConnection(url);
         Statement sql = database.createStatement()) {
       database.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, CELL_BYTES_MAX);
-      ProgressHandler.setHandler(database, SCHEMA_STEPS_MAX, new Interrupt());
+      ProgressHandler.setHandler(database, SCHEMA_STEPS_MAX, progress);
       sql.executeUpdate(
           "PRAGMA trusted_schema=OFF; PRAGMA cell_size_check=ON; PRAGMA ignore_check_constraints=ON");
       if (!sql.executeQuery(IS_TABLE).getBoolean(1) || !hasArchiveColumns(sql)) {
         throw new FormatException(
             "input is an SQLite database without weewx's archive as an ordinary table; export its table as CSV");
       }
-      ProgressHandler.clearHandler(database);
-      layer.sink().checkpoint(spool.length());
+      progress.hasSchema = true;
       if (!"ok".equals(sql.executeQuery("PRAGMA quick_check(archive)").getString(1))) {
         throw DECODING.damaged("its archive table fails the integrity check");
       }
-      copy(sql.executeQuery("SELECT " + usedColumns(sql) + " FROM archive NOT INDEXED"));
+      copy(sql);
     } catch (SQLException e) {
+      if (progress.abort != null) {
+        throw progress.abort;
+      }
       int code = e.getErrorCode();
       throw code == SQLiteErrorCode.SQLITE_TOOBIG.code
               || code == SQLiteErrorCode.SQLITE_INTERRUPT.code
@@ -132,37 +135,28 @@ public final class WeewxDatabaseReader extends SpoolingReader {
     return keys == 3;
   }
 
-  /**
-   * The keys and the columns that have a value. Each cell costs a native call, and most are NULL.
-   */
-  private static String usedColumns(Statement sql) throws SQLException {
+  private void copy(Statement sql) throws SQLException {
+    var csv = new CsvFeed(layer, "SQLite", layer.openText(layer.options(), layer.sink()));
     var columns = sql.executeQuery("SELECT * FROM archive LIMIT 0").getMetaData();
     var names = new String[columns.getColumnCount()];
     for (int i = 0; i < names.length; i++) {
-      names[i] = '"' + columns.getColumnName(i + 1).replace("\"", "\"\"") + '"';
+      String name = columns.getColumnName(i + 1);
+      csv.text(name);
+      names[i] = '"' + name.replace("\"", "\"\"") + '"';
     }
+    csv.endRow();
+    // Each cell costs native calls, and most columns are always NULL.
     ResultSet counts =
         sql.executeQuery(
             "SELECT count(" + String.join("), count(", names) + ") FROM archive NOT INDEXED");
-    var used = new StringJoiner(",");
+    var isFilled = new boolean[names.length];
     for (int i = 0; i < names.length; i++) {
-      if (counts.getLong(i + 1) > 0 || names[i].matches('"' + KEYS + '"')) {
-        used.add(names[i]);
-      }
+      isFilled[i] = counts.getLong(i + 1) > 0;
     }
-    return used.toString();
-  }
-
-  private void copy(ResultSet rows) throws SQLException {
-    var csv = new CsvFeed(layer, "SQLite", layer.openText(layer.options(), layer.sink()));
-    int width = rows.getMetaData().getColumnCount();
-    for (int i = 1; i <= width; i++) {
-      csv.text(rows.getMetaData().getColumnName(i));
-    }
-    csv.endRow();
+    ResultSet rows = sql.executeQuery("SELECT * FROM archive NOT INDEXED");
     while (rows.next()) {
-      for (int i = 1; i <= width; i++) {
-        Object cell = rows.getObject(i);
+      for (int i = 0; i < names.length; i++) {
+        Object cell = isFilled[i] ? rows.getObject(i + 1) : null;
         if (cell == null) {
           csv.empty();
         } else if (cell instanceof Double number) {
@@ -176,10 +170,21 @@ public final class WeewxDatabaseReader extends SpoolingReader {
     csv.finish();
   }
 
-  private static final class Interrupt extends ProgressHandler {
+  /** Interrupts the parsing of a large schema, and afterwards makes the scans' checkpoints. */
+  private final class Progress extends ProgressHandler {
+    boolean hasSchema;
+
+    /** The sink's exception, which cannot pass through native code. */
+    @Nullable RuntimeException abort;
+
     @Override
     protected int progress() {
-      return 1;
+      try {
+        layer.sink().checkpoint(0);
+      } catch (RuntimeException e) {
+        abort = e;
+      }
+      return hasSchema && abort == null ? 0 : 1;
     }
   }
 }

@@ -14,8 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.format.Collected;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReaders;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.TextInput;
+import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.observation.ValueKind;
 import org.sqlite.SQLiteConfig;
 
 class WeewxDatabaseReaderTest {
@@ -100,6 +103,88 @@ class WeewxDatabaseReaderTest {
     Collected all = TextInput.of(DUMP.replace(",16,", ",2,")).station("W").read();
     assertThat(all.rowCount()).isEqualTo(2);
     assertThat(all.reasons()).singleElement().asString().contains("usUnits");
+  }
+
+  @Test
+  void corrections_leave_the_other_columns_to_the_unit_system() {
+    TextInput dump = TextInput.of(DUMP).station("W");
+    assertThat(
+            dump.mapping("columns : detected", "ignore : ET", "pond[Cel] = outTemp").rows().get(1))
+        .endsWith("Z pond[Cel]=10.5 lwe_thickness_of_precipitation_amount[cm]/600s=0.02");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"columns : detected", "time = dateTime", "columns : detected\ntime = dateTime"})
+  void a_mapping_that_a_later_row_contradicts_gets_a_warning(String lines) {
+    TextInput dump =
+        TextInput.of(DUMP)
+            .station("W")
+            .mapping(lines, "ignore : rain", "air_temperature[degF] = outTemp");
+    assertThat(dump.read().warnings)
+        .filteredOn(text -> text.startsWith("weewx has"))
+        .singleElement()
+        .asString()
+        .contains("'outTemp' in Cel");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "dateTime,usUnits,interval,outTemp,ET\n1714564800,17,5,10,0.1",
+        "{\"dateTime\":1714564800,\"usUnits\":17,\"outTemp\":10,\"ET\":0.1}"
+      })
+  void a_running_series_keeps_its_column_until_it_is_answered(String text) {
+    TextInput input = TextInput.of(text).station("W").stored("ET");
+    assertThat(input.rows().get(0)).endsWith("air_temperature[Cel]=10 ET[]=0.1");
+    assertThat(input.ask().questions()).hasSize(1);
+    assertThat(input.accept().rows().get(0)).endsWith("ET[mm]=0.1");
+    assertThat(input.answered("ET[in] = ET").rows().get(0)).endsWith("ET[mm]=0.1");
+    assertThat(input.mapping("columns : detected", "ET[in] = ET").read().warnings)
+        .anyMatch(warning -> warning.contains("'ET' in mm"));
+  }
+
+  @Test
+  void added_columns_are_read_as_in_a_plain_table() {
+    assertThat(
+            TextInput.of(
+                    "network,station,dateTime,usUnits,interval,temp_C,UV,leafWet1",
+                    "n,W,1714564800,1,5,3,\\N,\\N",
+                    "n,W,1714565100,1,5,4,\\N,\\N",
+                    "n,W,1714565400,1,5,5,2,7")
+                .read())
+        .satisfies(
+            all ->
+                assertThat(all.rows().get(2)).startsWith("n/W").contains("air_temperature[Cel]=5"))
+        .satisfies(
+            all ->
+                assertThat(all.batches.get(0).columns())
+                    .allMatch(one -> one.column().kind() == ValueKind.DECIMAL));
+  }
+
+  @Test
+  void a_mapping_sees_the_empty_columns_of_a_database() throws Exception {
+    byte[] bytes = database(ARCHIVE + "UPDATE archive SET outTemp = NULL");
+    var hints = TextInput.of().station("W").mapping("time = dateTime", "tips[] = $5").hints();
+    Collected all =
+        Collected.of(
+            ReaderOptions.DEFAULTS.withHints(hints), reader -> reader.feed(bytes, 0, bytes.length));
+    assertThat(all.rows().get(0)).endsWith("tips[]=0.01");
+  }
+
+  @Test
+  void the_sink_can_abort_the_scans_before_the_first_row() throws Exception {
+    byte[] bytes = database(ARCHIVE + "INSERT INTO archive SELECT * FROM archive;".repeat(10));
+    var sink =
+        new ForwardingSink(new Collected()) {
+          @Override
+          public void checkpoint(long unpackedBytes) {
+            throw new IllegalStateException("aborted after " + unpackedBytes);
+          }
+        };
+    var reader = FormatReaders.detect(ReaderOptions.DEFAULTS.withTemporary(folder), sink);
+    reader.feed(bytes, 0, bytes.length);
+    assertThatThrownBy(reader::finish).hasMessage("aborted after 0");
   }
 
   @ParameterizedTest

@@ -1,19 +1,28 @@
 package org.mesohub.format.table.layout.columns;
 
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.Resources;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.table.CellWriter;
+import org.mesohub.format.table.FieldReader;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Units;
 
 /** The columns of weewx's names, for its messages and its archive alike. */
 @Internal
 public final class WeewxColumns {
   private static final String RAIN = "lwe_thickness_of_precipitation_amount";
   private static final List<String> SYSTEMS = List.of("1", "16", "17");
+  private static final double SCALE_TOLERANCE = 0.01;
 
   private record UnitGroup(Pattern names, List<String> units) {}
 
@@ -24,6 +33,11 @@ public final class WeewxColumns {
           .toList();
 
   private WeewxColumns() {}
+
+  /** Whether a table is weewx's archive. Its names are known only in their original case. */
+  public static boolean isArchive(Table table) {
+    return table.names().contains("usUnits") && table.hasAll("dateTime", "interval");
+  }
 
   /** The position of a unit system among US, METRIC and METRICWX; -1 if it is unknown. */
   public static int system(String usUnits) {
@@ -43,6 +57,73 @@ public final class WeewxColumns {
       }
     }
     return named;
+  }
+
+  /** An answer serves all stations of a network, so it takes the unit of each record. */
+  public static Column answered(Column target, @Nullable Column known) {
+    return known != null && hasOtherUnit(target, known) ? target.withUnit(known.unit()) : target;
+  }
+
+  /** Warns if a mapping contradicts the record's unit, unless its scale converts between them. */
+  public static void checkUnit(
+      String name,
+      Column target,
+      @Nullable BigDecimal scale,
+      @Nullable Column known,
+      RowSink sink) {
+    if (known == null || !hasOtherUnit(target, known)) {
+      return;
+    }
+    double factor = Units.convert(1, known.unit(), target.unit());
+    if (scale == null || Math.abs(scale.doubleValue() / factor - 1) > SCALE_TOLERANCE) {
+      sink.warn(
+          "weewx has '%s' in %s, but with the mapping it is stored as %s; correct or omit the mapping"
+              .formatted(name, known.unit(), target.unit()));
+    }
+  }
+
+  private static boolean hasOtherUnit(Column target, Column known) {
+    return !target.unit().isEmpty()
+        && Units.convertible(known.unit(), target.unit())
+        && !Units.conversion(known.unit(), target.unit()).isIdentity();
+  }
+
+  /** A mapped field of the archive that checks its unit whenever usUnits changes. */
+  public static FieldReader checked(
+      Table table, int index, Column target, @Nullable BigDecimal scale, FieldReader field) {
+    int unitsIndex = table.indexOf("usUnits");
+    String name = table.name(index);
+    return new FieldReader() {
+      private byte[] units = {};
+
+      @Override
+      public void read(TableRow row, CellWriter out) {
+        if (unitsIndex < row.count() && !row.fields().is(unitsIndex, units)) {
+          units = row.fields().string(unitsIndex).getBytes(StandardCharsets.UTF_8);
+          checkUnit(
+              name,
+              target,
+              scale,
+              column(name, system(row.cell(unitsIndex))),
+              table.context().sink());
+        }
+        field.read(row, out);
+      }
+
+      @Override
+      public void finish() {
+        field.finish();
+      }
+    };
+  }
+
+  /** The known column, or with a question that of release 0.3.0 if the network has it. */
+  public static Column continued(String name, Column known, Column former, Proposals proposals) {
+    var meaning =
+        new Meaning(Meaning.Certainty.CERTAIN, known, BigDecimal.ONE, "", List.of(), former);
+    boolean takes = proposals.takes(name, meaning, RowPeriod.INSTANT);
+    proposals.report();
+    return takes ? known : former;
   }
 
   /** Gives rain the interval of its archive record. A loop packet has none. */

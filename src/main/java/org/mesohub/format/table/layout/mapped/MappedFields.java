@@ -22,6 +22,7 @@ import org.mesohub.format.table.TextField;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.FlagFields;
+import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.Glob;
@@ -50,6 +51,7 @@ final class MappedFields {
   private final @Nullable TableLayout layout;
   private final AliasColumns aliases;
   private final boolean hasLayout;
+  private final boolean isWeewx;
 
   /**
    * @param layout the provider's, if the table has one
@@ -62,6 +64,7 @@ final class MappedFields {
     this.mapping = mapping;
     this.columns = columns;
     this.layout = layout;
+    this.isWeewx = WeewxColumns.isArchive(table);
     this.evidence = new TableEvidence(table);
     this.hasLayout = mapping.layout() != ColumnMapping.Layout.UNSTATED;
     this.aliases =
@@ -131,7 +134,15 @@ final class MappedFields {
     if (target.column().kind() != ValueKind.TEXT) {
       context.numbers().observe(table.values(index));
     }
-    return named(table.name(index), index, target);
+    FieldReader field = named(table.name(index), index, target);
+    return isWeewx
+        ? WeewxColumns.checked(
+            table,
+            index,
+            target.column(),
+            setting(mapping.scales(), index, target.reference()),
+            field)
+        : field;
   }
 
   /** The field of a target whose kind is settled, with a name for messages. */
