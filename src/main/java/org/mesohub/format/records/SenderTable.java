@@ -37,6 +37,7 @@ import org.mesohub.format.table.layout.columns.Meaning;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
+import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.format.table.mapping.Target;
@@ -182,7 +183,7 @@ final class SenderTable {
     return switch (sender) {
       case TTS -> Uplinks.unpack(row, rules, sink);
       case RTL_433 -> RadioEvents.unpack(row);
-      case WEEWX -> WeewxPackets.unpack(row);
+      case WEEWX -> WeewxPackets.unpack(row, rules, sink);
     };
   }
 
@@ -245,7 +246,9 @@ final class SenderTable {
     }
     for (Map.Entry<String, Column> line : stated.values().entrySet()) {
       if (FieldRules.matches(line.getKey(), name)) {
-        return line.getValue();
+        return sender == Sender.WEEWX
+            ? mappedWeewx(name, line.getValue(), cell.column())
+            : line.getValue();
       }
     }
     Column known = cell.column();
@@ -264,6 +267,15 @@ final class SenderTable {
       return null;
     }
     return known == null ? UNKNOWN : known;
+  }
+
+  private Column mappedWeewx(String name, Column target, @Nullable Column known) {
+    BigDecimal scale = mapping.scales().getOrDefault(name, stated(name).scales().get(name));
+    if (!rules.isMapped(name) && scale == null) {
+      return WeewxColumns.answered(target, known);
+    }
+    WeewxColumns.checkUnit(name, target, scale, known, sink);
+    return target;
   }
 
   private static boolean isOpen(Column column) {

@@ -1,7 +1,11 @@
 package org.mesohub.format.records;
 
 import java.util.List;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
 import org.mesohub.format.table.heading.SenderNames;
+import org.mesohub.format.table.layout.columns.LoneHeading;
+import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.observation.Column;
 
@@ -9,7 +13,7 @@ import org.mesohub.observation.Column;
 final class WeewxPackets {
   private WeewxPackets() {}
 
-  static List<Reading> unpack(JsonRecord packet) {
+  static List<Reading> unpack(JsonRecord packet, FieldRules rules, RowSink sink) {
     int system = WeewxColumns.system(packet.cell("usUnits"));
     String minutes =
         packet.cell(packet.values.containsKey("interval") ? "interval" : "interval_minute");
@@ -18,6 +22,15 @@ final class WeewxPackets {
         (name, value) -> {
           if (!name.equals(Sender.STATION) && !SenderNames.isIgnored(SenderNames.WEEWX, name)) {
             Column column = WeewxColumns.column(name, system);
+            // Release 0.3.0 stored weewx's own names without their units.
+            if (column != null
+                && SenderNames.column(SenderNames.WEEWX, name).isEmpty()
+                && !rules.names(name)) {
+              ReaderOptions options = rules.options();
+              var proposals =
+                  new Proposals(options.answers(), sink, options.defaultNetwork(), List.of(name));
+              column = WeewxColumns.continued(name, column, LoneHeading.of(name).own(), proposals);
+            }
             reading.put(name, value, column == null ? null : WeewxColumns.over(column, minutes));
           }
         });

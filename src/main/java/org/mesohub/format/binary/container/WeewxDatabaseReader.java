@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.FormatException;
@@ -16,6 +17,7 @@ import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.SQLiteLimits;
+import org.sqlite.SQLiteOpenMode;
 
 /**
  * Reads the archive table of weewx's SQLite database as CSV. The file is untrusted, so no
@@ -65,6 +67,7 @@ public final class WeewxDatabaseReader extends SpoolingReader {
   private void read(Path file) {
     var config = new SQLiteConfig();
     config.setReadOnly(true);
+    config.setOpenMode(SQLiteOpenMode.NOMUTEX);
     var progress = new Progress();
     String url = "jdbc:sqlite:" + file.toUri() + "?immutable=1";
     try (var database = (SQLiteConnection) config.createConnection(url);
@@ -149,14 +152,19 @@ public final class WeewxDatabaseReader extends SpoolingReader {
     ResultSet counts =
         sql.executeQuery(
             "SELECT count(" + String.join("), count(", names) + ") FROM archive NOT INDEXED");
+    var filled = new StringJoiner(",").setEmptyValue("NULL");
     var isFilled = new boolean[names.length];
     for (int i = 0; i < names.length; i++) {
       isFilled[i] = counts.getLong(i + 1) > 0;
+      if (isFilled[i]) {
+        filled.add(names[i]);
+      }
     }
-    ResultSet rows = sql.executeQuery("SELECT * FROM archive NOT INDEXED");
+    ResultSet rows = sql.executeQuery("SELECT " + filled + " FROM archive NOT INDEXED");
     while (rows.next()) {
-      for (int i = 0; i < names.length; i++) {
-        Object cell = isFilled[i] ? rows.getObject(i + 1) : null;
+      int position = 1;
+      for (boolean isSelected : isFilled) {
+        Object cell = isSelected ? rows.getObject(position++) : null;
         if (cell == null) {
           csv.empty();
         } else if (cell instanceof Double number) {

@@ -139,7 +139,10 @@ class WeewxDatabaseReaderTest {
     assertThat(input.rows().get(0)).endsWith("air_temperature[Cel]=10 ET[]=0.1");
     assertThat(input.ask().questions()).hasSize(1);
     assertThat(input.accept().rows().get(0)).endsWith("ET[mm]=0.1");
-    assertThat(input.answered("ET[in] = ET").rows().get(0)).endsWith("ET[mm]=0.1");
+    var inches =
+        input.answers().withLines((network, names) -> names.contains("time") ? "" : "ET[in] = ET");
+    assertThat(new TextInput(input.text(), input.hints(), inches).rows().get(0))
+        .endsWith("ET[mm]=0.1");
     assertThat(input.mapping("columns : detected", "ET[in] = ET").read().warnings)
         .anyMatch(warning -> warning.contains("'ET' in mm"));
   }
