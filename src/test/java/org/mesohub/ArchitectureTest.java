@@ -64,7 +64,7 @@ class ArchitectureTest {
       replication: proto concurrent segment placement catalog routing tls store;
       cluster: disk concurrent proto placement catalog;
       api: proto observation station format segment placement catalog query statistics overview routing store;
-      settings: concurrent proto observation catalog routing tls cluster api;
+      settings: concurrent hash proto observation format catalog routing tls cluster api;
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
       analysis: heap concurrent admission overview hash observation station quality format query statistics api report access;
@@ -72,7 +72,7 @@ class ArchitectureTest {
       config: proto hash disk catalog cluster observation station format query statistics placement tls api;
       retrieval: concurrent heap observation station quality segment catalog query store cluster api admission;
       cache: heap concurrent hash observation query routing api;
-      ingest: heap proto hash concurrent observation station quality format segment catalog query store cluster api
+      ingest: heap settings proto hash concurrent observation station quality format segment catalog query store cluster api
           admission retrieval;
       objects: heap proto concurrent observation segment catalog query store cluster api admission
           retrieval ingest;
@@ -114,6 +114,7 @@ class ArchitectureTest {
           "feed.fetch",
           "feed.follow",
           "format.profile",
+          "format.table.mapping",
           "http.spool",
           "node.oom",
           "quality.check",

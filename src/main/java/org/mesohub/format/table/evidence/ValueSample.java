@@ -1,19 +1,16 @@
 package org.mesohub.format.table.evidence;
 
 import java.util.Arrays;
-import java.util.SplittableRandom;
 
 /** A bounded, reproducible sample that is spread evenly over all values of a column. */
 public final class ValueSample {
   private static final int SIZE_MAX = 256;
 
-  /** Irregular gaps do not follow one of several interleaved stations, or one hour of the day. */
-  private final SplittableRandom gaps = new SplittableRandom(0);
-
   private double[] values = new double[4];
   private int size;
   private long stride = 1;
   private long next;
+  private long seed;
   long count;
 
   public void add(double value) {
@@ -27,13 +24,22 @@ public final class ValueSample {
       size /= 2;
       stride *= 2;
       for (int i = 0; i < size; i++) {
-        values[i] = values[2 * i + gaps.nextInt(2)];
+        values[i] = values[2 * i + (int) irregular(2)];
       }
     } else if (size == values.length) {
       values = Arrays.copyOf(values, 4 * size);
     }
     values[size++] = value;
-    next += gaps.nextLong(1, 2 * stride);
+    next += 1 + irregular(2 * stride - 1);
+  }
+
+  /**
+   * A linear congruential sequence below a bound. Irregular gaps do not follow one of several
+   * interleaved stations, or one hour of the day.
+   */
+  private long irregular(long bound) {
+    seed = seed * 6364136223846793005L + 1442695040888963407L;
+    return (seed >>> 33) % bound;
   }
 
   double min() {
