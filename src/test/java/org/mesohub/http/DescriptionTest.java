@@ -76,6 +76,7 @@ class DescriptionTest {
         .allSatisfy(
             begin -> assertThat(described).anySatisfy(path -> assertThat(path).startsWith(begin)));
     described.removeAll(exact);
+    described.remove("/health"); // InfluxTranscoder serves it ahead of the router
     assertThat(described)
         .allSatisfy(
             path -> assertThat(open).anySatisfy(begin -> assertThat(path).startsWith(begin)));
