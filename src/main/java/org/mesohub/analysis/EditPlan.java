@@ -205,6 +205,9 @@ public final class EditPlan {
   private StationKey station(Edit edit) {
     StationKey asked = edit.station();
     List<StationInfo> found = matches(asked);
+    for (String id : StationKey.unicodeForms(asked.station())) {
+      found = found.isEmpty() ? matches(new StationKey(asked.network(), id)) : found;
+    }
     if (found.size() > 1) {
       throw invalid(
           "station '%s' is in several networks; name one of %s"

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.mesohub.Internal;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.query.VariableNames;
 import org.mesohub.statistics.Subject;
@@ -40,8 +41,10 @@ public record ResultSummary(
 
   public List<String> absentStations(List<String> names) {
     var absent = new LinkedHashSet<>(names);
-    absent.removeAll(stations);
-    stations.forEach(key -> absent.remove(StationSelector.parse(key).station()));
+    for (String key : stations) {
+      StationKey.unicodeForms(key).forEach(absent::remove);
+      StationKey.unicodeForms(StationSelector.parse(key).station()).forEach(absent::remove);
+    }
     return List.copyOf(absent);
   }
 

@@ -282,7 +282,8 @@ public final class LocalNode implements NodeApi {
     } catch (RuntimeException e) {
       return Future.failedFuture(e);
     }
-    Selection meant = parts.networks.canonical(selection);
+    // Not the other Unicode forms of its ids, which may be stored as separate stations.
+    Selection meant = selection.mapNetworks(parts.networks::network);
     Callable<DeleteOutcome> between =
         () -> parts.deletion.by(principal).between(meant, token, dryRun);
     return translated(
@@ -304,7 +305,8 @@ public final class LocalNode implements NodeApi {
   @Override
   public Future<Erased> erase(Selection selection, boolean dryRun) {
     Future<Erased> erased = Future.succeededFuture(new Erased(0, List.of()));
-    for (Selection rows : parts.deletion.storedRows(parts.networks.canonical(selection))) {
+    for (Selection rows :
+        parts.deletion.storedRows(selection.mapNetworks(parts.networks::network))) {
       erased =
           erased.compose(before -> onContext(parts.upkeep.erase(rows, dryRun)).map(before::plus));
     }

@@ -89,7 +89,7 @@ final class ShowOptions {
                         || key.network().equals(QualifiedName.bare(one.key().network())))
             .anyMatch(
                 one ->
-                    one.key().station().equals(key.station())
+                    StationKey.unicodeForms(key.station()).contains(one.key().station())
                         || one.history().formerIds().contains(key.station()));
   }
 

@@ -86,10 +86,12 @@ public final class PlotRoute {
   }
 
   private static StationSelector inItsNetwork(StationSelector named, List<Site> sites) {
+    List<String> ids = StationKey.unicodeForms(named.station());
     List<String> networks =
         sites.stream()
-            .filter(site -> site.keys().anyMatch(named::matches))
+            .filter(site -> site.keys().map(StationKey::station).anyMatch(ids::contains))
             .map(site -> site.key().network())
+            .distinct()
             .toList();
     if (networks.size() != 1) {
       throw new InvalidQueryException(

@@ -59,7 +59,7 @@ public final class StationSpellings {
 
   /**
    * The key to store for each one that has other forms: the form that is stored already, so that no
-   * series splits, or else the composed one. Blocks if there is such a key.
+   * series splits, or else the one that was put first. Blocks if there is such a key.
    */
   Map<StationKey, StationKey> resolve(Stream<StationKey> keys) {
     return resolved.getAll(keys.filter(StationSpellings::hasOtherForms).toList(), this::lookUp);
@@ -82,11 +82,16 @@ public final class StationSpellings {
     Map<StationKey, StationKey> found = new HashMap<>();
     for (StationKey key : keys) {
       List<StationKey> forms = forms(key);
-      found.put(
-          key,
+      StationKey spelling =
           stored.contains(key)
               ? key
-              : forms.stream().filter(stored::contains).findFirst().orElse(forms.get(0)));
+              : forms.stream().filter(stored::contains).findFirst().orElse(null);
+      // The entry of the composed form decides between the forms of a new id.
+      found.put(
+          key,
+          spelling != null
+              ? spelling
+              : resolved.get(forms.get(0), composed -> keys.contains(composed) ? composed : key));
     }
     return found;
   }

@@ -37,8 +37,10 @@ record Location(Site site, List<StationPlace> track) {
   }
 
   private static boolean isNamed(StationKey key, String text) {
-    return text.endsWith(key.station())
-        && List.of(key.station(), id(key), key.toString()).contains(text);
+    return StationKey.unicodeForms(key.station()).stream()
+        .filter(text::endsWith)
+        .map(form -> new StationKey(key.network(), form))
+        .anyMatch(one -> List.of(one.station(), id(one), one.toString()).contains(text));
   }
 
   /** The position of a row that has no coordinates of its own; null if it is unknown. */

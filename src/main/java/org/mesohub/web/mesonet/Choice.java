@@ -1,5 +1,6 @@
 package org.mesohub.web.mesonet;
 
+import java.text.Normalizer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +31,7 @@ record Choice(Set<String> wanted, Set<String> unwanted, List<String> spelled) {
   }
 
   static String fold(String value) {
-    return value.strip().toLowerCase(Locale.ROOT);
+    return Normalizer.normalize(value.strip(), Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
   }
 
   /** Whether any value may be a station id with its network. */

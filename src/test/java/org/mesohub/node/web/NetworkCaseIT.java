@@ -2,6 +2,7 @@ package org.mesohub.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,7 +134,7 @@ class NetworkCaseIT {
     node.put(stationRow("forms", "Peña", 13));
     node.put(list("forms", "Pen\u0303a", "Rock", 40.5));
 
-    assertThat(stations("forms")).singleElement().asString().contains("Peña", "Rock");
+    assertThat(stations("forms")).singleElement().asString().contains("Pen\u0303a", "Rock");
     for (String id : List.of("Peña", "Pen\u0303a")) {
       assertThat(client.mesohub("get", "--station", id, "--count").strip()).isEqualTo("2");
       assertThat(
@@ -148,7 +149,33 @@ class NetworkCaseIT {
                   "--every",
                   "all"))
           .contains("18.5");
+      String encoded = URLEncoder.encode(id, StandardCharsets.UTF_8);
+      for (String path :
+          List.of(
+              "/erddap/tabledap/observations.csv?air_temperature&station=%22ID%22",
+              "/edr/collections/all/locations/forms:ID?datetime=2024-06-01T12:00:00Z",
+              "/v2/stations/timeseries?stid=ID&start=202406010000&end=202406020000")) {
+        assertThat(node.page(path.replace("ID", encoded))).as(path).contains("18.5");
+      }
+      assertThat(node.page("/plot.png?to=2024-06-02&station=" + encoded)).contains("IHDR");
     }
+    client.mesohub(
+        "flag -s Peña -v air_temperature --from 2024-06-01 --to 2024-06-02 --as bad --reason sun"
+            .split(" "));
+    assertThat(client.mesohub("flag", "--list", "-s", "Peña")).contains("Pen\u0303a");
+    client.mesohub("station", "set", "forms/Peña", "--name", "Cliff");
+    assertThat(stations("forms")).singleElement().asString().contains("Cliff");
+  }
+
+  @Test
+  void a_deletion_spares_a_separate_station_with_another_form_of_the_id() {
+    node.put(stationRow("twins", "Jaén", 12));
+    node.put(stationRow("twins", "other", 13));
+    client.mesohub("station", "rename", "twins/other", "Jae\u0301n");
+
+    client.mesohub("delete", "--station", "twins/Jaén", "--yes");
+
+    assertThat(client.mesohub("get", "-n", "twins", "--count").strip()).isEqualTo("1");
   }
 
   @Test

@@ -45,7 +45,9 @@ public final class KeyHeadings {
 
   public static final List<String> NETWORK = list("network");
 
-  private static final Set<String> TIME_WORDS = Set.copyOf(list("time"));
+  private static final Set<String> TIME_WORDS =
+      Stream.concat(list("time").stream(), list("time-other").stream())
+          .collect(Collectors.toUnmodifiableSet());
 
   private static final Pattern ZONE_NAME = Pattern.compile("[A-Z][a-z]+/[A-Za-z_/]+");
 
@@ -112,6 +114,14 @@ public final class KeyHeadings {
                       || (key.endsWith(noun)
                           && attributes.contains(key.substring(0, key.length() - noun.length()))));
     }
+  }
+
+  /**
+   * Whether a word states only a quantity, statistic, unit or the like, and so is no station's id.
+   */
+  @Internal
+  public static boolean describesValues(String word) {
+    return new HeadingParts(Heading.of(word)).unknown.isEmpty();
   }
 
   /** Whether a heading speaks of a date or a time. */

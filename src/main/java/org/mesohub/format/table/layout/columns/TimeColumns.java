@@ -61,7 +61,14 @@ public record TimeColumns(List<Integer> indexes, String format) {
   }
 
   public static TimeColumns find(Table table) {
-    List<Kind> kinds = kinds(table);
+    List<Kind> kinds = kinds(table, false);
+    TimeColumns found = find(table, kinds);
+    return found.indexes.isEmpty() || kinds.get(found.indexes.get(0)) == Kind.UNREADABLE
+        ? find(table, kinds(table, true))
+        : found;
+  }
+
+  private static TimeColumns find(Table table, List<Kind> kinds) {
     TimeColumns found = completed(table, dateAndClock(table, kinds)).orWithOffset(table, kinds);
     // Two columns that are equally likely may show the same times.
     for (int i = 0;
@@ -70,23 +77,27 @@ public record TimeColumns(List<Integer> indexes, String format) {
             && Collections.frequency(kinds, Kind.TIMESTAMP) == 2;
         i++) {
       TimeColumns exact = kinds.get(i) == Kind.TIMESTAMP ? of(i).orWithOffset(table, kinds) : NONE;
-      found =
-          exact.indexes.contains(i)
-                  || String.join(" ", table.names()).matches("(?i).*(start|begin|from).*")
-              ? NONE
-              : exact;
+      found = exact.indexes.contains(i) ? NONE : exact;
     }
     return found;
   }
 
-  private static List<Kind> kinds(Table table) {
-    return IntStream.range(0, table.width()).mapToObj(i -> kind(table, i)).toList();
+  private static List<Kind> kinds(Table table, boolean withHints) {
+    return IntStream.range(0, table.width())
+        .mapToObj(
+            i ->
+                kind(
+                    table,
+                    i,
+                    KeyHeadings.isTime(table.heading(i))
+                        || (withHints && KeyHeadings.isPart(table.heading(i), "time-hint"))))
+        .toList();
   }
 
   /** What may be the time where {@link #find} has none, the likeliest first. */
   @Internal
   public static List<TimeColumns> candidates(Table table) {
-    List<Kind> kinds = kinds(table);
+    List<Kind> kinds = kinds(table, true);
     List<TimeColumns> found = new ArrayList<>();
     for (int i = 0; i < Math.min(table.width(), UNNAMED_COLUMNS_MAX); i++) {
       Kind kind = kind(table, i, true);
@@ -149,7 +160,9 @@ public record TimeColumns(List<Integer> indexes, String format) {
     for (int other = 0; other < kinds.size(); other++) {
       if (kinds.get(other) != Kind.TIMESTAMP
           || indexes.contains(other)
-          || !isClockOfRow(table, other)) {
+          || !isClockOfRow(table, other)
+          || KeyHeadings.hasWord(table.heading(other), "record-time")
+          || !bound(table, other).equals(bound(table, indexes.get(0)))) {
         continue;
       }
       List<String> local = texts(table).limit(CELLS_MAX).toList();
@@ -168,7 +181,13 @@ public record TimeColumns(List<Integer> indexes, String format) {
       if (4 * same >= 3 * local.size()
           && 2 * contradicting > same
           && of(other).distinct(table) >= distinct(table) - 1) {
-        if (given == null || given.normalized().equals(ZoneOffset.UTC)) {
+        if (given == null) {
+          return of(other);
+        }
+        if (given.normalized().equals(ZoneOffset.UTC)) {
+          table.warn(
+              "the times were read from '%s', which shows that '%s' is not in UTC; to read the latter, name it with --mapping"
+                  .formatted(table.name(other), table.name(indexes.get(0))));
           return of(other);
         }
         table.warn(
@@ -177,6 +196,13 @@ public record TimeColumns(List<Integer> indexes, String format) {
       }
     }
     return this;
+  }
+
+  /** The words by which a heading names the start or end of a period. */
+  private static List<String> bound(Table table, int index) {
+    return table.heading(index).words().stream()
+        .filter(KeyHeadings.list("period-bound")::contains)
+        .toList();
   }
 
   /** Adds the format of months, or the columns of AM or PM and of the offset. */
@@ -315,15 +341,10 @@ public record TimeColumns(List<Integer> indexes, String format) {
     if (!KeyHeadings.isTime(heading)) {
       return 0;
     }
-    return (KeyHeadings.isOnlyTime(heading) ? 3 : 1)
-        + (KeyHeadings.zone(heading) == null ? 0 : 4)
-        + (heading.key().equals("time") ? 1 : 0);
-  }
-
-  private static Kind kind(Table table, int index) {
-    Heading heading = table.heading(index);
-    return kind(
-        table, index, KeyHeadings.isTime(heading) || KeyHeadings.isPart(heading, "time-hint"));
+    return (KeyHeadings.isOnlyTime(heading) ? 6 : 2)
+        + (KeyHeadings.zone(heading) == null ? 0 : 8)
+        + (heading.key().equals("time") ? 2 : 0)
+        - (KeyHeadings.list("time-other").contains(heading.key()) ? 1 : 0);
   }
 
   /**

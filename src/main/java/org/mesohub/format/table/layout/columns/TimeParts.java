@@ -59,7 +59,7 @@ record TimeParts(Table table) {
           int dateParts = hasMonth ? 3 : 2;
           int end = first + dateParts;
           while (end < first + dateParts + 3
-              && repeats(end)
+              && repeats(IntStream.range(0, end).boxed().toList())
               && (end == first + dateParts ? isHour(end) : isWithin(end, 0, 59))) {
             end++;
           }
@@ -76,9 +76,13 @@ record TimeParts(Table table) {
         || HourCells.areDecimal(table.values(index));
   }
 
-  /** Whether many rows agree in their first columns. */
-  private boolean repeats(int columns) {
-    return 4 * table.rows().stream().map(row -> row.cells().subList(0, columns)).distinct().count()
+  /** Whether many rows agree in some columns. */
+  private boolean repeats(List<Integer> columns) {
+    return 4
+            * table.rows().stream()
+                .map(row -> columns.stream().map(row::cell).toList())
+                .distinct()
+                .count()
         < 3L * table.rows().size();
   }
 
@@ -117,12 +121,11 @@ record TimeParts(Table table) {
       int last = indexes.get(indexes.size() - 1);
       int index = find(part);
       if (part.equals("hour")) {
-        index = index < 0 ? shortHour(last) : index;
-        // HR is also the relative humidity.
-        index =
-            index >= 0 && table.heading(index).key().equals("hr") && !isClock(index) ? -1 : index;
+        index = index < 0 ? shortHour(date) : index;
+        index = index >= 0 && isOtherThanHour(index, date) ? -1 : index;
       } else if (index < 0
-          ? part.equals("minute") && date.size() > 1
+          ? part.equals("minute")
+              && (date.size() == 3 || (date.size() == 2 && table.name(last).length() <= 2))
           : !table.isMostly(index, cell -> !cell.startsWith("-"))) {
         index = after(last, "mm?", 59);
       }
@@ -134,6 +137,12 @@ record TimeParts(Table table) {
     return indexes;
   }
 
+  /** HR is also the relative humidity, and a daily row may state its time of observation. */
+  private boolean isOtherThanHour(int index, List<Integer> date) {
+    String key = table.heading(index).key();
+    return key.equals("hr") ? !isClock(index) : key.contains("obs") && !repeats(date);
+  }
+
   private boolean isClock(int index) {
     return isWithin(index, 0, 24) || (isHour(index) && !isWithin(index, 1, 99));
   }
@@ -141,25 +150,15 @@ record TimeParts(Table table) {
   /**
    * The column after a repeated date, if it has hours under a heading such as h or MST; else -1.
    */
-  private int shortHour(int date) {
-    int index = date + 1;
+  private int shortHour(List<Integer> date) {
+    int index = date.get(date.size() - 1) + 1;
     boolean isNamedByZone =
         index < table.width()
             && STANDARD_ZONES.contains(table.name(index))
             && isHour(index)
             && table.values(index).stream().anyMatch(cell -> cell.length() > 2);
-    return (isNamedByZone || after(date, "h|hours|hrs|utc|gmt|lst", 2400) >= 0)
-            && 4
-                    * IntStream.range(1, table.rows().size())
-                        .filter(
-                            i ->
-                                table
-                                    .rows()
-                                    .get(i)
-                                    .cell(date)
-                                    .equals(table.rows().get(i - 1).cell(date)))
-                        .count()
-                > table.rows().size()
+    return (isNamedByZone || after(index - 1, "h|hours|hrs|utc|gmt|lst", 2400) >= 0)
+            && repeats(date)
             && isClock(index)
         ? index
         : -1;

@@ -253,7 +253,7 @@ final class PlainColumns {
           stated == null
               ? names.guess(index, heading)
               : new ColumnGuess(period.applied(stated), Basis.NAME);
-      if (guess.lacksUnit() && !offered.contains(reference)) {
+      if ((guess.lacksUnit() || guess.basis() == Basis.NONE) && !offered.contains(reference)) {
         var field = new ColumnMeanings.Field(heading, () -> table.values(index), guess);
         decide(
             reference,

@@ -104,7 +104,12 @@ final class TableKeys {
     stationIndex = corrections.column(Role.STATION, detected);
     isNamedById = corrections.has(Role.STATION) || (isNamedById && stationIndex == detected);
     int other = isNamedById ? -1 : otherId() >= 0 ? otherId() : hinted(CLEAR_HINTS);
-    if (isOpen(other) && mergesStations(other)) {
+    // A name may change within one station's series.
+    if (isOpen(other)
+        && mergesStations(other)
+        && (other == otherId()
+            || StationHint.ID.matches(table.heading(other))
+            || distinctRows(stationIndex) < distinctRows(other))) {
       confirm(
           other,
           "'%s' has several stations, which %s would merge"
@@ -117,18 +122,21 @@ final class TableKeys {
       }
       return KeyField.station(context, other);
     }
-    int likely = stationIndex < 0 ? likelyStation() : -1;
+    int likely =
+        isOpen(other) && mergesStations(other) ? other : stationIndex < 0 ? likelyStation() : -1;
     if (likely >= 0 && (!isGiven || mergesStations(likely))) {
       String reason =
           "'%s' probably names the station, as in '%.40s'"
               .formatted(table.name(likely), table.values(likely).get(0));
       String line = "station = " + draft.reference(likely);
-      if (!isGiven) {
+      if (!isGiven && stationIndex < 0) {
         confirm(likely, reason, line);
         draft.refuse("if it does not, pass --station ID");
         return KeyField.station(context, likely);
       }
-      draft.propose(question(likely, reason + ", and has several, which are merged", line));
+      // Without a proposal, because --accept must not contradict --station.
+      draft.propose(
+          question(likely, reason + ", and has several, which are merged", line).withProposal(""));
     }
     if (stationIndex >= 0) {
       claim("station", stationIndex);
@@ -145,6 +153,16 @@ final class TableKeys {
           "station : ?");
     }
     return KeyField.station(context);
+  }
+
+  /** Whether neither an option, a line of the mapping nor a heading names the station. */
+  boolean lacksStation() {
+    return context.settings().station().isEmpty()
+        && !corrections.has(Role.STATION)
+        && table.indexOfKey(KeyHeadings.STATION) < 0
+        && table.indexOfKey(KeyHeadings.STATION_FALLBACK) < 0
+        && otherId() < 0
+        && hinted(EnumSet.allOf(StationHint.class)) < 0;
   }
 
   /** Whether a column exists, and neither detection nor the mapping has a use for it yet. */

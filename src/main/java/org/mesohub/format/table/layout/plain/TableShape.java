@@ -1,13 +1,17 @@
 package org.mesohub.format.table.layout.plain;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
@@ -34,6 +38,8 @@ final class TableShape {
   static final Pattern NOT_A_STATION =
       Pattern.compile(
           "(?i)avg|average|mean|max|maximum|min|minimum|high|low|sum|std|(in|out)(door|side)?");
+
+  private static final Pattern ID_WORD = Pattern.compile("[\\p{L}\\p{M}0-9]{3,}");
 
   private final Table table;
   private final MappingDraft draft;
@@ -70,6 +76,19 @@ final class TableShape {
     if (stationColumns.isEmpty()
         && List.of("*").equals(corrections.mapping.roles().get(Role.STATION))) {
       stationColumns = mappedStationColumns();
+    } else if (stationColumns.isEmpty()
+        && variable < 0
+        && keys.lacksStation()
+        && !stationPatterns().isEmpty()) {
+      stationColumns = mappedStationColumns();
+      String line = "station = *";
+      draft.require(
+          Question.ofColumn(
+              "",
+              "the headings probably name stations, such as '%s'; if they do not, pass --station ID"
+                  .formatted(stationColumns.keySet().iterator().next()),
+              line,
+              List.of(new Question.Choice(line, "a column for each station"))));
     }
     KeyField station = stationColumns.isEmpty() ? keys.station() : null;
     TimeField time = keys.time();
@@ -121,7 +140,9 @@ final class TableShape {
                     && !KeyHeadings.STATION.contains(table.heading(i).key())
                     && table.values(i).stream().distinct().anyMatch(TableShape::namesVariable));
     variable = variable < 0 ? table.indexOfKey(KeyHeadings.list("variable")) : variable;
-    variable = variable < 0 ? table.indexOfKey(KeyHeadings.list("variable-likely")) : variable;
+    if (variable < 0 && table.headings().stream().allMatch(one -> one.unit().isEmpty())) {
+      variable = table.indexOfKey(KeyHeadings.list("variable-likely"));
+    }
     if (!keys.holdsLabels(variable) || !table.heading(value).unit().isEmpty()) {
       return -1;
     }
@@ -137,7 +158,7 @@ final class TableShape {
     return variable;
   }
 
-  private static boolean namesVariable(String name) {
+  static boolean namesVariable(String name) {
     Meaning meaning =
         ColumnMeanings.of(List.of(ColumnMeanings.Field.of(name, List.of())), RowPeriod.INSTANT)
             .get(0);
@@ -146,9 +167,43 @@ final class TableShape {
         && RowPeriod.DAY.applied(meaning.column()).intervalSeconds() > 0;
   }
 
+  /** Patterns such as T_*, if the headings repeat their variables with several unknown names. */
+  private Set<String> stationPatterns() {
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    for (int i = 0; i < table.width(); i++) {
+      if (keys.used.contains(i) || PlainColumns.isSkipped(draft, i)) {
+        continue;
+      }
+      String name = table.name(i);
+      List<MatchResult> id =
+          ID_WORD
+              .matcher(name)
+              .results()
+              .filter(word -> !KeyHeadings.describesValues(word.group()))
+              .toList();
+      if (id.isEmpty()) {
+        return Set.of();
+      }
+      counts.merge(
+          name.substring(0, id.get(0).start()) + "*" + name.substring(id.get(id.size() - 1).end()),
+          1,
+          Integer::sum);
+    }
+    return !counts.containsValue(1)
+            && counts.keySet().stream().anyMatch(pattern -> namesVariable(pattern.replace("*", "")))
+        ? counts.keySet()
+        : Set.of();
+  }
+
   private Map<String, List<Integer>> mappedStationColumns() {
     Map<String, List<Integer>> byStation = new LinkedHashMap<>();
-    for (String pattern : corrections.mapping.values().keySet()) {
+    List<String> all = List.copyOf(corrections.mapping.values().keySet());
+    Set<String> detected = stationPatterns();
+    if (detected.containsAll(all)) {
+      // T_max_* comes before T_*, which matches its columns too.
+      all = detected.stream().sorted(Comparator.comparing(String::length).reversed()).toList();
+    }
+    for (String pattern : all) {
       int star = pattern.indexOf('*');
       for (int index : star < 0 ? List.<Integer>of() : References.findAll(table, pattern)) {
         String name = table.name(index);

@@ -28,7 +28,7 @@ final class UnreadShapes {
     String unit = unitOfColumns(table, times);
     if (!unit.isEmpty()) {
       throw new FormatException(
-          "the table has a column for each %1$s, a shape that cannot be read; nothing was stored: %2$s it in a spreadsheet program, so that each %1$s has a row"
+          "the table has a column for each %1$s, a shape that cannot be read; nothing was stored: %2$s it in a spreadsheet program, so that each %1$s has a row, or name the variables with --mapping if the columns are sensors"
               .formatted(unit, unit.equals("time") ? "transpose" : "unpivot"));
     }
   }
@@ -43,6 +43,9 @@ final class UnreadShapes {
     int run = longestRun(table);
     if (!times.indexes().isEmpty() && !times.isMonthly(table)) {
       return (run == 23 || run == 24)
+              && table.headings().stream()
+                  .filter(one -> !NUMBERED.matcher(one.key()).matches())
+                  .noneMatch(one -> TableShape.namesVariable(one.text()))
               && RowPeriod.hasOnlyDates(table, times, table.context().settings().timeFormat())
           ? "hour"
           : "";

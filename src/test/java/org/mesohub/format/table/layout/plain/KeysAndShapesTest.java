@@ -177,6 +177,83 @@ class KeysAndShapesTest {
     assertThat(input.accept().rows()).singleElement().asString().contains("RELH=41");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "timestamp,Local Time|2024-05-01 09:00,2024-05-01 11:00|09:00",
+        "timestamp,Zeitpunkt|2024-05-01 09:00,2024-05-01 11:00|09:00",
+        "timestamp,received|2024-05-01 09:00,2024-05-01T09:15:02Z|09:00",
+        "timestamp,end|2024-05-01 09:00,2024-05-01T10:00Z|09:00",
+        "year,month,day,hour,created|2024,5,1,9,1715598000|09:00",
+        "year,doy,hour,mm|2024,122,9,2|09:00",
+        "date,Obs Time|2024-05-01,0700|23:59"
+      })
+  void another_column_does_not_change_the_time(String headings, String cells, String time) {
+    assertThat(table(headings + ",temp_c", cells + ",1.5").rows().get(0))
+        .startsWith("S 2024-05-01T" + time);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Node", "Location", "Site", "Station Name", "STA"})
+  void the_given_station_holds_beside_a_changing_label(String heading) {
+    var input = table("time,temp_c," + heading, "2024-05-01 09:00,1,a", "2024-05-01 10:00,2,b");
+
+    assertThat(stations(input)).containsExactly("S");
+    assertThat(stations(input.accept())).containsExactly("S");
+    assertThat(input.questions()).extracting(Question::column).contains(heading);
+  }
+
+  @Test
+  void the_longest_pattern_of_a_station_column_decides() {
+    var input =
+        TextInput.of(
+            "time,Temp_Lund,Temp_Oslo,Temp_max_Lund,Temp_max_Oslo",
+            "2025-04-05T10:00Z,7.4,3.1,8.4,4.1");
+
+    assertThat(stations(input.accept())).containsExactly("Lund", "Oslo");
+    assertThat(input.accept().rows().get(1)).contains("air_temperature_maximum[Cel]=4.1");
+  }
+
+  @Test
+  void sites_whose_rows_would_replace_each_other_are_refused() {
+    assertThat(table("time,temp_c,Site", "2024-05-01 09:00,1,a", "2024-05-01 09:00,2,b").refusal())
+        .contains("would merge");
+  }
+
+  @Test
+  void ordinary_tables_are_not_taken_for_other_shapes() {
+    String probes =
+        IntStream.rangeClosed(1, 24).mapToObj(i -> ",probe" + i).collect(Collectors.joining());
+
+    assertThat(table("date,temp_c" + probes, "2024-05-01" + ",1".repeat(25)).rows()).hasSize(1);
+    assertThat(table("time,name,state,load (kg)", "2024-05-01 09:00,a,1,2").rows()).hasSize(1);
+    assertThat(TextInput.of("time,temp_air,temp_soil", "2024-05-01T09:00Z,1,2").questions())
+        .extracting(Question::proposal)
+        .doesNotContain("station = *");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Temp_Lund,Temp_Oslo",
+        "Lund_temp_c,Oslo_temp_c",
+        "T Lund (°C),T Oslo (°C)",
+        "Lund AirT,Oslo AirT"
+      })
+  void a_column_per_station_is_proposed(String headings) {
+    var input =
+        TextInput.of(
+            "time," + headings,
+            "2025-04-05T10:00Z,7.4,3.1",
+            "2025-04-05T11:00Z,8.4,4.1",
+            "2025-04-05T12:00Z,9.4,5.1");
+
+    assertThat(input.questions()).extracting(Question::proposal).contains("station = *");
+    assertThat(input.accept().rows())
+        .contains("Oslo 2025-04-05T10:00:00Z air_temperature[Cel]=3.1");
+  }
+
   @Test
   void a_correction_reads_a_column_per_station() {
     var input =
