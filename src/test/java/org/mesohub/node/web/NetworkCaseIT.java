@@ -153,7 +153,7 @@ class NetworkCaseIT {
       for (String path :
           List.of(
               "/erddap/tabledap/observations.csv?air_temperature&station=%22ID%22",
-              "/edr/collections/all/locations/forms:ID?datetime=2024-06-01T12:00:00Z",
+              "/edr/collections/insitu-observations/locations/forms:ID?datetime=2024-06-01T12:00:00Z",
               "/v2/stations/timeseries?stid=ID&start=202406010000&end=202406020000")) {
         assertThat(node.page(path.replace("ID", encoded))).as(path).contains("18.5");
       }

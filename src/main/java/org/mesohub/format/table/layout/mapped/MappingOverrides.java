@@ -95,7 +95,8 @@ public final class MappingOverrides {
       ColumnMapping answer = ColumnMapping.parse(ColumnUses.DETECTED + "\n" + texts.get(i));
       MappingLine line = answer.written().get(answer.written().size() - 1);
       List<String> columns = answer.filters().isEmpty() ? positions(line) : List.of();
-      if (!Collections.disjoint(columns, settled)) {
+      if (!Collections.disjoint(columns, settled)
+          || (!answer.targets().isEmpty() && settled.containsAll(line.columns()))) {
         continue;
       }
       if (!answer.targets().isEmpty()) {
@@ -107,7 +108,9 @@ public final class MappingOverrides {
         continue;
       }
       if (line.assigns()) {
-        settled.addAll(columns);
+        // Patterns such as T_* and T_max_* overlap, and each has its own answer.
+        boolean isPattern = !answer.targets().isEmpty() && columns.size() > 1;
+        settled.addAll(isPattern ? line.columns() : columns);
       }
     }
     // The sender's own targets keep their sensors.
@@ -125,6 +128,9 @@ public final class MappingOverrides {
 
   /** The columns of a line by position; a name in a long table stays as it is. */
   private List<String> positions(MappingLine line) {
+    if (line.key().equals("station") && line.columns().contains(ColumnMapping.WILDCARD)) {
+      return List.of();
+    }
     List<String> found =
         line.columns().stream()
             .flatMap(name -> References.findAll(table, name).stream())
