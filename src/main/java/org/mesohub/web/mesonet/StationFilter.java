@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
@@ -150,10 +151,12 @@ public record StationFilter(
   /** The same, lazily and in the order of the list. */
   Stream<Found> matching(MesonetRequest request, List<Site> all, Predicate<Site> told) {
     Radius around = centre(request, all);
-    boolean qualified = stations.hasSlash();
+    boolean needsAllNames =
+        stations.hasSlash()
+            || stations.spelled().stream().anyMatch(id -> StationKey.unicodeForms(id).size() > 1);
     Predicate<Site> named =
         site ->
-            qualified || !site.formerIds().isEmpty()
+            needsAllNames || !site.formerIds().isEmpty()
                 ? stations.has(StationIds.names(site))
                 : stations.hasName(site.key().station());
     Function<Site, @Nullable Found> test =
@@ -165,7 +168,7 @@ public record StationFilter(
           return around == null || miles <= around.miles ? new Found(site, miles) : null;
         };
     Stream<Site> candidates =
-        namesStations() && !stations.hasSlash()
+        namesStations() && !needsAllNames
             ? SiteIndex.candidates(all, stations.spelled())
             : all.stream();
     return candidates

@@ -104,6 +104,11 @@ public final class ClockSteps extends Steps {
           hasBareDates || nextDays >= 27,
           daily);
     }
+    if (nextDays >= 2 && 3 * nextDays > 2 * steps && 10 * midnights >= steps && midnights < steps) {
+      return Finding.doubt(
+          "the rows are one a day, and some have only a date, like daily summaries, but were read as readings",
+          daily);
+    }
     // Some consoles show midnight UTC as local time.
     return areDaily && byHour[0] + byHour[1] + byHour[2] == steps
         ? Finding.doubt(

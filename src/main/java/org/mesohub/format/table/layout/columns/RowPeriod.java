@@ -80,20 +80,7 @@ public enum RowPeriod {
     }
     boolean hasDates = hasOnlyDates(table, times, table.context().settings().timeFormat());
     if (!hasDates && !isAtMidnights(table, times, values)) {
-      int first = times.indexes().get(0);
-      if (times.indexes().size() == 1
-          && 3
-                  * table.values(first).stream()
-                      .filter(
-                          cell ->
-                              cell.length() <= 10
-                                  && !CellKinds.isNumber(cell)
-                                  && CellKinds.isValue(cell))
-                      .count()
-              > 2L * table.values(first).size()) {
-        return unclear(
-            table, "most rows have only a date, like daily summaries, but some have a time of day");
-      }
+
       boolean maySummarize =
           table.rows().size() >= DATES_MIN
               && values.stream().anyMatch(Synonyms::namesExtreme)

@@ -216,6 +216,22 @@ class KeysAndShapesTest {
   }
 
   @Test
+  void daily_rows_of_which_some_have_a_time_of_day_are_asked_about() {
+    var input =
+        table(
+            "date,temp_c",
+            "2024-05-01,1",
+            "2024-05-02,2",
+            "2024-05-03 19:46,3",
+            "2024-05-04 19:41,4");
+
+    assertThat(input.questions().toString()).contains("interval : day");
+    assertThat(input.answered("interval : day").rows())
+        .hasSize(4)
+        .allMatch(row -> row.contains("T23:59"));
+  }
+
+  @Test
   void sites_whose_rows_would_replace_each_other_are_refused() {
     assertThat(table("time,temp_c,Site", "2024-05-01 09:00,1,a", "2024-05-01 09:00,2,b").refusal())
         .contains("would merge");
