@@ -228,7 +228,7 @@ class KeysAndShapesTest {
     assertThat(input.questions().toString()).contains("interval : day");
     assertThat(input.answered("interval : day").rows())
         .hasSize(4)
-        .allMatch(row -> row.contains("T23:59"));
+        .allMatch(row -> row.contains("/86400s"));
   }
 
   @Test
