@@ -3,6 +3,7 @@ package org.mesohub.format.profile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -58,12 +59,17 @@ public record Profile(String name, ColumnMapping mapping) {
     return new Profile(name, mapping);
   }
 
-  /** Whether it has rules, and each matches the beginning of some line. */
-  boolean recognizes(List<String> lines) {
+  /**
+   * Whether it has rules, and each matches the beginning of some line.
+   *
+   * @param failed collects the rules that these lines do not match, because variants share rules
+   */
+  boolean recognizes(List<String> lines, Set<String> failed) {
     List<Pattern> rules = mapping.source().matches();
     for (Pattern rule : rules) {
-      Matcher matcher = rule.matcher("");
-      if (lines.stream().noneMatch(line -> matcher.reset(line).lookingAt())) {
+      if (failed.contains(rule.pattern())
+          || lines.stream().map(rule.matcher("")::reset).noneMatch(Matcher::lookingAt)) {
+        failed.add(rule.pattern());
         return false;
       }
     }

@@ -5,10 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -190,11 +192,14 @@ public final class Profiles {
     }
     List<Profile> candidates = candidates();
     Map<Charset, List<String>> lines = new HashMap<>();
+    Map<Charset, Set<String>> failed = new HashMap<>();
     for (Profile profile : candidates) {
       Charset encoding =
           Objects.requireNonNullElse(
               profile.mapping().settings().encoding(), StandardCharsets.UTF_8);
-      if (profile.recognizes(lines.computeIfAbsent(encoding, in -> firstLines(b, from, to, in)))) {
+      if (profile.recognizes(
+          lines.computeIfAbsent(encoding, in -> firstLines(b, from, to, in)),
+          failed.computeIfAbsent(encoding, any -> new HashSet<>()))) {
         return profile;
       }
     }

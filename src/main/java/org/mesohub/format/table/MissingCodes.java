@@ -1,28 +1,31 @@
 package org.mesohub.format.table;
 
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 
 /** Declared codes for a missing value. Numbers compare as numbers: -999 covers -999.00. */
 final class MissingCodes {
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+]?[0-9]{1,18}(?:[.,][0-9]{0,18})?(?:[eE][-+]?[0-9]{1,2})?");
   private final double[] numbers;
-  private final Set<String> words;
+  private final Set<String> words = new HashSet<>();
 
   MissingCodes(List<String> codes) {
-    List<BigDecimal> parsed = new ArrayList<>();
+    double[] parsed = new double[codes.size()];
+    int count = 0;
     for (String code : codes) {
-      if (code.matches("[-+]?[0-9]{1,18}(?:[.,][0-9]{0,18})?(?:[eE][-+]?[0-9]{1,2})?")) {
-        parsed.add(new BigDecimal(code.replace(',', '.')));
+      words.add(code.toLowerCase(Locale.ROOT));
+      if (NUMBER.matcher(code).matches()) {
+        parsed[count++] = new BigDecimal(code.replace(',', '.')).doubleValue();
       }
     }
-    numbers = parsed.stream().mapToDouble(BigDecimal::doubleValue).toArray();
-    words = codes.stream().map(code -> code.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+    numbers = Arrays.copyOf(parsed, count);
   }
 
   boolean isEmpty() {

@@ -1,12 +1,15 @@
 package org.mesohub.format.table;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,7 @@ public final class Table {
   private final List<String> units;
   private @Nullable List<Heading> headings;
   private @Nullable List<TableRow> rows;
+  private @Nullable Map<String, List<Integer>> byName;
 
   Table(TableSample sample, int headingRow, int firstRow) {
     this(sample, headingRow, firstRow, names(sample, headingRow, firstRow), List.of());
@@ -222,9 +226,19 @@ public final class Table {
     return index == 0 && name(0).startsWith("#") ? name(0).substring(1) : name(index);
   }
 
+  /** Positions of the columns with exactly this name. */
+  @Internal
+  public List<Integer> indexesOf(String name) {
+    if (byName == null) {
+      byName = IntStream.range(0, width()).boxed().collect(Collectors.groupingBy(names::get));
+    }
+    return byName.getOrDefault(name, List.of());
+  }
+
   /** Position of a column by its name, exact or else in any case; -1 if there is none. */
   public int indexOf(String name) {
-    int exact = names.indexOf(name);
+    int exact =
+        byName == null || indexesOf(name).isEmpty() ? names.indexOf(name) : indexesOf(name).get(0);
     for (int i = 0; exact < 0 && i < width(); i++) {
       if (uncommented(i).strip().equalsIgnoreCase(name) || name(i).equalsIgnoreCase(name)) {
         return i;
@@ -297,9 +311,8 @@ public final class Table {
 
   /** The first cells of a column; long ones are truncated. */
   public List<String> values(int index) {
-    return rows().stream()
-        .limit(VALUES_MAX)
-        .map(row -> LongValues.truncate(row.cell(index), VALUE_CHARS_MAX))
-        .toList();
+    String[] cells = new String[Math.min(rows().size(), VALUES_MAX)];
+    Arrays.setAll(cells, i -> LongValues.truncate(rows().get(i).cell(index), VALUE_CHARS_MAX));
+    return Arrays.asList(cells);
   }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -29,6 +30,7 @@ import org.mesohub.observation.VariableDictionary;
  * refuses a detected reading, and gives a warning for a stated one. A doubt never refuses.
  */
 public final class TableEvidence {
+  private static final Pattern READING = Pattern.compile("(air|dew|lwe|wind|relative)_.*");
   private static final int COLUMNS_MAX = 512;
 
   /** Receives the values of one column. */
@@ -167,8 +169,7 @@ public final class TableEvidence {
   }
 
   private static boolean isReading(Column column) {
-    return column.intervalSeconds() == 0
-        && column.variable().matches("(air|dew|lwe|wind|relative)_.*");
+    return column.intervalSeconds() == 0 && READING.matcher(column.variable()).matches();
   }
 
   private void judgeTimes(@Nullable Finding finding) {

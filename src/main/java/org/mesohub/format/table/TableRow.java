@@ -35,12 +35,20 @@ public final class TableRow {
   }
 
   public List<String> cells() {
-    return fields.strings().stream().map(String::strip).toList();
+    List<String> cells = fields.strings();
+    cells.replaceAll(String::strip);
+    return cells;
   }
 
   /** Whether a cell is a number or a time. */
   public boolean hasValues() {
-    return cells().stream().anyMatch(CellKinds::isValue);
+    // Numbers come last, and are cheaper to recognize than times.
+    for (int i = count() - 1; i >= 0; i--) {
+      if (CellKinds.isValue(cell(i))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The first cell that is not empty. */

@@ -177,8 +177,7 @@ public final class TableSample {
   }
 
   private static boolean mayBeHeading(TableRow row) {
-    List<String> cells = row.cells().stream().filter(cell -> !cell.isEmpty()).toList();
-    return cells.size() >= 2 && cells.stream().noneMatch(CellKinds::isValue);
+    return !row.hasValues() && row.cells().stream().filter(cell -> !cell.isEmpty()).count() >= 2;
   }
 
   /** Whether a record is a heading beyond doubt: it has no values, and names a time or station. */

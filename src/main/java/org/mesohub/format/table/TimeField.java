@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.mesohub.observation.Timestamps;
 
 /** The time of each row, from one column or from several that are joined by spaces. */
 public final class TimeField {
+  private static final Pattern AMERICAN = Pattern.compile("(America|US)/.*");
   private static final long LAST_MINUTE = Day.MICROS - 60_000_000L;
   private static final int DATE_SAMPLE = 50;
 
@@ -97,7 +99,7 @@ public final class TimeField {
     if (format.isEmpty()) {
       ZoneId local = context.settings().zone();
       boolean american =
-          known.american || (local != null && local.getId().matches("(America|US)/.*"));
+          known.american || (local != null && AMERICAN.matcher(local.getId()).matches());
       var sample = new TimeSample(texts, context.yearMax(), american);
       TimeSyntax counted = sample.counted();
       syntax =

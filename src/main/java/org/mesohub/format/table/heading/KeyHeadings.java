@@ -18,6 +18,7 @@ import org.mesohub.format.table.time.ZoneNames;
 
 /** Recognizes the headings of the columns that identify a row: station, network and time. */
 public final class KeyHeadings {
+  private static final Pattern NUMBERED = Pattern.compile(".*[0-9].*");
   private static final Map<String, List<String>> LISTS =
       Resources.lines(KeyHeadings.class, "keys.tsv")
           .map(line -> line.split("[\t ]"))
@@ -148,11 +149,11 @@ public final class KeyHeadings {
         ZoneNames.offsetSeconds(
             unit.isEmpty() && prefix >= 0 ? name.substring(prefix) : unit, false);
     // "CET" often means the zone with its summer time, so only UTC and offsets count.
-    boolean exact = (unit.isEmpty() ? name : unit).matches(".*[0-9].*") || offset == 0;
+    boolean exact = NUMBERED.matcher(unit.isEmpty() ? name : unit).matches() || offset == 0;
     if (exact && offset != ClockTime.NO_OFFSET && offset != ZoneNames.AMBIGUOUS) {
       return ZoneOffset.ofTotalSeconds(offset);
     }
     boolean utc = heading.key().endsWith("utc") || heading.key().startsWith("utc");
-    return utc && !heading.key().matches(".*[0-9].*") ? ZoneOffset.UTC : null;
+    return utc && !NUMBERED.matcher(heading.key()).matches() ? ZoneOffset.UTC : null;
   }
 }

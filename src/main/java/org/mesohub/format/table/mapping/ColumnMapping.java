@@ -99,9 +99,11 @@ public record ColumnMapping(
       @Nullable Charset encoding,
       boolean hasHeading) {}
 
+  private static final ColumnMapping EMPTY = parse("", List.of());
+
   /** Throws a {@code FormatException} that names the line. */
   public static ColumnMapping parse(String text) {
-    return parse(text, List.of());
+    return text.isEmpty() ? EMPTY : parse(text, List.of());
   }
 
   /** The mapping of some lines, followed by those of the targets. */

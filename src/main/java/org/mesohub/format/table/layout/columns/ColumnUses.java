@@ -1,7 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +26,7 @@ public final class ColumnUses {
       Pattern.compile(
           "[\\p{Cntrl}\\v\\uFEFF*]| [+|:=] |^\\?$|^\\p{javaWhitespace}|\\p{javaWhitespace}$");
 
+  private static final Pattern WORD = Pattern.compile("\\w+");
   private static final int EXAMPLES = 3;
 
   private final Table table;
@@ -57,8 +57,8 @@ public final class ColumnUses {
     boolean usable =
         !name.isEmpty()
             && hasWrittenNames
-            && Collections.frequency(table.names(), name) == 1
-            && !RESERVED.matcher(name).find();
+            && table.indexesOf(name).size() == 1
+            && (WORD.matcher(name).matches() || !RESERVED.matcher(name).find());
     if (usable) {
       return name;
     }

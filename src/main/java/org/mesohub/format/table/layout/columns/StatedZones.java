@@ -48,7 +48,7 @@ public final class StatedZones {
         .map(NAME::matcher)
         .filter(Matcher::find)
         .map(Matcher::group)
-        .filter(ZoneId.getAvailableZoneIds()::contains)
+        .filter(name -> ZoneId.getAvailableZoneIds().contains(name))
         .filter(name -> !ZoneId.of(name).getRules().equals(given.getRules()))
         .findFirst()
         .ifPresent(

@@ -324,7 +324,7 @@ public final class MappedPlanner {
                 fields.add(Fields.constant(context, column.variable(), column, text)));
     for (String name : List.of("latitude", "longitude", "elevation")) {
       String text = titles.getOrDefault(name, "");
-      if (text.matches("[-+]?[0-9]{1,4}(?:[.,][0-9]{0,14})?")) {
+      if (!text.isEmpty() && text.matches("[-+]?[0-9]{1,4}(?:[.,][0-9]{0,14})?")) {
         fields.add(Fields.constant(context, name, Objects.requireNonNull(PLACES.get(name)), text));
       }
     }

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.mapped;
 
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,8 +27,7 @@ final class UsedColumns {
     if (index < 0) {
       throw References.absent(reference);
     }
-    if (!References.isPosition(reference)
-        && Collections.frequency(table.names(), table.name(index)) > 1) {
+    if (!References.isPosition(reference) && table.indexesOf(table.name(index)).size() > 1) {
       throw new FormatException(
           "the table has two columns '%s'; rename one of them, or map it by its position, $%d"
               .formatted(reference, index + 1));

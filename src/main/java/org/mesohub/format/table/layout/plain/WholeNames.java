@@ -28,6 +28,7 @@ import org.mesohub.observation.VariableDictionary;
 
 /** Reads the headings of a plain table whose words are all known. */
 final class WholeNames {
+  private static final Pattern FRACTION = Pattern.compile("0?[.,][0-9]*[1-9][0-9]*");
   private static final Pattern HUMIDITY = Pattern.compile("(?i)%|humid|humed|feucht|vocht|percent");
 
   /** The columns that only a synonym identifies. */
@@ -134,8 +135,8 @@ final class WholeNames {
     boolean mayBeFraction =
         guess.column().variable().startsWith("relative_humidity")
             && heading.unit().isEmpty()
+            && values.stream().anyMatch(FRACTION.asMatchPredicate())
             && !heading.key().matches(".*(%|pct|percent)")
-            && values.stream().anyMatch(cell -> cell.matches("0?[.,][0-9]*[1-9][0-9]*"))
             && values.stream()
                 .noneMatch(cell -> cell.matches("([2-9]|[1-9][0-9]{1,2})([.,][0-9]*)?"));
     return mayBeFraction
@@ -145,7 +146,7 @@ final class WholeNames {
 
   /** Whether a legend above the table gives RH another meaning, as that of KNMI does: rain. */
   private boolean isDefinedOtherwise(Column column, Heading heading) {
-    if (!column.variable().equals("relative_humidity")) {
+    if (!column.variable().equals("relative_humidity") || table.preamble().isEmpty()) {
       return false;
     }
     Pattern entry = Pattern.compile("[#\\s]*+" + Pattern.quote(heading.name()) + "\\s*+[:=]");

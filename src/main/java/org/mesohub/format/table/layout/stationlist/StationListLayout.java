@@ -69,7 +69,7 @@ public final class StationListLayout implements TableLayout {
   @Override
   public @Nullable Table find(TableSample sample) {
     Table table = sample.likeliest();
-    if (table == null || idColumn(table) < 0) {
+    if (table == null) {
       return null;
     }
     int positions = 0;
@@ -92,7 +92,7 @@ public final class StationListLayout implements TableLayout {
             .filter(one -> POSITION.contains(ColumnGuess.of(one, false, false).column().variable()))
             .count();
     boolean isEnglish = table.indexOfKey(IDS) >= 0 && known >= Math.min(2, positions);
-    if (!isEnglish && (positions < 2 || mayHoldObservations(table))) {
+    if (idColumn(table) < 0 || (!isEnglish && (positions < 2 || mayHoldObservations(table)))) {
       return null;
     }
     boolean namesStations =
