@@ -34,6 +34,10 @@ public final class NumberField implements FieldReader {
       Pattern.compile(
           "[-+]?(?:[0-9]++(?:\\.[0-9]*+)?[eE][-+]?[0-9]++|(?=.{19})[0-9]++(?:\\.[0-9]*+)?)");
 
+  /** The end of an extreme such as {@code 73 °F at 7:42 AM}. */
+  private static final Pattern TIME_OF_EXTREME =
+      Pattern.compile("(?i) at [0-9]{1,2}:[0-9]{2}(?: ?[ap]m)?$");
+
   private static final int WORD_CHARS_MAX = 64;
 
   /** Two numbers of this many digits, and as many decimals, have an exact product. */
@@ -200,6 +204,9 @@ public final class NumberField implements FieldReader {
         out.float32(slot, value);
         return;
       }
+    }
+    if (text.contains(" at ") && column.variable().matches(".*(imum|gust)")) {
+      text = TIME_OF_EXTREME.matcher(text).replaceFirst("");
     }
     int state = numbers.parse(text, possible, column.unit());
     if (state >= 0) {

@@ -76,6 +76,9 @@ final class NumberWords {
         point.chars().forEach(letter -> word.append(letters.charAt("NESW".indexOf(letter))));
         own.put(word.toString(), point);
       }
+      if (letters.equals("NESO")) {
+        own.put("L", "E"); // Portuguese has L beside NE and SE
+      }
       // A lone V may be a variable wind.
       long explained =
           words.stream().filter(word -> own.containsKey(word) && !word.equals("V")).count();

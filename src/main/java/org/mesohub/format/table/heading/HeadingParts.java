@@ -34,6 +34,17 @@ final class HeadingParts {
 
   HeadingParts(Heading heading) {
     read(heading.name());
+    if (!height.isEmpty()
+        && (mayHave("temp") || mayHave("hum"))
+        && AmbiguousHeadings.hasDepth(heading)) {
+      height = "-" + height;
+      tags.remove("extra");
+      tags.put("depth", height);
+    }
+    // A first sensor needs no number; beside rain, a number may count hours.
+    if (unknown.equals(List.of("1")) && !mayHave("rain") && has("air", "outdoor", "wind")) {
+      unknown.clear();
+    }
     if (abbreviations.containsKey("pa")
         && (!heading.unit().isEmpty() || heading.words().get(0).equals("pa"))) {
       // Here PA is the pressure, not its unit.

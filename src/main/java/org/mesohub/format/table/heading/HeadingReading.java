@@ -23,6 +23,7 @@ import org.mesohub.observation.VariableDictionary;
  * @param unexplained the words that the reading does not account for
  * @param isNamed whether a word names the quantity, rather than a letter or the unit
  * @param isWeak whether the heading could as well name something else
+ * @param confirmedBy the variables beside which a likely reading is certain
  */
 public record HeadingReading(
     List<Column> columns,
@@ -32,7 +33,8 @@ public record HeadingReading(
     List<String> unexplained,
     boolean isNamed,
     boolean isOutdoor,
-    boolean isWeak) {
+    boolean isWeak,
+    List<String> confirmedBy) {
   /** How far a reading is trusted, the best first. */
   public enum Use {
     SURE,
@@ -44,7 +46,12 @@ public record HeadingReading(
   }
 
   private record Rule(
-      List<String> needs, List<String> allows, String use, List<String> targets, String reason) {}
+      List<String> needs,
+      List<String> allows,
+      String use,
+      List<String> targets,
+      String reason,
+      List<String> confirmedBy) {}
 
   private record Key(Heading heading, int rowSeconds) {}
 
@@ -52,7 +59,8 @@ public record HeadingReading(
       list("temp dew hum wind speed dir gust press rain");
 
   /** Tags that raise a doubt, but do not name something else. */
-  private static final List<String> NEUTRAL = list("vague chip extra mean height sonic station");
+  private static final List<String> NEUTRAL =
+      list("vague chip extra mean height sonic station side");
 
   private static final Pattern WORD = Pattern.compile("\\p{L}{3,}|\\p{IsIdeographic}+");
 
@@ -68,7 +76,8 @@ public record HeadingReading(
                       list(row[0] + " " + row[1] + " air outdoor probe"),
                       row[2],
                       list(row[3]),
-                      row[4]))
+                      row[4],
+                      row.length > 5 ? list(row[5]) : List.of()))
           .toList();
 
   private static final HeadingMemo<Key, List<HeadingReading>> READINGS =
@@ -173,7 +182,8 @@ public record HeadingReading(
                 List.copyOf(unexplained),
                 isNamed,
                 parts.has("outdoor", "air"),
-                isWeak));
+                isWeak,
+                unexplained.isEmpty() ? rule.confirmedBy : List.of()));
   }
 
   /** Empty if the heading's unit is one of another quantity. */
@@ -181,7 +191,8 @@ public record HeadingReading(
     String[] id = target.split("/", -1);
     String like = VariableDictionary.variable(id[0]).orElseThrow().unit();
     String usual = VariableDictionary.usualLevel(id[0]);
-    String level = usual.isEmpty() || usual.equals(parts.height) ? "" : parts.height;
+    String level =
+        (usual.isEmpty() && !parts.has("depth")) || usual.equals(parts.height) ? "" : parts.height;
     int seconds = id.length > 1 ? Integer.parseInt(id[1]) : parts.seconds;
     // Consoles give a rain rate the unit of an amount.
     boolean lacksHour =

@@ -62,7 +62,8 @@ public final class HeadingVocabulary {
 
   private static Optional<Column> find(Heading heading) {
     return new Name(heading.words(), heading.name().contains(" in "), "", ENTRIES)
-        .column(heading.unit());
+        .column(heading.unit())
+        .filter(column -> !AmbiguousHeadings.isMisread(heading, column));
   }
 
   private static boolean agrees(Column column, String unit) {

@@ -48,7 +48,9 @@ final class HeadingWords {
   static List<String> of(String text) {
     // A capital letter after a height is the side of a mast, as in Spd80mS.
     String spaced =
-        CAMEL.matcher(repaired(text).replaceAll("(?<=[0-9]m)(?=[NS])", " side ")).replaceAll(" ");
+        CAMEL
+            .matcher(repaired(text).replaceAll("(?<=[0-9]m)(?:[NS][EW]?)(?![a-z])", " side "))
+            .replaceAll(" ");
     List<String> tokens = TOKEN.matcher(fold(spaced)).results().map(MatchResult::group).toList();
     List<String> words = new ArrayList<>();
     for (int from = 0; from < tokens.size(); ) {

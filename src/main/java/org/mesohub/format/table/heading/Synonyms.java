@@ -49,7 +49,10 @@ public final class Synonyms {
   private record Key(Heading heading, boolean isSummary) {}
 
   private static final HeadingMemo<Key, Optional<Column>> COLUMNS =
-      new HeadingMemo<>(key -> find(key.heading, key.isSummary));
+      new HeadingMemo<>(
+          key ->
+              find(key.heading, key.isSummary)
+                  .filter(column -> !AmbiguousHeadings.isMisread(key.heading, column)));
 
   private Synonyms() {}
 

@@ -71,6 +71,9 @@ final class MappingParser {
   /** Of the last line {@code columnsOf}. */
   private String station = "";
 
+  /** The fault of the first repeated variable, which only corrections may have. */
+  private @Nullable FormatException repetition;
+
   private int number;
 
   ColumnMapping parse(String text, List<Target> further) {
@@ -82,6 +85,13 @@ final class MappingParser {
       if (!line.isBlank() && !line.strip().startsWith("#")) {
         line(line);
       }
+    }
+    SourceRules source = rules.source(settings.getOrDefault("header", ""));
+    if (repetition != null) {
+      if (!source.detectsColumns()) {
+        throw repetition;
+      }
+      numberSensors();
     }
     further.forEach(this::add);
     Map<String, List<String>> codes = new LinkedHashMap<>();
@@ -99,7 +109,7 @@ final class MappingParser {
             required,
             flags,
             settings(),
-            rules.source(settings.getOrDefault("header", "")),
+            source,
             rules.titles(),
             rules.lines(),
             rules.timing(layout != ColumnMapping.Layout.UNSTATED),
@@ -267,9 +277,14 @@ final class MappingParser {
                     other.column().equals(column)
                         && other.station().equals(station)
                         && rules.periodic.contains(other.reference()) == isPeriodic)) {
-      throw badLine(
-          "maps %s twice; distinguish sensors as in air_temperature[Cel]#1"
-              .formatted(column.variable()));
+      FormatException fault =
+          badLine(
+              "maps %s twice; distinguish sensors as in air_temperature[Cel]#1"
+                  .formatted(column.variable()));
+      if (isConstant || constants.containsKey(column)) {
+        throw fault;
+      }
+      repetition = repetition == null ? fault : repetition;
     }
     if (isConstant) {
       constants.put(column, source);
@@ -282,6 +297,27 @@ final class MappingParser {
       warnings.add(
           "the mapping gives no unit for %s, which stands for %s; write the unit in brackets"
               .formatted(target, ColumnNames.describe(column)));
+    }
+  }
+
+  /** Moves each repeated variable to the next sensor that no line has. */
+  private void numberSensors() {
+    Set<Column> taken = new HashSet<>();
+    targets.forEach(target -> taken.add(target.column().withUnit("")));
+    Set<Column> seen = new HashSet<>();
+    for (int i = 0; i < targets.size(); i++) {
+      Target target = targets.get(i);
+      Column column = target.column();
+      if (!seen.add(column.withUnit(""))) {
+        while (!taken.add(column.withUnit(""))) {
+          column = column.withSensor(column.sensor() + 1);
+        }
+        targets.set(i, target.with(column));
+        values.put(target.reference(), column);
+        warnings.add(
+            "the mapping repeats a variable, so '%s' is a further sensor: %s"
+                .formatted(target.reference(), ColumnNames.describe(column)));
+      }
     }
   }
 

@@ -52,7 +52,8 @@ final class Candidate {
     this.field = field;
     column = field.former().column();
     reading =
-        new HeadingReading(List.of(column), factor, Use.SURE, "", List.of(), true, false, false);
+        new HeadingReading(
+            List.of(column), factor, Use.SURE, "", List.of(), true, false, false, List.of());
     isOwn = field.former().basis() == Basis.NONE;
     if (!isSettled()) {
       List<HeadingReading> all =
@@ -191,6 +192,11 @@ final class Candidate {
     column = column.withUnit(unit);
     isUnitCertain = isCertain;
     unitReason = why;
+  }
+
+  /** The heading without its numbers. */
+  String stem() {
+    return field.heading().key().replaceAll("[0-9]", "");
   }
 
   boolean is(String variable) {

@@ -64,6 +64,7 @@ public final class ColumnMeanings {
           new ArrayList<>(all.stream().filter(one -> !one.isOwn).sorted(PRECEDENCE).toList());
       compare(known);
       known.removeIf(one -> one.isOwn);
+      confirm(known);
       MissingUnits.find(known);
       var sensors = new SensorNumbers();
       for (Candidate one : known) {
@@ -86,7 +87,14 @@ public final class ColumnMeanings {
       if (better == null || one.field.former().basis() != Basis.NONE) {
         continue;
       }
-      if (one.reading.use() == Use.SPARE) {
+      if (better.reason.isEmpty()
+          && better.field.heading().key().contains("1")
+          && (one.reading.isOutdoor() || one.quantity().startsWith("wind"))
+          && one.reading.use() == Use.SURE
+          && String.join(" ", one.reading.unexplained()).matches("[2-4]")
+          && one.stem().equals(better.stem())) {
+        one.reason = ""; // AirTemp2 beside AirTemp1
+      } else if (one.reading.use() == Use.SPARE) {
         one.isOwn = better.reading.use() != Use.SPARE || one.quantity().equals("rain");
       } else if (one.is(GUST)
           && AmbiguousHeadings.isMaximumWind(one.field.heading())
@@ -100,6 +108,24 @@ public final class ColumnMeanings {
         one.isOwn =
             one.field.heading().key().contains("rain")
                 && better.field.heading().key().contains("precip");
+      }
+    }
+  }
+
+  /** Settles a column such as "Speed" beside a gust, unless another may have its quantity. */
+  private static void confirm(List<Candidate> known) {
+    Set<String> certain = new HashSet<>();
+    Map<String, Integer> rivals = new HashMap<>();
+    for (Candidate one : known) {
+      rivals.merge(one.quantity(), one.isWeak ? 0 : 1, Integer::sum);
+      if (one.reason.isEmpty()) {
+        certain.add(one.column.variable());
+      }
+    }
+    for (Candidate one : known) {
+      if (rivals.getOrDefault(one.quantity(), 0) == 1
+          && one.reading.confirmedBy().stream().anyMatch(certain::contains)) {
+        one.reason = "";
       }
     }
   }

@@ -72,6 +72,11 @@ final class MappedTimes {
                 ReadOption.INTERVAL, "the times mark the start of an interval of unknown length"));
       }
       field.shift(seconds);
+      table
+          .context()
+          .note(
+              "each time marks the start of an interval, and is stored as its end, %d s later"
+                  .formatted(seconds));
     }
   }
 

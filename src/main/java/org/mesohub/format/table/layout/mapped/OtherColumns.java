@@ -18,6 +18,7 @@ import org.mesohub.format.table.layout.columns.Meaning;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.RowPeriod;
+import org.mesohub.format.table.layout.columns.UnknownColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.observation.Column;
@@ -63,6 +64,10 @@ record OtherColumns(FoundTable found, ColumnMapping profile, Proposals proposals
       } else if (proposals.takes(reference, isScaled ? meaning.atMostLikely() : meaning, period)) {
         certain.put(index, meaning.column());
       }
+    }
+    if (named.isEmpty() && certain.isEmpty()) {
+      UnknownColumns.ask(table, others, found.report.uses, proposals);
+      UnknownColumns.warn(table, proposals);
     }
     if (!proposals.questions().isEmpty()) {
       table.warn(

@@ -4,7 +4,9 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,6 +21,7 @@ import org.mesohub.format.table.TableEvidence;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.layout.columns.ColumnUses;
+import org.mesohub.format.table.layout.columns.UnknownColumns;
 import org.mesohub.format.table.layout.mapped.FoundTable;
 import org.mesohub.format.table.layout.mapped.MappedPlanner;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
@@ -34,6 +37,9 @@ import org.mesohub.observation.Column;
  */
 public final class MappingDraft {
   private static final int REASONS_SHOWN = 3;
+
+  /** Headings of a Netatmo base station. */
+  private static final List<String> INDOOR_MODULE = List.of("CO2", "Noise");
 
   /** The same decisions as data. */
   public final ColumnUses uses;
@@ -248,15 +254,36 @@ public final class MappingDraft {
 
   /** Has the complete mapping planned, or throws the {@link #refusal}. */
   public TableSection execute() {
+    if (!corrections.hasTargets() && !found.export.hasKeys()) {
+      askAboutUnknown();
+    }
     if (hasQuestions()) {
       throw refusal();
     }
     TableSection section =
         MappedPlanner.open(ColumnMapping.parse(String.join("\n", complete), targets), found);
     corrections.mapping.warnings().forEach(found.table::warn);
+    if (found.table.names().containsAll(INDOOR_MODULE)
+        && targets.stream().anyMatch(one -> one.column().variable().equals("relative_humidity"))) {
+      found.table.warn(
+          "'CO2' and 'Noise' suggest an indoor module, but relative_humidity and air_temperature are for outdoor air; if it is one, put the file again with --replace and a --mapping that gives those columns other names");
+    }
     found.table.context().sink().table(() -> uses.build(printed()));
     corrections.proposals.report();
     return section;
+  }
+
+  private void askAboutUnknown() {
+    if (targets.stream().map(Target::column).noneMatch(UnknownColumns::isMeasurement)) {
+      Map<Integer, Column> stored = new TreeMap<>();
+      targets.forEach(
+          one -> stored.put(References.find(found.table, one.reference()), one.column()));
+      stored.remove(-1); // the names of a long table
+      UnknownColumns.ask(found.table, stored, uses, corrections.proposals);
+      if (!hasQuestions() && !stored.isEmpty()) {
+        UnknownColumns.warn(found.table, corrections.proposals);
+      }
+    }
   }
 
   private String printed() {

@@ -134,6 +134,27 @@ class ColumnMeaningsTest {
   }
 
   @Test
+  void otherColumnsConfirmAShortHeadingThatHasNoRival() {
+    assertThat(read("Daily(mm)=2", "Rain Rate(mm/hr)=0"))
+        .startsWith("CERTAIN precipitation_since_local_midnight[mm]");
+    assertThat(read("Daily(mm)=2", "temp_c=9"))
+        .startsWith("LIKELY precipitation_since_local_midnight[mm]");
+    assertThat(read("Velocità (m/s)=2", "Gust (m/s)=4")).startsWith("CERTAIN wind_speed[m/s]");
+    assertThat(read("Velocità (m/s)=2", "Gust (m/s)=4", "Wind (m/s)=3"))
+        .startsWith("LIKELY wind_speed[m/s]#1");
+    assertThat(read("Velocità=2", "Gust (m/s)=4")).startsWith("LIKELY wind_speed[m/s]");
+    assertThat(read("DHT22 Temp (°C)=9", "Wind (m/s)=3"))
+        .startsWith("CERTAIN air_temperature[Cel]");
+  }
+
+  @Test
+  void numberedSensorsAreCertainBesideTheFirst() {
+    assertThat(read("AirTemp2 (°C)=9", "AirTemp1 (°C)=9"))
+        .containsExactly("CERTAIN air_temperature[Cel]#1", "CERTAIN air_temperature[Cel]");
+    assertThat(read("AirTemp2 (°C)=9")).containsExactly("LIKELY air_temperature[Cel]");
+  }
+
+  @Test
   void hundredthsAreScaled() {
     assertThat(meanings(RowPeriod.INSTANT, "Rain (0.01 in)=12", "Rain (1/100 mm)=12"))
         .extracting(Meaning::factor)

@@ -1,0 +1,60 @@
+package org.mesohub.format.table.layout.columns;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.mesohub.format.Question;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.mapping.Target;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.VariableDictionary;
+
+/** Asks what the numbers of a table are if none of its headings names a measurement. */
+public final class UnknownColumns {
+  private static final int QUESTIONS_MAX = 20;
+  private static final Set<String> OF_STATION =
+      Set.of("latitude", "longitude", "surface_altitude", "battery_voltage");
+
+  private UnknownColumns() {}
+
+  /**
+   * @param stored the table's value columns by position
+   */
+  public static void ask(
+      Table table, Map<Integer, Column> stored, ColumnUses uses, Proposals proposals) {
+    if (proposals.questions().stream().anyMatch(one -> one.proposal().contains("["))) {
+      return; // a variable is proposed
+    }
+    List<String> asked = proposals.questions().stream().map(Question::column).toList();
+
+    stored.entrySet().stream()
+        .filter(
+            one -> one.getValue().unit().isEmpty() && !asked.contains(uses.reference(one.getKey())))
+        .filter(one -> CellKinds.content(table.values(one.getKey())) == CellKinds.Content.NUMBERS)
+        .limit(QUESTIONS_MAX)
+        .forEach(one -> proposals.add(question(uses.reference(one.getKey()), one.getValue())));
+  }
+
+  /** Warns of such a table if no question does. */
+  public static void warn(Table table, Proposals proposals) {
+    if (proposals.questions().isEmpty()) {
+      table.warn(
+          "no heading names a known variable, so all columns were stored under their own names: use --mapping to name their variables");
+    }
+  }
+
+  public static boolean isMeasurement(Column column) {
+    return !OF_STATION.contains(column.variable())
+        && VariableDictionary.variable(column.variable()).isPresent();
+  }
+
+  private static Question question(String reference, Column own) {
+    return Question.ofColumn(
+        reference,
+        "no heading names a known measurement: give '%s' a variable, such as air_temperature[Cel], or keep it"
+            .formatted(reference),
+        "",
+        List.of(new Question.Choice(Target.line(own, reference), "keep it as it is")));
+  }
+}
