@@ -47,6 +47,9 @@ public final class MappingDraft {
   public final MappingOverrides corrections;
   final FoundTable found;
 
+  /** Whether even known variables are stored under their own names. */
+  public boolean keepsOwnNames;
+
   private final List<Supplier<String>> offered = new ArrayList<>();
   private final Set<String> complete = new LinkedHashSet<>();
   private final Set<String> options = new LinkedHashSet<>();
@@ -254,7 +257,7 @@ public final class MappingDraft {
 
   /** Has the complete mapping planned, or throws the {@link #refusal}. */
   public TableSection execute() {
-    if (!corrections.hasTargets() && !found.export.hasKeys()) {
+    if (!corrections.hasTargets() && !found.export.hasKeys() && !keepsOwnNames) {
       askAboutUnknown();
     }
     if (hasQuestions()) {

@@ -108,12 +108,6 @@ final class PlainColumns {
           unknown,
           "Name the variable and unit of each column above, as in:",
           "# air_temperature[Cel] = COLUMN");
-    } else if (proposed.isEmpty()
-        && !draft.hasQuestions()
-        && guesses.values().stream().allMatch(guess -> guess.basis() == Basis.NONE)) {
-      table.warn(
-          unknown
-              + ", so all columns were stored under their own names: use --mapping to name their variables");
     }
   }
 

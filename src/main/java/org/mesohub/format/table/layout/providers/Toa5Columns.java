@@ -83,6 +83,7 @@ final class Toa5Columns {
                 .anyMatch(i -> LoggerColumns.isAggregate(processing(i)));
     boolean mayBeDaily = lacksInterval && Math.floorMod(clockMicros[0], Day.MICROS) == 0;
     this.prefix = mayBeDaily ? name + "_" : "";
+    draft.keepsOwnNames = mayBeDaily;
     if (lacksInterval) {
       sink.warn(
           "neither the name of table '%s' nor its one record shows its interval, so its averages and totals %s; pass --table-interval"
