@@ -47,6 +47,18 @@ class UnnamedColumnsTest {
   }
 
   @Test
+  void aTruncatedMinuteIsRejected() {
+    assertThat(
+            TextInput.of(
+                    "temp_c,time", "1,2024-05-01 09:20", "2,2024-05-01 09:30", "3,2024-05-01 09:4")
+                .station("S")
+                .zone("UTC")
+                .read()
+                .rejects)
+        .hasSize(1);
+  }
+
+  @Test
   void anIndoorModuleGetsAWarning() {
     assertThat(table("CO2,Humidity,Noise", "600,45,38").read().warnings)
         .anyMatch(text -> text.contains("indoor module"));

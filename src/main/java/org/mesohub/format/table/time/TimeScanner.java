@@ -257,8 +257,10 @@ public final class TimeScanner {
     } else if (width > 2) {
       return false;
     } else if (skipOne(":.h")) {
+      // A clock that pads its hour pads its minute, so 09:4 is cut off.
+      boolean isPadded = width == 2 && hour < 10;
       minute = number();
-      if (!isClockPart()) {
+      if (!isClockPart() || (isPadded && width == 1 && at == end)) {
         return false;
       }
       if (skipOne(":.")) {

@@ -117,17 +117,21 @@ public final class ColumnMeanings {
     Set<String> certain = new HashSet<>();
     Map<String, Integer> rivals = new HashMap<>();
     for (Candidate one : known) {
-      rivals.merge(one.quantity(), one.isWeak ? 0 : 1, Integer::sum);
+      rivals.merge(rivalry(one), one.isWeak ? 0 : 1, Integer::sum);
       if (one.reason.isEmpty()) {
         certain.add(one.column.variable());
       }
     }
     for (Candidate one : known) {
-      if (rivals.getOrDefault(one.quantity(), 0) == 1
+      if (rivals.getOrDefault(rivalry(one), 0) == 1
           && one.reading.confirmedBy().stream().anyMatch(certain::contains)) {
         one.reason = "";
       }
     }
+  }
+
+  private static String rivalry(Candidate one) {
+    return one.quantity().equals("rain") ? "rain" : one.column.variable();
   }
 
   private static Meaning meaning(Candidate one, RowPeriod period, Set<Column> taken) {

@@ -135,6 +135,9 @@ class ColumnMeaningsTest {
 
   @Test
   void otherColumnsConfirmAShortHeadingThatHasNoRival() {
+    assertThat(read("Relative(hPa)=1020", "Absolute(hPa)=1001", "temp_c=9"))
+        .startsWith(
+            "CERTAIN air_pressure_at_mean_sea_level[hPa]", "CERTAIN surface_air_pressure[hPa]");
     assertThat(read("Daily(mm)=2", "Rain Rate(mm/hr)=0"))
         .startsWith("CERTAIN precipitation_since_local_midnight[mm]");
     assertThat(read("Daily(mm)=2", "temp_c=9"))
