@@ -31,7 +31,7 @@ class FieldFilesTest {
     assertThat(rows).hasSize(188);
     assertThat(rows.get(0))
         .startsWith("some_site 2016-01-09T15:30:00Z")
-        .contains("Spd80mN[m/s]/600s=8.37", "air_temperature[Cel]=0.711");
+        .contains("wind_speed[m/s]@80/600s=8.37", "air_temperature[Cel]=0.711");
   }
 
   @Test
