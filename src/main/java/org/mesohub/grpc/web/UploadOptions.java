@@ -52,10 +52,10 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
           "sheet",
           "dry-run",
           "preview",
-          "strict",
-          "replace",
           "accept",
-          "remember");
+          "remember",
+          "strict",
+          "replace");
 
   private static final Map<String, String> ALIASES =
       Map.of("timeFormat", "time-format", "tableInterval", "table-interval", "dryRun", "dry-run");

@@ -59,6 +59,7 @@ class UploadOptionsTest {
                 .setIntervalS(600)
                 .setDryRun(true)
                 .setReplace(true)
+                .setReportQuestions(true)
                 .build());
     assertThat(header("timeFormat=x&dryRun=1")).isEqualTo(header("time-format=x&dry-run"));
     assertThat(header("dry-run=false").getDryRun()).isFalse();
