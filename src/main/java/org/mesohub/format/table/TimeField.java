@@ -49,6 +49,7 @@ public final class TimeField {
   private long formerUntilMicros = Long.MIN_VALUE;
   private int formerOffsetSeconds;
   private @Nullable Predicate<TableRow> endsDay;
+  private boolean ignoresTimeOfDay;
   private boolean sawShortYear;
   private @Nullable Question formatQuestion;
   private String orderNote = "";
@@ -230,6 +231,10 @@ public final class TimeField {
     return this;
   }
 
+  public void ignoreTimeOfDay() {
+    ignoresTimeOfDay = true;
+  }
+
   /** Moves the rows that summarize a day from its 00:00 to its 23:59. */
   public TimeField atEndOfDay(Predicate<TableRow> isSummary) {
     endsDay = isSummary;
@@ -344,6 +349,9 @@ public final class TimeField {
   }
 
   private long toUtc(TableRow row, byte[] b, int from, int to) {
+    if (ignoresTimeOfDay) {
+      parsed.shownMicros -= Math.floorMod(parsed.shownMicros, Day.MICROS);
+    }
     if (endsDay != null && parsed.shownMicros % Day.MICROS == 0 && endsDay.test(row)) {
       parsed.shownMicros += LAST_MINUTE;
     }

@@ -104,16 +104,17 @@ public final class ClockSteps extends Steps {
           hasBareDates || nextDays >= 27,
           daily);
     }
+    Choice byDate = new Choice(daily.value() + "\nstamp : date", daily.label());
     if (nextDays >= 2 && 3 * nextDays > 2 * steps && 10 * midnights >= steps && midnights < steps) {
       return Finding.doubt(
           "the rows are one a day, and some have only a date, like daily summaries, but were read as readings",
-          daily);
+          byDate);
     }
     // Some consoles show midnight UTC as local time.
     return areDaily && byHour[0] + byHour[1] + byHour[2] == steps
         ? Finding.doubt(
             "the rows are one a day, soon after midnight, like daily summaries, but were read as readings",
-            daily)
+            byDate)
         : null;
   }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param hoursColumn the column with each row's interval in hours; empty for none
  * @param periodic the columns whose values cover that interval
  * @param isDaily whether each row summarizes its date or month, in all columns
- * @param isDated whether each row's date is stored with it
+ * @param isDated whether the times stand for dates; a summary's time of day is then ignored
  * @param marksStart whether a time is the start of the interval
  * @param isStandardTime whether the clock ignores daylight saving time
  * @param formerZone the offset of the times before {@code formerUntilYear}; null for none

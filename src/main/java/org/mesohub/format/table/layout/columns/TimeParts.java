@@ -129,7 +129,12 @@ record TimeParts(Table table) {
           : !table.isMostly(index, cell -> !cell.startsWith("-"))) {
         index = after(last, "mm?", 59);
       }
-      if (index < 0 || indexes.contains(index)) {
+      // Away from the hour, "minutes" and "seconds" are durations.
+      boolean isDuration =
+          index >= 0
+              && index != last + 1
+              && table.heading(index).key().matches("minut(es|os|en)|seconds");
+      if (index < 0 || isDuration || indexes.contains(index)) {
         break;
       }
       indexes.add(index);

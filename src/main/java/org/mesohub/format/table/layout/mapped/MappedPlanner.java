@@ -193,6 +193,9 @@ public final class MappedPlanner {
                 new TimeColumns(IntStream.of(times).boxed().toList(), "").field(table))
             : new MappedTimes(
                 table, mapping.timing(), zone == null ? defined : MappedTimes.zone(zone), times);
+    if (mapping.timing().isDaily() && mapping.timing().isDated()) {
+      clock.field.ignoreTimeOfDay();
+    }
     if (found.export.isCsv()) {
       clock.field.orUtc();
     }
@@ -265,7 +268,7 @@ public final class MappedPlanner {
   private List<FieldReader> completed(List<FieldReader> values, MappedTimes clock) {
     List<FieldReader> all = new ArrayList<>(values);
     all.addAll(hasLayout ? constants() : leading);
-    if (mapping.timing().isDated()) {
+    if (mapping.timing().isDaily() || mapping.timing().isDated()) {
       all.add(new SummaryDate(clock.field));
     }
     return all;

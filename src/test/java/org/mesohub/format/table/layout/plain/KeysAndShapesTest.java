@@ -216,6 +216,12 @@ class KeysAndShapesTest {
   }
 
   @Test
+  void a_duration_in_minutes_is_no_part_of_the_time() {
+    assertThat(table("year,month,day,hour,temp_c,minutes", "2024,5,1,10,8.5,42").rows().get(0))
+        .contains("T10:00:00");
+  }
+
+  @Test
   void daily_rows_of_which_some_have_a_time_of_day_are_asked_about() {
     var input =
         table(
@@ -225,10 +231,10 @@ class KeysAndShapesTest {
             "2024-05-03 19:46,3",
             "2024-05-04 19:41,4");
 
-    assertThat(input.questions().toString()).contains("interval : day");
-    assertThat(input.answered("interval : day").rows())
+    assertThat(input.questions().toString()).contains("interval : day\nstamp : date");
+    assertThat(input.answered("interval : day", "stamp : date").rows())
         .hasSize(4)
-        .allMatch(row -> row.contains("/86400s"));
+        .allMatch(row -> row.contains("T23:59") && row.contains("/86400s"));
   }
 
   @Test
