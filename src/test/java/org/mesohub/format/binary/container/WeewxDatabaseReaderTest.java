@@ -88,7 +88,11 @@ class WeewxDatabaseReaderTest {
     assertThat(read(Archives.zstd(Archives.tar(Archives.files("weewx.sdb", bytes)))).rows())
         .isEqualTo(rows);
     for (String dump :
-        List.of(DUMP.replace("NULL", ""), DUMP.replace(',', '\t'), DUMP.replace("NULL", "\\N"))) {
+        List.of(
+            "Garden station\n\n" + DUMP,
+            DUMP.replace("NULL", ""),
+            DUMP.replace(',', '\t'),
+            DUMP.replace("NULL", "\\N"))) {
       assertThat(TextInput.of(dump).station("W").read().rows()).isEqualTo(rows);
     }
     String message =

@@ -44,7 +44,7 @@ public final class WeewxLayout implements TableLayout {
 
   @Override
   public @Nullable Table find(TableSample sample) {
-    return sample.find(1, WeewxColumns::isArchive);
+    return sample.find(WeewxColumns::isArchive);
   }
 
   @Override
