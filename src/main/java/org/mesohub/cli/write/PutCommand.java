@@ -65,6 +65,7 @@ public final class PutCommand extends ClientCommand {
   private final AtomicLong withoutPosition = new AtomicLong();
   private final AtomicInteger filesDone = new AtomicInteger();
   private final SeenMessages printed = new SeenMessages();
+  private final ReadingChanges readings = new ReadingChanges();
 
   /** Null unless a person can be asked. */
   private @Nullable PutDialog dialog;
@@ -444,7 +445,12 @@ public final class PutCommand extends ClientCommand {
   private int report(ProgressMeter meter, String file, PutResponse done) {
     filesDone.incrementAndGet();
     withoutPosition.addAndGet(done.getWithoutPosition());
-    meter.aside(() -> PutReport.print(console, file, withNewNotes(done), json, dryRun));
+    String remedy = "undo its put with 'mesohub revert --put ID', and put it with a --mapping";
+    PutResponse shown =
+        options.accept
+            ? done.toBuilder().addAllWarnings(readings.add(file, done, remedy)).build()
+            : done;
+    meter.aside(() -> PutReport.print(console, file, withNewNotes(shown), json, dryRun));
     boolean lostAny = done.getRejected() + done.getRejectedCells() > 0;
     return (strict && lostAny) || PutReport.isUnreadable(done) ? ExitCode.PARTIAL : ExitCode.OK;
   }

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
@@ -125,7 +126,9 @@ final class PutDialog {
       PutResponse done,
       Function<PutHeader, PutResponse> send) {
     boolean replace =
-        done.getOtherReadingsCount() > 0 && confirm(file + ": replace the earlier reading now?");
+        done.getOtherReadingsCount() > 0
+            && canRevert(file, done)
+            && confirm(file + ": replace the earlier reading now?");
     boolean remember =
         answeredFiles.remove(file)
             && !header.getRemember()
@@ -155,6 +158,17 @@ final class PutDialog {
                   : ": stored, but the answers may not be remembered")
               + "; put the file again with the same answers");
       throw e;
+    }
+  }
+
+  private boolean canRevert(String file, PutResponse done) {
+    try {
+      RevertCommand.checkPut(console, client, done.getOtherReadings(0));
+      return true;
+    } catch (CallException e) {
+      console.message(
+          file + ": stored, but the earlier reading cannot be reverted: " + e.getMessage());
+      return false;
     }
   }
 

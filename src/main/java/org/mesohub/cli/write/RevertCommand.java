@@ -97,6 +97,13 @@ public final class RevertCommand extends ClientCommand {
     }
   }
 
+  /** Throws if the node would refuse {@link #revertPut}. */
+  static void checkPut(Console console, NodeClient client, String id) {
+    var command = new RevertCommand(console);
+    command.put = id;
+    send(client, command.request().toBuilder().setDryRun(true).build());
+  }
+
   /** Acts as {@code revert --put ID --yes}. */
   static void revertPut(Console console, NodeClient client, String id) {
     var command = new RevertCommand(console);

@@ -215,7 +215,7 @@ public final class TableEvidence {
       table.context().sink().contradicted(question);
       String remedy = finding.proposes() ? " with " + question.describe(question.proposal()) : "";
       table.warn(
-          "%s; it was stored as stated: if that is wrong, correct it%s and put the file with --replace"
+          "%s; it was stored as stated: if that is wrong, undo this put with 'mesohub revert --put ID', correct it%s and put the file again"
               .formatted(question.reason(), remedy));
     } else {
       if (finding.isDecisive() || !questions.containsKey(question.column())) {

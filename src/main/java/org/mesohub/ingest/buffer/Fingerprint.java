@@ -36,9 +36,8 @@ public final class Fingerprint {
         : source;
   }
 
-  public static int nameHash(PutOptions put) {
-    return List.of(fileName(put.source()), put.defaultNetwork(), put.hints().settings().sheets())
-        .hashCode();
+  public static int nameHash(PutOptions put, String network) {
+    return List.of(fileName(put.source()), network, put.hints().settings().sheets()).hashCode();
   }
 
   /** Prepares {@link #differsFrom}; must precede the input. */
@@ -109,7 +108,7 @@ public final class Fingerprint {
     if (columns.isEmpty()) {
       return TableReading.getDefaultInstance();
     }
-    var record = TableReading.newBuilder().setNameHash(nameHash(put));
+    var record = TableReading.newBuilder().setNameHash(nameHash(put, put.defaultNetwork()));
     if (put.hints().settings().contextBytes() == 0) {
       record.setBytes(bytes).setContentHash(content.getValue());
       record.setRows(rows).setReadingHash(reading);

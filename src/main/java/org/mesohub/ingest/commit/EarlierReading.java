@@ -27,10 +27,15 @@ public record EarlierReading(
         : List.of();
   }
 
-  public static String warning(List<String> toRevert) {
-    return "this file, or its beginning, was stored before under other columns, stations or times, and that reading stays; if it is wrong, "
+  public static String warning(List<EarlierReading> others) {
+    List<String> toRevert = toRevert(others);
+    return "this file, or its beginning, was stored before under other columns, stations or times (commit %d), and that reading stays; it may be right, as for two stations with equal files; only if it is wrong, "
+            .formatted(others.get(0).commit())
         + (toRevert.size() == 1
             ? "run 'mesohub revert --put %s --yes' and repeat this put".formatted(toRevert.get(0))
-            : "put the file with --replace, which also removes what other files of the same name stored");
+            : toRevert.isEmpty()
+                ? "put the file with --replace, which also removes what other files of the same name stored, in any network"
+                : "run 'mesohub revert --put ID --yes' for each of %s, and repeat this put"
+                    .formatted(String.join(", ", toRevert)));
   }
 }

@@ -60,8 +60,10 @@ public record SourceCleanup(
    * What a replacement has to remove.
    *
    * @param days the days with versions of the source
+   * @param others the stations that lose values and are not in the input, in order
    */
-  public record Survey(Set<Day> days, long deletedRows, long correctedRows) {
+  public record Survey(
+      Set<Day> days, long deletedRows, long correctedRows, List<StationKey> others) {
     public boolean isEmpty() {
       return deletedRows + correctedRows == 0;
     }
@@ -134,9 +136,19 @@ public record SourceCleanup(
     var ranges = new DeletionRanges(TOMBSTONES_MAX, SELECTORS_MAX);
     var corrected = new DayTally();
     Set<Day> days = new HashSet<>();
+    Set<StationKey> affected = new HashSet<>();
     try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
+      Set<StationKey> inInput = new HashSet<>();
+      VersionCursor noting =
+          () -> {
+            VersionBatch window = windows.next();
+            for (int row = 0; window != null && row < window.rows().rows(); row++) {
+              inInput.add(window.rows().stationAt(row));
+            }
+            return window;
+          };
       var removal =
-          new SourceRemoval(source, lastCommit, windows, stored.rank(), put.scope()::permits)
+          new SourceRemoval(source, lastCommit, noting, stored.rank(), put.scope()::permits)
               .withRenamed(state.edits().ledger().renames().renamed());
       for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
         Day day = entry.getKey();
@@ -148,6 +160,9 @@ public record SourceCleanup(
         try (VersionCursor versions = stored.of(day, entry.getValue())) {
           for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
             VersionBatch corrections = removal.next(batch, ranges);
+            if (corrections != null) {
+              affected.addAll(corrections.rows().stations());
+            }
             if (corrections != null && upload != null) {
               corrected.changed(corrections.rows(), new boolean[corrections.rows().rows()]);
               upload.add(corrections);
@@ -163,7 +178,14 @@ public record SourceCleanup(
                     + " period with mesohub delete, then put the files of that period again")
                 .formatted(ranges.rows(), source, TOMBSTONES_MAX, SELECTORS_MAX));
       }
-      return new Plan(new Survey(days, ranges.rows(), removal.correctedRows()), corrected, deleted);
+      deleted.values().forEach(affected::addAll);
+      while (!affected.isEmpty() && noting.next() != null) {
+        // The rest of the input may have further stations.
+      }
+      affected.removeAll(inInput);
+      List<StationKey> others = affected.stream().sorted().toList();
+      return new Plan(
+          new Survey(days, ranges.rows(), removal.correctedRows(), others), corrected, deleted);
     }
   }
 

@@ -18,6 +18,7 @@ import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.ingest.commit.SourceCleanup;
 import org.mesohub.ingest.commit.SourceCleanup.Survey;
+import org.mesohub.observation.StationKey;
 
 /**
  * A put that replaces what its source stored before. It is not one commit: the rows are stored
@@ -34,6 +35,8 @@ public record ReplacingPut(
     Executor workers) {
   /** Attempts that run concurrently with other commits, before falling back to excluding them. */
   private static final int CONCURRENT_ATTEMPTS = 3;
+
+  private static final int NAMES_MAX = 10;
 
   /** Stores the rows, removes the source's obsolete values and closes the rows. */
   public CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows) {
@@ -126,6 +129,9 @@ public record ReplacingPut(
               .formatted(
                   options.source(), rows(survey.deletedRows()), rows(survey.correctedRows())));
     }
+    if (!survey.others().isEmpty() && (options.dryRun() || commit > 0)) {
+      warnings.add(0, otherStations(options, survey.others(), commit));
+    }
     return new PutOutcome(
         put.stored(),
         put.unchanged(),
@@ -144,6 +150,25 @@ public record ReplacingPut(
         put.withoutPosition(),
         new PutFindings(
             put.findings().rejectedCells(), notes, warnings, null, put.findings().extent()));
+  }
+
+  private static String otherStations(PutOptions options, List<StationKey> others, long commit) {
+    return "--replace %s values that files named %s stored for stations that are not in this one (%d; networks: %s): %s; if those are right, %s, and undo only the wrong put with 'mesohub revert --put ID' before you put the file again"
+        .formatted(
+            options.dryRun() ? "would remove" : "removed",
+            options.source(),
+            others.size(),
+            some(others.stream().map(StationKey::network).distinct().toList()),
+            some(others.stream().map(StationKey::toString).toList()),
+            options.dryRun()
+                ? "omit --replace"
+                : "run 'mesohub revert --commit %d --yes'".formatted(commit));
+  }
+
+  private static String some(List<String> names) {
+    return names.size() > NAMES_MAX
+        ? String.join(", ", names.subList(0, NAMES_MAX)) + ", ..."
+        : String.join(", ", names);
   }
 
   private static String rows(long count) {

@@ -104,6 +104,7 @@ public final class StreamingPutSession implements PutSession {
   private String format = "";
   private Set<String> networks = Set.of();
   private List<EarlierReading> earlier = List.of();
+  private EarlierColumns earlierColumns = EarlierColumns.NONE;
   private List<String> otherReadings = List.of();
   private List<Piece> buffered = new ArrayList<>();
   private int bufferedBytes;
@@ -275,6 +276,7 @@ public final class StreamingPutSession implements PutSession {
   @Override
   public Future<PutOutcome> finish() {
     return commit()
+        .compose(this::warnOfEarlierColumns)
         .compose(this::remember)
         .recover(
             failure ->
@@ -283,6 +285,16 @@ public final class StreamingPutSession implements PutSession {
                     : Future.succeededFuture(
                         new PutOutcome(0, 0, 0, 0, 0, 0, putId, "", false, 0, 0, List.of())))
         .map(this::withQuestions);
+  }
+
+  /** The put is committed, so a failed lookup must not fail it. */
+  private Future<PutOutcome> warnOfEarlierColumns(PutOutcome outcome) {
+    return earlierColumns.suspects(outcome).isEmpty()
+        ? Future.succeededFuture(outcome)
+        : shared
+            .workers
+            .executeBlocking(() -> earlierColumns.addTo(outcome, readerOptions.answers()), false)
+            .otherwise(outcome);
   }
 
   private Future<PutOutcome> remember(PutOutcome outcome) {
@@ -496,7 +508,9 @@ public final class StreamingPutSession implements PutSession {
         earlier.stream().filter(one -> collector.fingerprint().differsFrom(one.reading())).toList();
     if (!others.isEmpty()) {
       otherReadings = EarlierReading.toRevert(others);
-      info = info.with(List.of(), List.of(EarlierReading.warning(otherReadings)));
+      info = info.with(List.of(), List.of(EarlierReading.warning(others)));
+    } else if (info.reading().getBytes() > 0 && !replaces() && rows.rows() > 0) {
+      earlierColumns = EarlierColumns.of(rows, options.answering());
     }
     return new Prepared(info, rows, ticket == null ? null : PutFootprint.of(info, rows));
   }

@@ -1,14 +1,18 @@
 package org.mesohub.ingest.undo;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.mesohub.api.PutOptions;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Journal;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Reversals;
 import org.mesohub.ingest.buffer.Fingerprint;
 import org.mesohub.ingest.commit.EarlierReading;
@@ -29,7 +33,7 @@ public final class OtherReadings {
   private int count;
   private long indexed;
 
-  /** Those that are not reverted, newest first. */
+  /** Those that are not reverted, under any name that the network has had, newest first. */
   public synchronized List<EarlierReading> of(PutOptions put, CatalogueState state) {
     Journal journal = state.retention().journal();
     for (long commit : journal.records().tailMap(indexed, false).keySet()) {
@@ -40,10 +44,29 @@ public final class OtherReadings {
       indexed = commit;
     }
     List<Reversal> reverts = state.retention().reversals().active();
-    return puts.getOrDefault(Fingerprint.nameHash(put), new ArrayDeque<>()).stream()
+    Map<String, String> former = NameRegisters.former(state.registers());
+    UnaryOperator<String> current = name -> former.getOrDefault(name, name);
+    String network = current.apply(put.defaultNetwork());
+    List<EarlierReading> named =
+        Stream.concat(Stream.of(network), former.keySet().stream())
+            .filter(name -> current.apply(name).equals(network))
+            .distinct()
+            .flatMap(
+                name ->
+                    puts.getOrDefault(Fingerprint.nameHash(put, name), new ArrayDeque<>()).stream())
+            .sorted(Comparator.comparingLong(EarlierReading::commit).reversed())
+            .toList();
+    long replaced =
+        named.stream()
+            .filter(one -> one.reading().getReplaces())
+            .mapToLong(EarlierReading::commit)
+            .max()
+            .orElse(0);
+    return named.stream()
+        .filter(one -> one.commit() >= replaced)
         .filter(
             one -> Fingerprint.fileName(one.source()).equals(Fingerprint.fileName(put.source())))
-        .filter(one -> one.networks().stream().allMatch(put.scope()::permits))
+        .filter(one -> one.networks().stream().map(current).allMatch(put.scope()::permits))
         .filter(
             one ->
                 reverts.stream()

@@ -16,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -40,6 +41,8 @@ class PutQuestionsIT {
   @TempDir static Path data;
   private static NodeFixture node;
   @TempDir Path folder;
+  private final Map<String, String> environment =
+      new HashMap<>(Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port()));
 
   private record Run(int code, String out, String err) {}
 
@@ -288,6 +291,115 @@ class PutQuestionsIT {
     assertThat(script("put @a.csv --network saved --accept").out).contains("2 unchanged");
   }
 
+  @Test
+  void replacingNamesOtherStationsAndTheCommandThatRestoresThem() throws IOException {
+    write("shared.csv", RAIN);
+    String put = "put @shared.csv --zone UTC --network ";
+    script(put + "theirs --station B");
+    script(put + "ours --station A");
+    write("shared.csv", RAIN.replace("-02-", "-03-"));
+
+    assertThat(script(put + "ours --station A --replace --dry-run").err)
+        .contains("would remove", "theirs/B");
+    String warning = script(put + "ours --station A --replace").err;
+    assertThat(warning).contains("theirs/B").doesNotContain("ours/A");
+    assertThat(rows("theirs")).doesNotContain("2024");
+
+    script(warning.replaceFirst("(?s).*run 'mesohub (.*?)'.*", "$1"));
+    assertThat(rows("theirs")).hasLineCount(3);
+  }
+
+  @Test
+  void aReadingIsReplacedAfterItsNetworkWasRenamed() throws IOException {
+    write("a.csv", RAIN);
+    script("put @a.csv --network before --station A --zone +05:30");
+    Run renamed = script("network rename before after");
+    assertThat(renamed.code).as(renamed.err).isZero();
+
+    terminal("y\n", "put @a.csv --network after --station A --zone UTC");
+
+    assertThat(rows("after")).doesNotContain(":30:").hasLineCount(3);
+  }
+
+  @Test
+  void aChangedReadingOfAFollowedFileOrAFolderIsReported() throws IOException {
+    String heading = "station,time,Temp\n";
+    String cold = "A,2024-02-01T10:00Z,21\nA,2024-02-01T11:00Z,25\n";
+    var warm = new StringBuilder();
+    for (int hour = 10; hour < 24; hour++) {
+      warm.append("A,2024-07-01T%d:00Z,%d\n".formatted(hour, 60 + hour));
+    }
+    write("a.csv", heading + cold);
+    write("b.csv", heading + warm);
+    String changed = "air_temperature[[degF]] here, but stays air_temperature[Cel] in ";
+    assertThat(script("put @ --network seasons --accept").err).contains(changed + folder);
+
+    String watch = "watch @a.csv --follow --once --state @state --network thaw --accept";
+    assertThat(script(watch).err).doesNotContain("but stays");
+    write("a.csv", heading + cold + warm);
+    assertThat(script(watch).err).contains(changed + "the earlier lines", "--replace");
+  }
+
+  @Test
+  void aRefusalOfAFollowedFileMentionsItsStoredLines() throws IOException {
+    String watch = "watch @a.csv --follow --once --state @state --network stopped";
+    var text = new StringBuilder("station,time,Rain (mm)\nA,2024-01-31T23:00Z,0\n");
+    write("a.csv", text.toString());
+    script(watch);
+    for (int i = 0; i < 240; i++) {
+      text.append("A,2024-02-%02dT%02d:00Z,%d\n".formatted(1 + i / 24, i % 24, i % 24 / 5));
+    }
+    write("a.csv", text.toString());
+
+    assertThat(script(watch).err).contains("The earlier lines stay as they were read");
+  }
+
+  @Test
+  void aCounterOnRowsWithAmountsIsReported() throws IOException {
+    String put = "put @a.csv --network heading --station A --zone UTC";
+    String rising = RAIN.replace(",1,", ",4,");
+    write("a.csv", rising);
+    script(put);
+    write("a.csv", rising.replace("Rain", "Daily Rain"));
+
+    assertThat(script(put).err).contains("still count in totals");
+    assertThat(script(put.replace(" A ", " B ")).err).doesNotContain("still count");
+  }
+
+  @Test
+  void acceptingNamesTheColumnOfEarlierRows() throws IOException {
+    String june =
+        "time,Temp (C),rh,Wind (m/s),Rain\n2024-06-01T10:00Z,14,80,2,0.4\n2024-06-01T11:00Z,15,70,3,0.2\n";
+    String options = " --network split --station A";
+    write("june.csv", june);
+    write("july.csv", june.replace("-06-", "-07-"));
+    write("may.csv", june.replace("-06-", "-05-"));
+    script("put @june.csv" + options);
+
+    assertThat(script("put @july.csv --accept" + options).err).contains("stay under 'Rain");
+    script("put @june.csv --accept" + options);
+    assertThat(script("put @may.csv --accept" + options).err).doesNotContain("stay under");
+  }
+
+  @Test
+  void aTokenThatCannotRevertGetsNoOffer() throws IOException {
+    write("a.csv", RAIN);
+    try (var guarded = new NodeFixture(folder.resolve("data"))) {
+      environment.put("MESOHUB_NODE", "127.0.0.1:" + guarded.port());
+      environment.put(
+          "MESOHUB_TOKEN", script("token create ops --rights read,put,delete,admin").out.strip());
+      environment.put("MESOHUB_TOKEN", script("token create feed --rights read,put").out.strip());
+      script("put @a.csv --zone UTC --station A");
+
+      Run put = terminal("y\n", "put @a.csv --zone UTC --station B");
+
+      assertThat(put.err)
+          .contains("cannot be reverted", "equal files")
+          .doesNotContain("now?", "incomplete");
+      assertThat(put.code).isZero();
+    }
+  }
+
   private void write(String name, String text) throws IOException {
     Files.writeString(folder.resolve(name), text);
   }
@@ -316,7 +428,7 @@ class PutQuestionsIT {
             terminal,
             terminal,
             terminal,
-            Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port()));
+            environment);
     int code = Cli.run(command.replace("@", folder + "/").split(" "), console);
     return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
   }

@@ -172,7 +172,7 @@ final class NetcdfTable {
     String zone = header.texts().getOrDefault("TimeZone", "").strip();
     if (zone.matches("[-+]?[0-9.]*[1-9][0-9.]*")) {
       sink.warn(
-          "the netCDF attribute TimeZone is %s, but the times were read by their units, as UTC unless those have an offset; if they are local, add the offset to the units and put the file with --replace"
+          "the netCDF attribute TimeZone is %s, but the times were read by their units, as UTC unless those have an offset; if they are local, undo this put with 'mesohub revert --put ID', add the offset to the units and put the file again"
               .formatted(ArchiveMembers.label(zone)));
     }
   }

@@ -345,7 +345,8 @@ final class ReportDates {
     } else if (isDoubtful(min, max)) {
       sink.warn(
           dated
-              + "; if that is wrong, put the file again with --replace and a --date within its"
+              + "; if that is wrong, undo this put with 'mesohub revert --put ID', and put the file"
+              + " with a --date within its"
               + " period, or with the period in its name, as in KSLC_20230701_20230831.txt");
     } else if (hint.basis() != DateHint.Basis.ARRIVAL && max - min > NEAR) {
       sink.note(dated);

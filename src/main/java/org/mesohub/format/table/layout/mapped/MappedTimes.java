@@ -98,7 +98,7 @@ final class MappedTimes {
         && !given.getRules().isFixedOffset()
         && StatedZones.isStandardTime(table, indexes)) {
       context.warn(
-          "the heading of the time says standard time, which may only name the zone, so the times were read with the daylight saving time of %s; only if the clock ignored that, put the file again with --replace and a fixed offset"
+          "the heading of the time says standard time, which may only name the zone, so the times were read with the daylight saving time of %s; only if the clock ignored that, undo this put with 'mesohub revert --put ID', and put the file with a fixed offset"
               .formatted(given));
     }
     return new TimeField(table, TimeField.Known.zone(stated), given, indexes);

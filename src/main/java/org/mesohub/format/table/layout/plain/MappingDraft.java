@@ -269,7 +269,7 @@ public final class MappingDraft {
     if (found.table.names().containsAll(INDOOR_MODULE)
         && targets.stream().anyMatch(one -> one.column().variable().equals("relative_humidity"))) {
       found.table.warn(
-          "'CO2' and 'Noise' suggest an indoor module, but relative_humidity and air_temperature are for outdoor air; if it is one, put the file again with --replace and a --mapping that gives those columns other names");
+          "'CO2' and 'Noise' suggest an indoor module, but relative_humidity and air_temperature are for outdoor air; if it is one, undo this put with 'mesohub revert --put ID', and put the file with a --mapping that gives those columns other names");
     }
     found.table.context().sink().table(() -> uses.build(printed()));
     corrections.proposals.report();

@@ -1,0 +1,63 @@
+package org.mesohub.ingest.session;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.mesohub.api.Answering;
+import org.mesohub.api.PutFindings;
+import org.mesohub.api.PutOutcome;
+import org.mesohub.format.Answers;
+import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnLabels;
+import org.mesohub.observation.PlainNames;
+
+/**
+ * Warns if a network has a table's quantities in other columns, which the put leaves as they are.
+ */
+record EarlierColumns(Set<String> networks, Set<Column> columns, Set<Column> former) {
+  static final EarlierColumns NONE = new EarlierColumns(Set.of(), Set.of(), Set.of());
+
+  private static final Set<String> COUNTERS =
+      Set.of(
+          PlainNames.SINCE_0000_UTC, PlainNames.SINCE_LOCAL_MIDNIGHT, "precipitation_gauge_total");
+
+  static EarlierColumns of(PutRows rows, Answering answering) {
+    boolean isAnswered = answering.mode() == Answers.Mode.ACCEPT || !answering.given().isEmpty();
+    return new EarlierColumns(
+        rows.networks(),
+        rows.columns(),
+        isAnswered ? rows.withdrawals().moves().keySet() : Set.of());
+  }
+
+  /** The columns to look up, each with its warning. */
+  Map<Column, String> suspects(PutOutcome outcome) {
+    var suspects = new LinkedHashMap<Column, String>();
+    for (Column own : outcome.stored() > 0 ? former : Set.<Column>of()) {
+      suspects.put(
+          own,
+          "earlier rows of the network stay under '%s', so queries of the variable omit them; put their files again with the same answers"
+              .formatted(ColumnLabels.write(own)));
+    }
+    for (Column column : columns) {
+      if (outcome.corrected() > 0 && COUNTERS.contains(column.variable())) {
+        suspects.put(
+            column.withVariable(PlainNames.PRECIPITATION),
+            "a rain counter was stored in existing rows, and any amounts in them still count in totals; if an earlier put took the counter for amounts, undo it with 'mesohub revert --put ID' (see mesohub commits) and repeat this put");
+      }
+    }
+    suspects.keySet().removeAll(columns);
+    return suspects;
+  }
+
+  /** Blocks. */
+  PutOutcome addTo(PutOutcome outcome, Answers answers) {
+    PutFindings findings = outcome.findings();
+    for (Map.Entry<Column, String> suspect : suspects(outcome).entrySet()) {
+      if (networks.stream().anyMatch(network -> answers.isStored(network, suspect.getKey()))) {
+        findings = findings.withWarning(suspect.getValue());
+      }
+    }
+    return outcome.with(findings);
+  }
+}
