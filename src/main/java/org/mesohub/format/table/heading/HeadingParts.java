@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 final class HeadingParts {
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,4}(?:[.,p][0-9]{1,3})?");
   private static final Pattern FRACTION = Pattern.compile("(?i)\\btenths?\\b|\\b1/10(0*)");
+  private static final Pattern TOWARDS =
+      Pattern.compile("(?i)[ _]to(?:wards?)?(?:$|[ _](?:dir|deg))");
   private static final Pattern SERIAL_NUMBER = Pattern.compile("(?:LGR|SEN) S/N: ?[0-9-]+|LBL:");
   private static final Map<String, Integer> SECONDS =
       Map.of("minute", 60, "hour", 3_600, "day", 86_400);
@@ -40,6 +42,9 @@ final class HeadingParts {
       height = "-" + height;
       tags.remove("extra");
       tags.put("depth", height);
+    }
+    if ((mayHave("wind") || mayHave("dir")) && TOWARDS.matcher(heading.name()).find()) {
+      tags.put("partial", "to");
     }
     // A first sensor needs no number; beside rain, a number may count hours.
     if (unknown.equals(List.of("1")) && !mayHave("rain") && has("air", "outdoor", "wind")) {

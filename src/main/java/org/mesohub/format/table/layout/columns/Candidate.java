@@ -39,6 +39,9 @@ final class Candidate {
   boolean isOwn;
   boolean isWeak;
 
+  /** Whether neither this column nor another of its {@link #stem} has a number. */
+  boolean isUnused;
+
   /** Why the variable is likely; empty if it is certain. */
   String reason = "";
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.table.heading.AmbiguousHeadings;
 import org.mesohub.format.table.heading.Heading;
@@ -46,7 +47,7 @@ public final class ColumnMeanings {
           .thenComparing(one -> one.field.former().basis())
           .thenComparing(one -> one.isWeak)
           .thenComparing(one -> !one.reason.isEmpty())
-          .thenComparing(one -> !one.isSettled() && Double.isNaN(one.sample().high))
+          .thenComparing(one -> one.isUnused)
           .thenComparing(one -> one.reading.use())
           .thenComparing(one -> !one.reading.isOutdoor())
           .thenComparing(one -> !one.reading.isNamed())
@@ -60,6 +61,11 @@ public final class ColumnMeanings {
   public static List<Meaning> of(List<Field> fields, RowPeriod period) {
     List<Candidate> all = fields.stream().map(field -> new Candidate(field, period)).toList();
     if (all.stream().anyMatch(one -> !one.isOwn && !one.isSettled())) {
+      all.stream()
+          .filter(one -> !one.isOwn && !one.isSettled())
+          .collect(Collectors.groupingBy(Candidate::stem))
+          .values()
+          .forEach(numbered -> compareNumbered(numbered, period));
       List<Candidate> known =
           new ArrayList<>(all.stream().filter(one -> !one.isOwn).sorted(PRECEDENCE).toList());
       compare(known);
@@ -77,6 +83,24 @@ public final class ColumnMeanings {
     Set<Column> taken = new HashSet<>();
     all.forEach(one -> taken.add(one.column.withUnit("")));
     return all.stream().map(one -> meaning(one, period, taken)).toList();
+  }
+
+  /** Weighs the columns whose headings differ only in a number. */
+  private static void compareNumbered(List<Candidate> numbered, RowPeriod period) {
+    // A sensor keeps its number while it has no values.
+    boolean areUnused = numbered.stream().allMatch(one -> Double.isNaN(one.sample().high));
+    boolean areHoursOfDay =
+        period == RowPeriod.DAY
+            && numbered.stream()
+                .mapToInt(one -> one.column.intervalSeconds())
+                .anyMatch(seconds -> seconds > 43_200 && seconds < 86_400);
+    for (Candidate one : numbered) {
+      one.isUnused = areUnused;
+      if (areHoursOfDay && one.column.intervalSeconds() > 0) {
+        one.isWeak = true;
+        one.doubt("its heading names that, though its number may be a time of day");
+      }
+    }
   }
 
   /** Compares each newly recognized column with the most trusted one of its quantity. */
@@ -124,7 +148,9 @@ public final class ColumnMeanings {
     }
     for (Candidate one : known) {
       if (rivals.getOrDefault(rivalry(one), 0) == 1
-          && one.reading.confirmedBy().stream().anyMatch(certain::contains)) {
+          && one.reading.confirmedBy().stream().anyMatch(certain::contains)
+          && !one.isWeak
+          && (!one.sample().isText || one.sample().isCompass)) {
         one.reason = "";
       }
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
@@ -30,7 +31,7 @@ public final class ColumnUses {
   private static final int EXAMPLES = 3;
 
   private final Table table;
-  private final boolean hasWrittenNames;
+  private boolean hasWrittenNames;
   private final Map<Integer, Use> byIndex = new HashMap<>();
 
   /** The variables of a long or wide table, by reference. */
@@ -49,6 +50,12 @@ public final class ColumnUses {
   public ColumnUses(Table table) {
     this.table = table;
     this.hasWrittenNames = table.hasWrittenNames();
+  }
+
+  /** Refers to joined headings by name, for mappings whose reader joins them in the same way. */
+  @Internal
+  public void allowJoinedNames() {
+    hasWrittenNames = true;
   }
 
   /** How a mapping names a column. */

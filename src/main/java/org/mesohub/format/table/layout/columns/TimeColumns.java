@@ -127,6 +127,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
                 .thenComparing(
                     time -> KeyHeadings.hasWord(table.heading(time.indexes.get(0)), "record-time"))
                 .thenComparing(time -> -time.distinct(table))
+                .thenComparing(time -> !PeriodBounds.startsDays(table, time))
                 .thenComparing(time -> !table.heading(time.indexes.get(0)).words().contains("end"))
                 .thenComparing(
                     time ->
@@ -142,6 +143,20 @@ public record TimeColumns(List<Integer> indexes, String format) {
     String given = table.context().settings().timeFormat();
     return table.rows().stream()
         .map(new TimeJoiner(table, positions(), given.isEmpty() ? format : given)::text);
+  }
+
+  /** The format of dates whose order only the sample as a whole shows; else empty. */
+  @Internal
+  public String settledFormat(Table table) {
+    int yearMax = table.context().yearMax();
+    if (!new TimeSample(texts(table).limit(1).toList(), yearMax, false).needsOrder()) {
+      return "";
+    }
+    var sample = new TimeSample(texts(table).toList(), yearMax, false);
+    var orders = List.copyOf(sample.orders());
+    return orders.size() == 1 && !sample.isCustomary(orders.get(0))
+        ? sample.patterns().getOrDefault(orders.get(0), "")
+        : "";
   }
 
   private long distinct(Table table) {

@@ -198,6 +198,17 @@ final class PlainColumns {
             return guess;
           }
           String reference = draft.reference(index);
+          if (corrections.target(index) == null && mayBeSoil(table.heading(index), guess)) {
+            Column air = guess.column();
+            meaning =
+                new Meaning(
+                    Certainty.POSSIBLE,
+                    air.withVariable("soil_temperature").withLevel("-" + air.level()),
+                    meaning.factor(),
+                    "its height may be a depth",
+                    List.of(),
+                    air);
+          }
           ColumnGuess decided = decide(reference, names.headings.heading(index), guess, meaning);
           if (!decided.equals(guess) && !corrections.hasScale(index)) {
             draft.scale(reference, meaning.factor());
@@ -207,6 +218,14 @@ final class PlainColumns {
           }
           return decided;
         });
+  }
+
+  /** Whether a temperature within a metre of the ground is read as the air's without saying so. */
+  private static boolean mayBeSoil(Heading heading, ColumnGuess guess) {
+    return guess.column().variable().equals("air_temperature")
+        && guess.column().level().startsWith("0.")
+        && !guess.lacksUnit()
+        && !heading.key().matches(".*(air|luft).*");
   }
 
   /** The reading of a column or name: its meaning, or else the guess and perhaps a question. */

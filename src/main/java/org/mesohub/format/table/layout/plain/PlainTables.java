@@ -72,6 +72,7 @@ public final class PlainTables {
       return MappedPlanner.open(given, found);
     }
     var draft = new MappingDraft(found, given);
+    draft.uses.allowJoinedNames();
     if (!table.hasHeading() && !draft.corrections.hasTargets()) {
       throw HeadlessDraft.refusal(draft);
     }

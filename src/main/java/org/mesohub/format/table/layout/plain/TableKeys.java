@@ -26,6 +26,7 @@ import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.KeyHeadings.StationHint;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ExportKind;
+import org.mesohub.format.table.layout.columns.PeriodBounds;
 import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.StatedZones;
 import org.mesohub.format.table.layout.columns.TimeColumns;
@@ -53,6 +54,7 @@ final class TableKeys {
   private final KeyField network;
   private final TimeColumns times;
   private int stationIndex = -1;
+  private boolean isPeriodOpen;
 
   TableKeys(MappingDraft draft) {
     this.table = draft.found.table;
@@ -360,6 +362,11 @@ final class TableKeys {
       if (!table.hasHeading()) {
         draft.uses.setting("timeFormat : " + format);
       }
+    } else {
+      String settled = times.settledFormat(table);
+      if (!settled.isEmpty()) {
+        draft.option("timeFormat : " + settled);
+      }
     }
     if (time.needsZone()) {
       draft.openToOption(
@@ -418,8 +425,18 @@ final class TableKeys {
       draft.resolved("interval : " + period.name().toLowerCase(Locale.ROOT));
     } else if (RowPeriod.endsAtDates(table, times, values)) {
       draft.resolved("stamp : date");
+    } else if (!corrections.mapping.states("stamp")) {
+      isPeriodOpen = true;
+      PeriodBounds.ofStart(table, times, values).ifPresent(draft::propose);
     }
     return period;
+  }
+
+  /** Asks with a refusal what its offered line for the time would confirm unasked. */
+  void checkMidnights() {
+    if (isPeriodOpen && draft.hasQuestions() && !corrections.has(Role.TIME)) {
+      PeriodBounds.ofMidnights(table, times).ifPresent(draft::propose);
+    }
   }
 
   static RowPeriod statedPeriod(ColumnMapping mapping) {

@@ -123,6 +123,7 @@ final class TableShape {
     if (station != null && time != null) {
       keys.checkRepeats(time, station, variable);
     }
+    keys.checkMidnights();
   }
 
   /** Proposes a long table if a column may name what the values are, and returns it; else -1. */
