@@ -54,7 +54,9 @@ public final class PeriodBounds {
         line,
         List.of(
             new Question.Choice(line, "each row begins at its time"),
-            new Question.Choice("stamp : end", "keep the times as they are")));
+            new Question.Choice(
+                line.startsWith("stamp") ? "stamp : end" : "interval : none",
+                "keep the times as they are")));
   }
 
   private static boolean has(Table table, TimeColumns times, String list) {

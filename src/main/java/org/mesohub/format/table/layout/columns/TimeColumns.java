@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -154,8 +155,21 @@ public record TimeColumns(List<Integer> indexes, String format) {
     }
     var sample = new TimeSample(texts(table).toList(), yearMax, false);
     var orders = List.copyOf(sample.orders());
-    return orders.size() == 1 && !sample.isCustomary(orders.get(0))
-        ? sample.patterns().getOrDefault(orders.get(0), "")
+    if (orders.size() != 1 || sample.isCustomary(orders.get(0))) {
+      return "";
+    }
+    String pattern = Objects.requireNonNull(sample.patterns().get(orders.get(0)));
+    var syntax = PatternTimeSyntax.of(pattern, yearMax);
+    var time = new ClockTime();
+    // A pattern reads fewer spellings than detection does.
+    return texts(table)
+            .map(text -> text.getBytes(StandardCharsets.UTF_8))
+            .allMatch(
+                b ->
+                    b.length == 0
+                        || (syntax.parse(b, 0, b.length, time)
+                            && time.offsetSeconds != ZoneNames.AMBIGUOUS))
+        ? pattern
         : "";
   }
 

@@ -96,7 +96,7 @@ class PeriodsAndSensorsTest {
 
     assertThat(input.questions()).hasSize(2).allMatch(one -> one.proposal().isEmpty());
     assertThat(input.accept().rows().get(0)).doesNotContain("wind_from_direction");
-    assertThat(table("time,Wind (m/s),Direction", "2024-06-01T10:00Z,3,upriver").rows().get(0))
+    assertThat(table("time,Wind (m/s),Direzione", "2024-06-01T10:00Z,3,upriver").rows().get(0))
         .contains("upriver");
   }
 }
