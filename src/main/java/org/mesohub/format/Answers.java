@@ -6,19 +6,20 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.StationSelector;
 
 /** What a reader knows about the answers to its {@link Question}s. */
 @Internal(shared = true)
 public record Answers(
     Mode mode,
     BiFunction<String, List<String>, String> given,
-    BiPredicate<String, Column> stored,
+    BiPredicate<StationSelector, Column> stored,
     Function<String, ColumnWriters> writers) {
   public static final Answers NONE =
       new Answers(
           Mode.DEFAULT,
           (network, headings) -> "",
-          (network, column) -> false,
+          (station, column) -> false,
           network -> new ColumnWriters());
 
   /** What happens to a column whose meaning is only likely. */
@@ -40,9 +41,9 @@ public record Answers(
     return given.apply(network, headings);
   }
 
-  /** Whether the network already has values in the column. */
-  public boolean isStored(String network, Column column) {
-    return stored.test(network, column);
+  /** Whether the station, or if that is empty any of the network, has values in the column. */
+  public boolean isStored(String network, String station, Column column) {
+    return stored.test(new StationSelector(network, station), column);
   }
 
   public Answers withMode(Mode other) {
@@ -53,7 +54,7 @@ public record Answers(
     return new Answers(mode, lines, stored, writers);
   }
 
-  public Answers withStored(BiPredicate<String, Column> isStored) {
+  public Answers withStored(BiPredicate<StationSelector, Column> isStored) {
     return new Answers(mode, given, isStored, writers);
   }
 

@@ -307,7 +307,8 @@ public final class Ingest implements AutoCloseable {
             .withLines(store::lines)
             .withWriters(network -> writers)
             .withStored(
-                (network, column) -> columns.has(settings.networks.network(network), column));
+                (of, column) ->
+                    columns.has(settings.networks.network(of.network()), of.station(), column));
     return answers;
   }
 

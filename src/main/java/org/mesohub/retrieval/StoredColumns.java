@@ -20,6 +20,7 @@ import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
@@ -31,8 +32,8 @@ import org.mesohub.query.Selection;
 import org.mesohub.store.StoreException;
 
 /**
- * Tells whether a network has current values in a column. Manifests rule out most days, and a
- * repeated question searches only the days that have changed. Thread-safe.
+ * Tells whether a network or station has current values in a column. Manifests rule out most days,
+ * and a repeated question searches only the days that have changed. Thread-safe.
  */
 @Internal(shared = true)
 public final class StoredColumns {
@@ -48,7 +49,7 @@ public final class StoredColumns {
   private final Pins pins;
   private final ChunkSource chunks;
   private final QueryEngine engine;
-  private final Cache<Map.Entry<String, Column>, Finding> findings =
+  private final Cache<Map.Entry<StationSelector, Column>, Finding> findings =
       Caffeine.newBuilder().maximumSize(FINDINGS_MAX).executor(Runnable::run).build();
 
   /** Each day's last change. Changes are numbered here, because a restore renumbers commits. */
@@ -66,9 +67,10 @@ public final class StoredColumns {
     this.engine = engine;
   }
 
-  /** Blocks. A period with a lost chunk may count as empty. */
-  public boolean has(String network, Column column) {
-    var key = Map.entry(network, column);
+  /** Blocks. An empty station stands for any. A period with a lost chunk may count as empty. */
+  public boolean has(String network, String station, Column column) {
+    var of = new StationSelector(network, station);
+    var key = Map.entry(of, column);
     Finding known = findings.getIfPresent(key);
     try (Pins.Pinned earlier = pins.pin(catalogue)) {
       CatalogueState state;
@@ -98,7 +100,7 @@ public final class StoredColumns {
       }
       Day found =
           periods.values().stream()
-              .map(period -> search(state, period, network, column, candidate))
+              .map(period -> search(state, period, of, column, candidate))
               .filter(Objects::nonNull)
               .findFirst()
               .orElse(null);
@@ -126,7 +128,7 @@ public final class StoredColumns {
   private @Nullable Day search(
       CatalogueState state,
       List<Day> days,
-      String network,
+      StationSelector of,
       Column column,
       Predicate<RunRef> candidate) {
     try {
@@ -134,15 +136,16 @@ public final class StoredColumns {
       for (Day day : days) {
         DayEntry entry = state.days().get(day);
         if (entry != null
-            && entry.present().contains(network)
+            && entry.present().contains(of.network())
             && entry.runs().stream().anyMatch(candidate)) {
           range = range.span(day.range());
         }
       }
+      List<StationSelector> stations = of.station().isEmpty() ? List.of() : List.of(of);
       return range.isEmpty()
           ? null
           : dayWithValue(
-              state, Selection.ALL.withNetworks(Set.of(network)).withRange(range), column);
+              state, new Selection(range, stations, Set.of(of.network()), null, List.of()), column);
     } catch (RuntimeException e) {
       if (StoreException.isDamage(e)) {
         return null;

@@ -47,7 +47,7 @@ public final class PutAnswers {
     return all.withLines(
             (network, headings) -> store.permits(scope, network) ? lines(network, headings) : "")
         .withStored(
-            (network, column) -> store.permits(scope, network) && all.isStored(network, column))
+            (of, column) -> store.permits(scope, of.network()) && all.stored().test(of, column))
         .withWriters(
             network ->
                 store.permits(scope, network) && !options.dryRun()

@@ -27,6 +27,7 @@ import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
+import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.observation.Column;
@@ -44,16 +45,17 @@ final class FieldColumns {
   private static final Pattern MAPPING_SYNTAX = Pattern.compile("[=:#|*?,$+'\"\\p{Cntrl}]");
   private static final String COUNTER = "precipitation_gauge_total";
 
-  /** Where a field's values go, and by what they are multiplied. */
-  record Destination(Column column, BigDecimal factor) {}
+  /** Where a field's values go, by what they are multiplied, and its name in an answer. */
+  record Destination(Column column, BigDecimal factor, String name) {}
 
   /**
-   * All that the columns depend on besides the names of the measurement and the fields.
+   * All that the columns depend on besides the station, the measurement and the names of the
+   * fields.
    *
    * @param prefixes with which an answer may name a field, the most specific first
-   * @param station empty unless the tags state a place or level
+   * @param system weewx's unit system; -1 if unstated
    */
-  record Context(SensorTags sensor, Heading entity, List<String> prefixes, String station) {}
+  record Context(SensorTags sensor, Heading entity, List<String> prefixes, int system) {}
 
   /**
    * @param own its column while its meaning is open
@@ -77,11 +79,23 @@ final class FieldColumns {
 
   private final Map<String, Integer> sensorOfEntity = new HashMap<>();
 
+  /** The station of the last call of {@link #of}. */
+  private String station = "";
+
+  /** Whether the last result of {@link #of} may differ for another station. */
+  boolean dependsOnStation;
+
   /**
    * @param mapping the put's own lines about fields
    */
   FieldColumns(Answers answers, String mapping, String network, RowSink sink) {
-    this.answers = answers;
+    this.answers =
+        answers.withStored(
+            (of, column) -> {
+              boolean isInNetwork = answers.isStored(network, "", column);
+              dependsOnStation |= isInNetwork;
+              return isInNetwork && answers.stored().test(of, column);
+            });
     this.mapping = mapping;
     this.network = network;
     this.writers = answers.writers().apply(network);
@@ -92,14 +106,8 @@ final class FieldColumns {
   /**
    * @param stationTags the tags that name the station rather than describe the sensor
    */
-  Context context(LinePoint point, List<String> stationTags, String station) {
-    List<String> words = new ArrayList<>(List.of(point.measurement()));
-    for (Map.Entry<String, String> tag : point.tags().entrySet()) {
-      if (!stationTags.contains(tag.getKey()) && !tag.getKey().equals("host")) {
-        words.add(tag.getValue());
-      }
-    }
-    SensorTags sensor = SensorTags.of(point, words);
+  Context context(LinePoint point, List<String> stationTags) {
+    SensorTags sensor = SensorTags.of(point, stationTags);
     List<String> prefixes = new ArrayList<>();
     if (!allAnswers.isEmpty()) {
       Stream.concat(point.tags().values().stream(), Stream.of(point.measurement()))
@@ -115,11 +123,13 @@ final class FieldColumns {
         sensor,
         HomeAssistant.entity(point, stationTags),
         prefixes,
-        sensor.prefix().isEmpty() ? "" : station);
+        WeewxColumns.system(point.text("usUnits")));
   }
 
   /** By field, its destination; ignored fields are left out. */
-  Map<String, Destination> of(LinePoint point, Context context) {
+  Map<String, Destination> of(LinePoint point, Context context, String ofStation) {
+    station = ofStation;
+    dependsOnStation = false;
     boolean hasRadioNames =
         context.sensor.isRadio()
             || point.fields().keySet().stream().anyMatch(RTL_433_FIELD.asMatchPredicate());
@@ -127,7 +137,7 @@ final class FieldColumns {
     List<Field> fields =
         point.fields().entrySet().stream()
             .flatMap(field -> named(point.measurement(), field, sender, context).stream())
-            .flatMap(field -> answered(field, context).stream())
+            .flatMap(field -> answered(field, point, context).stream())
             .toList();
     List<Meaning> byName = meanings(fields, false);
     List<Meaning> byValue = meanings(fields, true);
@@ -135,13 +145,17 @@ final class FieldColumns {
     var sensors = new SensorNumbers();
     for (int i = 0; i < fields.size(); i++) {
       Field field = fields.get(i);
+      String name = reference(context.sensor.prefix() + field.heading.text());
       Column column = field.guess.column();
       BigDecimal factor = field.factor;
       if (field.guess.basis() == Basis.NAME && !field.guess.lacksUnit()) {
         column =
-            hasRadioNames && !context.sensor.isRadio() && isRadioRain(field)
-                ? rain(field, point)
+            hasRadioNames && !context.sensor.isCertain() && isRadioRain(field)
+                ? rain(field, point, context)
                 : located(field, column, context);
+        if (inWeewxUnit(field.heading.text(), context).isPresent()) {
+          column = WeewxColumns.continued(name, column, field.own, proposals(name));
+        }
       } else if (field.guess.basis() != Basis.EXACT) {
         boolean isCertain =
             byName.get(i).certainty() == Certainty.CERTAIN && context.entity.text().isEmpty();
@@ -151,10 +165,37 @@ final class FieldColumns {
         factor = factor.equals(BigDecimal.ONE) ? chosen.factor : factor;
       }
       column = sensors.distinct(column);
-      destinations.put(field.key, new Destination(column, factor));
+      if (column.sensor() > field.guess.column().sensor()) {
+        sink.warn(
+            "'%s' is stored as %s only while its line has another such field; to keep it there, give 'mesohub answers set' the line '%2$s = %1$s'"
+                .formatted(name, ColumnNames.describe(column)));
+      }
+      if (field.guess.basis() != Basis.EXACT) {
+        warnIfDoubtful(field, column, context.sensor);
+      }
+      destinations.put(field.key, new Destination(column, factor, field.heading.text()));
       sink.note(RejectReporter.quote(field.heading.text()) + " is " + ColumnNames.describe(column));
     }
     return destinations;
+  }
+
+  private void warnIfDoubtful(Field field, Column column, SensorTags sensor) {
+    String tag = sensor.doubt();
+    if (!tag.isEmpty() && column.variable().matches("air_temp.*|relative_humidity|wind_speed")) {
+      sink.warn(
+          "'%s' is stored as %s regardless of the tag %s; to confirm that, give 'mesohub answers set' the line '%2$s = %s', or name another column in it"
+              .formatted(
+                  field.heading.text(),
+                  ColumnNames.describe(column),
+                  RejectReporter.quote(tag),
+                  reference(tag.substring(tag.indexOf('=') + 1) + "." + field.heading.text())));
+    }
+  }
+
+  /** The column of a name of weewx that {@link SenderNames} does not settle. */
+  private static Optional<Column> inWeewxUnit(String name, Context context) {
+    Optional<Column> column = Optional.ofNullable(WeewxColumns.column(name, context.system));
+    return column.equals(SenderNames.column(SenderNames.WEEWX, name)) ? Optional.empty() : column;
   }
 
   /** A field as its whole name reads; empty for the sender's bookkeeping. */
@@ -179,6 +220,7 @@ final class FieldColumns {
             ? Optional.of(qualified.column())
             : SenderNames.column(sender, name)
                 .or(() -> Optional.of(alone.column()).filter(any -> alone.isKnown()));
+    known = inWeewxUnit(name, context).map(Optional::of).orElse(known);
     boolean isSettled =
         known.isPresent() && !known.get().unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
     Heading heading = Heading.of(name);
@@ -186,7 +228,7 @@ final class FieldColumns {
     // Home Assistant's measurement may be set to a variable, the entity, or DOMAIN__CLASS.
     if (!entity.isEmpty() && !(isValue && isSettled && !name.contains("__"))) {
       heading = isValue ? context.entity : Heading.of(entity + "_" + key);
-      if (!name.equals(entity) || !answers.isStored(network, own)) {
+      if (!name.equals(entity) || !answers.isStored(network, station, own)) {
         String variable = LoneHeading.of(heading.text()).own().variable();
         own = ColumnNames.custom(variable, heading.unit(), ValueKind.DECIMAL);
       }
@@ -201,8 +243,12 @@ final class FieldColumns {
   }
 
   /** A field as the most specific answer reads it; empty if that ignores it. */
-  private Optional<Field> answered(Field field, Context context) {
+  private Optional<Field> answered(Field field, LinePoint point, Context context) {
+    Optional<Column> weewx = inWeewxUnit(field.heading.text(), context);
+    boolean isCounter = context.sensor.isCertain() && isRadioRain(field);
     Optional<BigDecimal> factor = Optional.empty();
+    Column column = null;
+    boolean isForAll = false;
     for (String prefix : context.prefixes) {
       String name = reference(prefix + field.heading.text());
       for (String lines : List.of(mapping, answers.lines(network, List.of(name)))) {
@@ -210,27 +256,57 @@ final class FieldColumns {
           continue;
         }
         ColumnMapping answer = ColumnMapping.parse(lines + "\ncolumns : detected");
-        factor = factor.or(() -> lookUp(answer.scales(), name));
-        Column column = lookUp(answer.values(), name).orElse(null);
-        if (column != null) {
-          boolean isEntity = !context.entity.text().isEmpty();
-          if (isEntity
-              && factor.isEmpty()
-              && !List.of("", column.unit()).contains(field.own.unit())) {
+        Optional<BigDecimal> scale = lookUp(answer.scales(), name);
+        Optional<Column> target = lookUp(answer.values(), name);
+        boolean contradictsSender =
+            ((isCounter || weewx.isPresent()) && scale.isPresent())
+                || (isCounter && target.filter(to -> !to.variable().equals(COUNTER)).isPresent());
+        if (contradictsSender && prefix.isEmpty() && !lines.equals(mapping)) {
+          if (column == null) {
             sink.warn(
-                "'%s' is sent in %s, but its answer says %s; change it with 'mesohub answers set'"
-                    .formatted(name, field.own.unit(), column.unit()));
+                "the answer for '%s' is not applied to %s, which defines that field; to apply it, name the field '%s.%1$s'"
+                    .formatted(
+                        name, isCounter ? "rtl_433" : "weewx", reference(point.measurement())));
           }
-          // An answer for all sensors leaves the bedroom indoors.
-          column = prefix.isEmpty() && !isEntity ? located(field, column, context) : column;
-          return Optional.of(field.readAs(new ColumnGuess(column, Basis.EXACT), factor));
+          continue;
         }
-        if (factor.isEmpty() && Glob.matchesAny(answer.source().ignored(), name)) {
+        // A scale beside another variable belongs to that variable.
+        factor = column != null && target.isPresent() ? factor : factor.or(() -> scale);
+        if (column == null && target.isPresent()) {
+          column = target.get();
+          isForAll = prefix.isEmpty();
+          if (lines.equals(mapping)) {
+            break;
+          }
+        } else if (column == null
+            && factor.isEmpty()
+            && Glob.matchesAny(answer.source().ignored(), name)) {
           return Optional.empty();
+        } else if (factor.isEmpty() && scale.isPresent()) {
+          sink.warn(
+              "the scale of '%s' is not applied to a sensor with its own answer; give that one a scale too, if only 1"
+                  .formatted(name));
         }
       }
     }
-    return Optional.of(field.readAs(field.guess, factor));
+    if (column == null) {
+      return Optional.of(field.readAs(field.guess, factor));
+    }
+    boolean isEntity = !context.entity.text().isEmpty();
+    if (factor.isEmpty()) {
+      column = WeewxColumns.answered(column, isEntity ? field.own : weewx.orElse(null));
+      if (isEntity && !List.of("", column.unit()).contains(field.own.unit())) {
+        sink.warn(
+            "'%s' is sent in %s, but its answer says %s; change it with 'mesohub answers set'"
+                .formatted(field.heading.text(), field.own.unit(), column.unit()));
+      }
+    }
+    if (isForAll && !isEntity) {
+      // An answer for all sensors leaves the bedroom indoors.
+      column = located(field, column, context);
+      warnIfDoubtful(field, column, context.sensor);
+    }
+    return Optional.of(field.readAs(new ColumnGuess(column, Basis.EXACT), factor));
   }
 
   private static <T> Optional<T> lookUp(Map<String, T> lines, String name) {
@@ -251,7 +327,7 @@ final class FieldColumns {
 
   /** The destination of a field whose whole name does not give both variable and unit. */
   private Destination unsettled(Field field, Meaning found, Context context) {
-    SensorTags sensor = context.sensor;
+    SensorTags sensor = sensorOf(field, found.column(), context);
     Column target = sensor.locate(found.column());
     String prefix = sensor.prefix();
     Column own = field.own;
@@ -270,13 +346,13 @@ final class FieldColumns {
     var meaning =
         new Meaning(found.certainty(), target, found.factor(), found.reason(), others, own);
     return takes(prefix + field.heading.text(), meaning)
-        ? new Destination(target, meaning.factor())
-        : new Destination(own, BigDecimal.ONE);
+        ? new Destination(target, meaning.factor(), field.heading.text())
+        : new Destination(own, BigDecimal.ONE, field.heading.text());
   }
 
   /** A variable at its sensor's place and level, unless a running series may be right without. */
   private Column located(Field field, Column named, Context context) {
-    SensorTags sensor = context.sensor;
+    SensorTags sensor = sensorOf(field, named, context);
     Column located = sensor.locate(named);
     String name = reference(sensor.prefix() + field.heading.text());
     Column plain = sensor.essential().locate(named);
@@ -293,11 +369,30 @@ final class FieldColumns {
     return located;
   }
 
+  /**
+   * The tags, without their place if the field's name says "outdoor" or spells out its variable.
+   */
+  private SensorTags sensorOf(Field field, Column named, Context context) {
+    SensorTags sensor = context.sensor;
+    SensorTags outdoors = sensor.at("", sensor.level());
+    String name = field.heading.text();
+    boolean isStated =
+        SensorTags.OUTDOORS.matcher(name).find()
+            || (name.startsWith(named.variable() + "[") && !SensorTags.isEnclosed(sensor.place()));
+    if (!isStated || outdoors.locate(named).equals(sensor.locate(named))) {
+      return sensor;
+    }
+    sink.warn(
+        "'%s' is read by its name, although its line says '%s'; to confirm or change that, give 'mesohub answers set' a column for '%s'"
+            .formatted(name, sensor.place(), reference(sensor.prefix() + name)));
+    return outdoors;
+  }
+
   /** Whether a stored column may be this sensor's series, since none elsewhere wrote it last. */
   private boolean continues(Column stored, Column absent, Context context) {
     int location = context.sensor.prefix().hashCode();
     return hasOnly(stored, absent)
-        && writers.last(network, context.station, stored).stream()
+        && writers.last(network, station, stored).stream()
             .allMatch(last -> last.location() == location);
   }
 
@@ -307,15 +402,18 @@ final class FieldColumns {
   }
 
   /** Rain beside fields with the names of rtl_433, which anybody may use. */
-  private Column rain(Field field, LinePoint point) {
+  private Column rain(Field field, LinePoint point, Context context) {
     Column counter = field.guess.column();
     Column amount = counter.withVariable(PlainNames.PRECIPITATION);
     Column kept =
-        point.fields().containsKey("battery_ok") || hasOnly(counter, amount) ? counter : amount;
+        point.fields().containsKey("battery_ok")
+                || (context.sensor.isRadio() ? !hasOnly(amount, counter) : hasOnly(counter, amount))
+            ? counter
+            : amount;
     sink.warn(
         "'%s' may be an amount, or a running total as in rtl_433, and is stored as %s; give 'mesohub answers set' the line '%s = %1$s' or '%s = %1$s'"
             .formatted(
-                field.key,
+                reference(point.measurement() + "." + field.key),
                 kept.variable(),
                 ColumnNames.describe(amount),
                 ColumnNames.describe(counter)));
@@ -324,18 +422,22 @@ final class FieldColumns {
 
   private boolean hasOnly(Column stored, Column absent) {
     return !stored.equals(absent)
-        && !answers.isStored(network, absent)
-        && answers.isStored(network, stored);
+        && !answers.isStored(network, station, absent)
+        && answers.isStored(network, station, stored);
   }
 
   private boolean takes(String name, Meaning meaning) {
-    var proposals = new Proposals(answers, sink, network, List.of(reference(name)));
+    Proposals proposals = proposals(reference(name));
     boolean takes = proposals.takes(reference(name), meaning, RowPeriod.INSTANT);
     proposals.report();
     return takes;
   }
 
-  private static String reference(String name) {
+  private Proposals proposals(String reference) {
+    return new Proposals(answers, sink, network, station, List.of(reference));
+  }
+
+  static String reference(String name) {
     return MAPPING_SYNTAX.matcher(name).replaceAll("_");
   }
 

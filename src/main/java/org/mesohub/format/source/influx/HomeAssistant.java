@@ -31,7 +31,6 @@ final class HomeAssistant {
 
   /** The unit in a field, which a line has if its measurement is something else; may be empty. */
   static String statedUnit(LinePoint point) {
-    LinePoint.Value unit = point.fields().get("unit_of_measurement_str");
-    return unit == null ? "" : unit.text();
+    return point.text("unit_of_measurement_str");
   }
 }

@@ -145,4 +145,10 @@ record LinePoint(
       };
     }
   }
+
+  /** The text of a field; empty if the point lacks it. */
+  String text(String field) {
+    Value value = fields.get(field);
+    return value == null ? "" : value.text();
+  }
 }

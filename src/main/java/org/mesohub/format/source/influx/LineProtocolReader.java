@@ -43,9 +43,6 @@ public final class LineProtocolReader extends LineReader {
   private static final String DDL = "# DDL";
   private static final String DATABASE = "# CONTEXT-DATABASE:";
 
-  private static final String SEPARATION =
-      "give one another station, or another column with mesohub answers set 'VARIABLE[UNIT] = TAGVALUE.FIELD'";
-
   /** Rows whose series are remembered. */
   private static final int ROWS_MAX = 100_000;
 
@@ -233,7 +230,7 @@ public final class LineProtocolReader extends LineReader {
     shape.columns.forEach(
         (field, to) -> {
           Column column = to.column();
-          String reason = conflict(field, column, shape.series, earlier);
+          String reason = conflict(field, to, shape.series, earlier);
           if (reason == null) {
             byte[] value = cell(Objects.requireNonNull(point.fields().get(field)), to);
             reason = cells.put(cells.cell(field, column), value, 0, value.length);
@@ -258,6 +255,8 @@ public final class LineProtocolReader extends LineReader {
     List<Object> key = new ArrayList<>(List.of(network, point.measurement(), point.tags()));
     point.fields().forEach((field, value) -> key.add((value.isString() ? '"' : '=') + field));
     key.add(HomeAssistant.statedUnit(point));
+    key.add(point.text("usUnits"));
+    key.add(point.text("sensor_type"));
     Shape shape = shapes.get(key);
     if (shape == null) {
       // A tag that differs in every line makes as many shapes as lines.
@@ -295,8 +294,8 @@ public final class LineProtocolReader extends LineReader {
     if (station.equals(given) || !hints.mapping().isEmpty()) {
       sink.applied(ReadOption.STATION);
     }
-    FieldColumns.Context context = fieldColumns.context(point, naming, station);
-    Fields fields = fields(point, context, key);
+    FieldColumns.Context context = fieldColumns.context(point, naming);
+    Fields fields = fields(point, context, station, key);
     var series = new StringBuilder(point.measurement());
     point
         .tags()
@@ -309,12 +308,13 @@ public final class LineProtocolReader extends LineReader {
             });
     String name = series.toString();
     var writer = new Writer(name, context.sensor().prefix());
-    fields.quantities.forEach(quantity -> warnIfShared(station, writer, quantity));
+    fields.columns.values().forEach(to -> warnIfShared(station, writer, to));
     return new Shape(new Series(name, fields.quantities), station, fields.columns);
   }
 
   /** Warns once if several series of a station fill one column, in this put or in earlier ones. */
-  private void warnIfShared(String station, Writer series, Column column) {
+  private void warnIfShared(String station, Writer series, Destination to) {
+    Column column = FieldColumns.quantity(to.column());
     Writer last = fieldColumns.writers.put(fieldColumns.network, station, column, series);
     if (hasSeveralSeries) {
       return;
@@ -331,21 +331,23 @@ public final class LineProtocolReader extends LineReader {
                   series.quoted(),
                   RejectReporter.quote(station),
                   column.variable(),
-                  SEPARATION));
+                  separation("TAGVALUE", to)));
     }
   }
 
   /**
    * Interpreting names is slow, so shapes that differ only in meaningless tags share the result.
    */
-  private Fields fields(LinePoint point, FieldColumns.Context context, List<Object> shapeKey) {
+  private Fields fields(
+      LinePoint point, FieldColumns.Context context, String station, List<Object> shapeKey) {
     var key = new ArrayList<>(shapeKey);
     key.set(key.indexOf(point.tags()), context);
-    Fields fields = meanings.get(key);
+    List<Object> ofStation = List.of(key, station);
+    Fields fields = meanings.getOrDefault(key, meanings.get(ofStation));
     if (fields != null) {
       return fields;
     }
-    Map<String, Destination> columns = fieldColumns.of(point, context);
+    Map<String, Destination> columns = fieldColumns.of(point, context, station);
     Set<Column> quantities =
         columns.values().stream()
             .map(to -> FieldColumns.quantity(to.column()))
@@ -353,7 +355,7 @@ public final class LineProtocolReader extends LineReader {
     Set<Column> known = quantitySets.putIfAbsent(quantities, quantities);
     tableBytes += known == null ? (long) ENTRY_BYTES * quantities.size() : 0;
     fields = new Fields(columns, known == null ? quantities : known);
-    meanings.put(key, fields);
+    meanings.put(fieldColumns.dependsOnStation ? ofStation : key, fields);
     return fields;
   }
 
@@ -395,8 +397,8 @@ public final class LineProtocolReader extends LineReader {
 
   /** Why a value would replace that of another series; null if it would not. */
   private static @Nullable String conflict(
-      String field, Column column, Series series, List<Series> ofRow) {
-    Series first = first(ofRow, FieldColumns.quantity(column));
+      String field, Destination to, Series series, List<Series> ofRow) {
+    Series first = first(ofRow, FieldColumns.quantity(to.column()));
     return first == null || first.name.equals(series.name)
         ? null
         : "field %s of %s would replace the value that %s has for this station and time: %s"
@@ -404,7 +406,19 @@ public final class LineProtocolReader extends LineReader {
                 RejectReporter.quote(field),
                 RejectReporter.quote(series.name),
                 RejectReporter.quote(first.name),
-                SEPARATION);
+                separation(difference(series, first), to));
+  }
+
+  /** The measurement or tag value that only the first series has. */
+  private static String difference(Series series, Series other) {
+    List<String> parts = new ArrayList<>(List.of(series.name.split(",")));
+    parts.removeAll(List.of(other.name.split(",")));
+    return parts.isEmpty() ? "TAGVALUE" : parts.get(0).replaceFirst("[^=]*=", "");
+  }
+
+  private static String separation(String sensor, Destination to) {
+    return "give one another station, or another column with mesohub answers set 'VARIABLE[UNIT] = %s'"
+        .formatted(FieldColumns.reference(sensor + "." + to.name()));
   }
 
   private static byte[] cell(LinePoint.Value value, Destination to) {

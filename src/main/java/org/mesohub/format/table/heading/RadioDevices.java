@@ -29,6 +29,11 @@ public final class RadioDevices {
         || keys.stream().anyMatch(APPLIANCE_KEY.asMatchPredicate());
   }
 
+  /** Whether a model that stands for several devices reports the type of a pool thermometer. */
+  public static boolean isPool(String model, String sensorType) {
+    return model.equals("Bresser-6in1") && sensorType.matches("3(\\.0*)?");
+  }
+
   /** What a thermometer is in: air, water, soil, or "probe" if it is sold for both of the last. */
   public static String medium(String model, Set<String> keys) {
     if (POOL.matcher(model).find()) {

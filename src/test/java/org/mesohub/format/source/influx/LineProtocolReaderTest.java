@@ -103,6 +103,10 @@ public class LineProtocolReaderTest {
           %,station=A,entity_id=phone value=1,icon_str="x",age=2 | phone_age[]=2 phone[%]=1
           km/h,station=A,entity_id=gust value=1 | gust[km/h]=1
           sensor__humidity,station=A,entity_id=attic value=1,unit_of_measurement_str="%" | attic[%]=1
+          m,station=A,project=soil temp_c=1 | air_temperature[Cel]=1
+          m,station=A,at=water air_temperature[Cel]=1 | air_temperature[Cel]=1
+          m,station=A,site=Greenhouse_Lane outdoor_temp_c=1 | air_temperature[Cel]=1
+          m,station=A,at=outside_bedroom temp_c=1 | air_temperature[Cel]=1
           temp_c,station=A,entity_id=roof value=1 | air_temperature[Cel]=1
           """)
   void fields_are_read_like_headings_and_by_their_senders_names(String line, String cells) {
@@ -215,13 +219,76 @@ public class LineProtocolReaderTest {
   }
 
   @Test
-  void an_entity_in_another_unit_than_its_answer_gets_a_warning() {
+  void an_entity_keeps_its_unit_whatever_its_answer_says() {
     String answer = "air_temperature[Cel] = roof";
     assertThat(lines("°C,entity_id=roof value=4").answered(answer).read().warnings).isEmpty();
-    assertThat(lines("°F,entity_id=roof value=40").answered(answer).read().warnings)
-        .singleElement()
-        .asString()
-        .contains("is sent in [degF]");
+    assertThat(cells(lines("°F,entity_id=roof value=40").answered(answer)))
+        .containsExactly("TMPF=40");
+  }
+
+  @Test
+  void only_its_own_columns_continue_the_series_of_a_station() {
+    String rest = ",at=office temp_c=1,wind_avg_m_s=2,rain_mm=5";
+    TextInput input = lines("m,station=A" + rest, "m,station=B" + rest);
+    var answers =
+        input
+            .answers()
+            .withStored(
+                (of, column) ->
+                    of.station().isEmpty()
+                        || of.station()
+                            .equals(column.variable().matches("air_.*|.*_total") ? "A" : "B"));
+    List<String> rows = cells(new TextInput(input.text(), input.hints(), answers));
+    assertThat(rows.get(0)).contains("air_temperature[Cel]=1", "gauge_total[mm]=5");
+    assertThat(rows.get(1)).contains("office_temperature[Cel]=1", "amount[mm]=5");
+    assertThat(cells(lines("m,at=soil temp_c=1").stored("air_temperature")))
+        .containsExactly("air_temperature[Cel]=1");
+  }
+
+  @Test
+  void only_an_answer_that_names_a_known_sender_overrides_it() {
+    String amount = "lwe_thickness_of_precipitation_amount[mm]";
+    TextInput gauge = lines("Fineoffset-WH24,mic=CRC rain_mm=100");
+    assertThat(cells(gauge.answered(amount + " = rain_mm")))
+        .containsExactly("precipitation_gauge_total[mm]=100");
+    assertThat(cells(gauge.answered(amount + " = Fineoffset-WH24.rain_mm")))
+        .containsExactly(amount + "=100");
+    assertThat(cells(lines("r usUnits=1,rain=2").answered(amount + " = rain\nscale rain : 0.2")))
+        .isEqualTo(cells(lines("r rain_in=2")));
+  }
+
+  @Test
+  void the_unit_system_and_sensor_type_of_each_line_apply() {
+    assertThat(cells(lines("r usUnits=1,outTemp=40", "r usUnits=16,outTemp=4")))
+        .containsExactly("TMPF=40", "air_temperature[Cel]=4");
+    String line = "Bresser-6in1 temperature_C=28,sensor_type=";
+    List<String> rows = cells(lines(line + 1, line + 3));
+    assertThat(rows.get(0)).contains("air_temperature[Cel]=28");
+    assertThat(rows.get(1)).contains("water_temperature[Cel]=28");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          m temp_c=3,temperature_C=20 | air_temperature[Cel]#1 = temperature_C
+          m,indoor=true temp_c=3 | air_temperature[Cel] = true.temp_c
+          m,height=30ft temp_c=3 | air_temperature[Cel] = 30ft.temp_c
+          m,topic=farm/soil/1 temp_c=3 | air_temperature[Cel] = farm/soil/1.temp_c
+          Davis-Vantage,id=1 rain_mm=1 | precipitation_gauge_total[mm] = Davis-Vantage.rain_mm
+          """)
+  void a_doubt_is_reported_with_the_answer_that_ends_it(String line, String answer) {
+    assertThat(lines(line).read().warnings).singleElement().asString().contains(answer);
+    assertThat(lines(line).answered(answer).read().warnings).isEmpty();
+  }
+
+  @Test
+  void a_conflict_names_the_sensor_whose_answer_then_takes_the_common_scale() {
+    TextInput input = lines("temp_c,d=t,s=am value=120", "temp_c,d=t,s=ds value=215");
+    assertThat(input.read().cellReasons()).singleElement().asString().contains("= ds.temp_c'");
+    assertThat(cells(input.answered("scale temp_c : 0.1", "water_temperature[Cel] = ds.temp_c")))
+        .containsExactly("air_temperature[Cel]=12.0", "water_temperature[Cel]=21.5");
   }
 
   @Test
@@ -238,7 +305,13 @@ public class LineProtocolReaderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Schrader,TPMS", "Thermopro-TP11,x", "Basics-Meat,x", "Acurite-986,x"})
+  @CsvSource({
+    "Schrader,TPMS",
+    "Thermopro-TP11,x",
+    "Basics-Meat,x",
+    "Acurite-986,x",
+    "BurnhardBBQ,x"
+  })
   void appliances_are_left_out_with_a_warning(String model, String type) {
     Collected read = read("%s,type=%s,id=3 temperature_C=38".formatted(model, type) + TIME);
     assertThat(read.rows()).isEmpty();

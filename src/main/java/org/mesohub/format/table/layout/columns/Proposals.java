@@ -17,10 +17,18 @@ public final class Proposals {
   private final Answers answers;
   private final RowSink sink;
   private final String network;
+  private final String station;
   private final List<String> headings;
   private final List<Question> open = new ArrayList<>();
 
   public Proposals(Answers answers, RowSink sink, String network, List<String> headings) {
+    this(answers, sink, network, "", headings);
+  }
+
+  /** With a station that is not empty, only its own series keep their names. */
+  public Proposals(
+      Answers answers, RowSink sink, String network, String station, List<String> headings) {
+    this.station = station;
     this.answers = answers;
     this.sink = sink;
     this.network = network;
@@ -47,7 +55,8 @@ public final class Proposals {
       add(question(reference, meaning, period, "because " + meaning.reason()));
       return false;
     }
-    if (!meaning.column().equals(meaning.former()) && answers.isStored(network, meaning.former())) {
+    if (!meaning.column().equals(meaning.former())
+        && answers.isStored(network, station, meaning.former())) {
       String former = ColumnNames.describe(meaning.former());
       add(question(reference, meaning, period, "but the network already has it as " + former));
       return false;

@@ -49,7 +49,8 @@ public final class MappingOverrides {
     this.given = given;
     TableContext context = table.context();
     this.proposals =
-        new Proposals(context.options().answers(), context.sink(), network(), table.signature());
+        new Proposals(
+            context.options().answers(), context.sink(), network(), station(), table.signature());
     String answered = proposals.answered();
     this.mapping = answered.isBlank() ? given : merged(answered);
     applySettings(mapping, context);
@@ -73,6 +74,13 @@ public final class MappingOverrides {
         .filter(name -> !name.equals(ColumnMapping.WILDCARD))
         .forEach(name -> named.add(index(name)));
     mapping.filters().keySet().forEach(this::index);
+  }
+
+  /** The given station, unless the rows may name others; else empty. */
+  private String station() {
+    return given.roles().containsKey(Role.STATION) || table.indexOfKey(KeyHeadings.STATION) >= 0
+        ? ""
+        : table.context().settings().station();
   }
 
   /** The network of the first row. */
