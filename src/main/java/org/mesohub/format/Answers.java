@@ -41,6 +41,11 @@ public record Answers(
     return given.apply(network, headings);
   }
 
+  /** Whether the network already has values in the column. */
+  public boolean isStored(String network, Column column) {
+    return isStored(network, "", column);
+  }
+
   /** Whether the station, or if that is empty any of the network, has values in the column. */
   public boolean isStored(String network, String station, Column column) {
     return stored.test(new StationSelector(network, station), column);

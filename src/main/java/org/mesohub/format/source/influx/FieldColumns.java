@@ -92,7 +92,7 @@ final class FieldColumns {
     this.answers =
         answers.withStored(
             (of, column) -> {
-              boolean isInNetwork = answers.isStored(network, "", column);
+              boolean isInNetwork = answers.isStored(network, column);
               dependsOnStation |= isInNetwork;
               return isInNetwork && answers.stored().test(of, column);
             });
