@@ -1,8 +1,10 @@
 package org.mesohub.mqtt;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,9 @@ final class Decoded implements RowSink {
 
   /** The ids of the stations that the subscription does not list. */
   final Set<String> unlisted = new LinkedHashSet<>();
+
+  /** By a station id that the subscription gives, the payload's; empty if it needs none. */
+  final Map<String, String> sentIds = new HashMap<>();
 
   boolean usesArrival;
 

@@ -1,13 +1,17 @@
 package org.mesohub.mqtt;
 
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +26,7 @@ import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -44,9 +49,8 @@ final class MessageDecoder {
   private static final Pattern CONSOLE_FORM =
       Pattern.compile("(?:\\w+=.*&)?(?:PASSKEY|PASSWORD|stationtype|dateutc|tempf)=");
 
-  /** Where clocks begin that were never set, in any zone. */
-  private static final Pattern UNSET_CLOCK =
-      Pattern.compile("1970|(?:1969|1999|2006)-12-31|(?:2000|2007)-01");
+  /** An older time may be that of a clock that was never set, or an uptime in milliseconds. */
+  private static final long PLAUSIBLE_AGE_MICROS = TimeUnit.DAYS.toMicros(365);
 
   private record Wanted(Pattern ids, String storedAs) {}
 
@@ -147,8 +151,12 @@ final class MessageDecoder {
             .withAnswers(answers)
             .withHints(hints);
     String text = new String(message.payload(), StandardCharsets.ISO_8859_1).strip();
-    if (CONSOLE_FORM.matcher(text).lookingAt()) {
-      readConsole(text, subscription, station, decoded);
+    Map<String, String> console =
+        CONSOLE_FORM.matcher(text).lookingAt()
+            ? formFields(text)
+            : consoleMembers(text, subscription, station);
+    if (!console.isEmpty()) {
+      readConsole(console, subscription, station, decoded);
     } else {
       decoded.usesArrival = JsonMessage.read(message.payload(), options, route.matched(), decoded);
       if (!text.startsWith("[")) {
@@ -157,6 +165,7 @@ final class MessageDecoder {
     }
     if (!station.isEmpty()) {
       decoded.rows.forEach(batch -> checkStation(batch, station));
+      decoded.sentIds.put(station, "");
     }
     if (!route.stations().isEmpty()) {
       select(route.stations(), decoded);
@@ -168,19 +177,44 @@ final class MessageDecoder {
     }
   }
 
+  private static Map<String, String> formFields(String form) {
+    Map<String, String> fields = new HashMap<>();
+    for (String pair : form.replaceAll("%(?!\\p{XDigit}{2})", "%25").split("&", -1)) {
+      String[] parts = URLDecoder.decode(pair, StandardCharsets.UTF_8).split("=", 2);
+      fields.putIfAbsent(parts[0], parts.length == 2 ? parts[1].strip() : "");
+    }
+    return fields;
+  }
+
+  /** A console's report as JSON; empty for other payloads, and where it is read by its keys. */
+  private Map<String, String> consoleMembers(
+      String json, Subscription subscription, String station) {
+    if (!json.contains("\"stationtype\"")
+        || station.isEmpty()
+        || !subscription.mapping().isEmpty()
+        || !subscription.format().isEmpty()
+        || answers.isStored(subscription.network(), Column.text("stationtype"))) {
+      return Map.of();
+    }
+    Map<String, String> fields = new HashMap<>();
+    try {
+      new JsonObject(json)
+          .getMap()
+          .forEach((name, value) -> fields.put(name, Objects.toString(value, "").strip()));
+    } catch (DecodeException notOneObject) {
+      return Map.of();
+    }
+    return fields.containsKey("dateutc") && !fields.containsKey("station") ? fields : Map.of();
+  }
+
   private static void readConsole(
-      String form, Subscription subscription, String station, Decoded decoded) {
+      Map<String, String> fields, Subscription subscription, String station, Decoded decoded) {
     if (station.isEmpty()) {
       throw new FormatException(
           "a console's report names no station; set the subscription's station or stationLevel", 0);
     }
     if (!subscription.mapping().isEmpty()) {
       decoded.warn("the mapping does not apply to a console's report");
-    }
-    Map<String, String> fields = new HashMap<>();
-    for (String pair : form.replaceAll("%(?!\\p{XDigit}{2})", "%25").split("&", -1)) {
-      String[] parts = URLDecoder.decode(pair, StandardCharsets.UTF_8).split("=", 2);
-      fields.putIfAbsent(parts[0], parts.length == 2 ? parts[1].strip() : "");
     }
     var key = new StationKey(subscription.network(), station);
     ConsoleReport report = ConsoleReport.read(fields, key, decoded.message.arrivalMicros());
@@ -204,7 +238,7 @@ final class MessageDecoder {
     if (time.matches("(1970|1969-12-31).*") && times[0] % 60_000_000 != 0) {
       times[0] = arrival;
       decoded.wrongClock();
-    } else if (UNSET_CLOCK.matcher(time).lookingAt() || times[0] >= Horizon.at(arrival)) {
+    } else if (times[0] < arrival - PLAUSIBLE_AGE_MICROS || times[0] >= Horizon.at(arrival)) {
       decoded.warn("a message is stored at its time " + time + "; check the sender's clock");
     }
   }
@@ -245,6 +279,7 @@ final class MessageDecoder {
       if (id == null) {
         decoded.unlisted.add(key.station());
       } else {
+        decoded.sentIds.put(id, key.station());
         decoded.rows.add(
             new ObservationBatch(
                 1,

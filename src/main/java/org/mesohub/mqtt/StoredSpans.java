@@ -119,8 +119,11 @@ final class StoredSpans {
     }
   }
 
+  /** Depends only on what was sent, so it survives the renaming of a network or station. */
   private static long key(Decoded one, ObservationBatch rows, int row) {
-    return ByteBuffer.wrap(Sha256.of(one.message.topic() + "\n" + rows.stationAt(row))).getLong();
+    String stored = rows.stationAt(row).station();
+    String sent = one.sentIds.getOrDefault(stored, stored);
+    return ByteBuffer.wrap(Sha256.of(one.message.topic() + "\n" + sent)).getLong();
   }
 
   private static void decode(byte[] encoded, Map<Long, TimeRange> to) {

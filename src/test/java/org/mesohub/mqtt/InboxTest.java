@@ -26,10 +26,14 @@ class InboxTest extends WithFakeNode {
   }
 
   private Inbox inbox(boolean hasSubscribed) {
+    return inbox(hasSubscribed, "station: S");
+  }
+
+  private Inbox inbox(boolean hasSubscribed, String keys) {
     var inbox =
         new Inbox(
             services(),
-            Brokers.with("station: S"),
+            Brokers.with(keys),
             "a",
             new BrokerMeters(registry, "b"),
             new BrokerLog("b", clock::get));
@@ -167,7 +171,7 @@ class InboxTest extends WithFakeNode {
     complete(null);
     expectAcknowledged(1);
 
-    Inbox successor = inbox();
+    Inbox successor = inbox(true, "station: RENAMED");
     onContext(
         () ->
             offer(successor, "wx/0", 1_700_000_060, true, null)
@@ -206,7 +210,7 @@ class InboxTest extends WithFakeNode {
   void spans_are_bounded_and_keep_their_stored_form() throws Exception {
     ByteBuffer spans = ByteBuffer.allocate(2_560 * 24);
     spans
-        .put(Sha256.of("wx/old\nhome/S"), 0, 8)
+        .put(Sha256.of("wx/old\n"), 0, 8)
         .putLong(1_600_000_000_000_000L)
         .putLong(1_600_000_000_000_001L);
     while (spans.hasRemaining()) {

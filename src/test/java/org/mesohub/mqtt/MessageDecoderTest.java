@@ -16,6 +16,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.format.Answers;
 import org.mesohub.format.Collected;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Timestamps;
 
@@ -167,7 +168,7 @@ class MessageDecoderTest {
       textBlock =
           """
           {'m': [{'measurementId': '4097', 'measurementValue': 13.3}]} | | air_temperature=13.3 |
-          {'m': [[{'measurementId': 4113, 'measurementValue': 2}], [{'measurementId': 4213, 'measurementValue': 9}, {'measurementId': 4190, 'measurementValue': 1}]]} | | lwe_precipitation_rate=2, precipitation_gauge_total=9, uv_index=1 |
+          {'m': [[{'measurementId': 4113, 'measurementValue': 2}], [{'measurementId': 4213, 'measurementValue': 9}, {'measurementId': 4190.0, 'measurementValue': 1}]]} | | lwe_precipitation_rate=2, precipitation_gauge_total=9, uv_index=1 |
           {'m': [{'name': 'Air Temperature', 'unit': 'C', 'value': 4}, 7]} | | air_temperature=4 | 'm.1'
           {'m': [{'n': 'temp_c', 'v': 4}, {'n': 'temp_c', 'v': 5}, {'n': 'humidity', 'v': 50}]} | | relative_humidity=50 | 'm.0.v'
           {'valid': true, 'm': [{'t': 4}]} | air_temperature[Cel] = m.0.t | air_temperature=4 |
@@ -199,6 +200,8 @@ class MessageDecoderTest {
       strings = {
         "{'Time': '1970-01-01T00:00:12', 'temp_c': 3}",
         "{'timestamp': 12, 'temp_c': 3}",
+        "{'timestamp': 86400123, 'temp_c': 3}",
+        "{'time': null, 'temp_c': 3}",
         "{'dateTime': 12, 'outTemp_C': 3}",
         "PASSKEY=12&dateutc=2000-01-01+00%3A00%3A12&tempf=3"
       })
@@ -254,6 +257,7 @@ class MessageDecoderTest {
       strings = {
         "1970-01-01T00:00:00Z",
         "1970-06-01T12:00:00Z",
+        "1985-03-02T07:11:12Z",
         "2000-01-01T00:00:12Z",
         "2007-01-18T18:00:00Z",
         "2070-01-01T00:00:00Z"
@@ -276,6 +280,80 @@ class MessageDecoderTest {
             });
     for (String payload : plainAndUplink("{'Temparature_degC': 15}")) {
       assertThatThrownBy(() -> decode("station: S", payload, false)).isSameAs(failure);
+    }
+  }
+
+  private void answer(String field, String lines) {
+    answers = answers.withLines((network, fields) -> fields.equals(List.of(field)) ? lines : "");
+  }
+
+  @Test
+  void a_scale_may_precede_its_variable() {
+    answer("tips", "scale tips : 0.2\nlwe_thickness_of_precipitation_amount[mm] = tips");
+    for (String payload : plainAndUplink("{'tips': 3}")) {
+      assertCells("", payload, "lwe_thickness_of_precipitation_amount=0.6");
+    }
+  }
+
+  @Test
+  void credentials_are_not_stored() {
+    for (String payload :
+        plainAndUplink("{'PASSKEY': 'AB', 'apiKey': 12, 'wifi': {'password': 'x'}, 'temp_c': 3}")) {
+      assertCells("", payload, "air_temperature=3");
+    }
+  }
+
+  @Test
+  void a_consoles_json_is_read_like_its_form_unless_a_series_is_running() {
+    String payload =
+        "{'PASSKEY': 'AB', 'stationtype': 'GW', 'dateutc': '2024-10-27 01:30:00', 'tempf': 50, 'drain_piezo': '0.2'}";
+    assertCells("", payload, "air_temperature=50, precipitation_since_local_midnight=0.2");
+    answers = answers.withStored((network, column) -> column.equals(Column.text("stationtype")));
+    assertThat(rows("station: S", payload).get(0))
+        .contains("drain_piezo=0.2")
+        .doesNotContain("PASSKEY");
+  }
+
+  @Test
+  void an_answer_for_another_gauge_leaves_a_senders_rain() {
+    String packet = "{'dateTime': 1729992600, 'usUnits': 17, 'rain': 0.1}";
+    answer("rain", "lwe_thickness_of_precipitation_amount[mm] = rain\nscale rain : 0.2");
+    assertCells("", packet, "lwe_thickness_of_precipitation_amount=0.1");
+    assertThat(decode("station: S", packet, false).warnings)
+        .singleElement()
+        .asString()
+        .contains("is not applied");
+    answer("rain_mm", "lwe_thickness_of_precipitation_amount[mm] = rain_mm");
+    assertThat(rows("", event("'rain_mm': 100, ", 7)).get(0))
+        .contains("precipitation_gauge_total=100");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ET,in,[in_i]",
+    "snowDepth,cm,cm",
+    "pm2_5,microgram_per_meter_cubed,ug/m3",
+    "soilMoist1,centibar,kPa",
+    "windrun,mile,[mi_i]",
+    "cloudbase,meter,m",
+    "leafWet1,count,''"
+  })
+  void weewx_names_with_a_suffix_have_the_archives_columns(
+      String name, String suffix, String unit) {
+    String packet = "{'dateTime': 1729992600, 'usUnits': 1, '%s_%s': 2}".formatted(name, suffix);
+    assertThat(decode("station: S", packet, false).rows.get(0).columns().get(0).column())
+        .isEqualTo(Column.decimal(name, 0, unit));
+  }
+
+  @Test
+  void a_second_sensor_warns_until_it_has_its_own_column() {
+    String line = "air_temperature[Cel]#1 = temperature_C";
+    for (String payload : plainAndUplink("{'temp_c': 3, 'temperature_C': 20}")) {
+      answers = Answers.NONE;
+      assertThat(decode("station: S", payload, false).warnings)
+          .anyMatch(text -> text.contains(line));
+      answer("temperature_C", line);
+      assertThat(decode("station: S", payload, false).warnings).isEmpty();
     }
   }
 }

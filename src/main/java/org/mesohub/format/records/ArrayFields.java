@@ -123,7 +123,8 @@ final class ArrayFields {
     }
     String object = object(path);
     String unit = leaves.cell(object + "unit") + leaves.cell(object + "u");
-    return SenderNames.column("sensecap", leaves.cell(object + "measurementId"))
+    return SenderNames.column(
+            "sensecap", leaves.cell(object + "measurementId").replaceFirst("\\.0$", ""))
         .map(ColumnNames::describe)
         .or(
             () ->

@@ -3,10 +3,16 @@ package org.mesohub.format.records;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.layout.columns.LoneHeading;
+import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
+import org.mesohub.observation.Column;
 
 /**
  * What the user has said about the fields of messages: a mapping, and answers by field.
@@ -29,6 +35,34 @@ record FieldRules(ColumnMapping mapping, ReaderOptions options, Set<String> matc
 
   boolean names(String field) {
     return isMapped(field) || !answer(field).isBlank();
+  }
+
+  /** A field's column, or with a warning its next free sensor. */
+  static Column distinct(String field, Column column, SensorNumbers sensors, RowSink sink) {
+    Column free = sensors.distinct(column);
+    if (!free.equals(column)) {
+      sink.warn(
+          "'%s' is a further sensor of %s, and takes the first one's place in a message without that; give 'mesohub answers set' the line '%s = %1$s'"
+              .formatted(field, column.variable(), ColumnNames.describe(free)));
+    }
+    return free;
+  }
+
+  /** Warns of the fields of a plain message whose names or answers give the same column. */
+  void warnOfSharedColumns(Collection<String> fields, RowSink sink) {
+    var sensors = new SensorNumbers();
+    for (String field : fields) {
+      String answer = answer(field);
+      Stream<Column> columns =
+          answer.isBlank()
+              ? Stream.of(LoneHeading.of(field))
+                  .filter(LoneHeading::isKnown)
+                  .map(LoneHeading::column)
+              : ColumnMapping.parse(answer + "\ncolumns : detected").values().values().stream();
+      columns
+          .filter(column -> !column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT))
+          .forEach(column -> distinct(field, column, sensors, sink));
+    }
   }
 
   void saw(Collection<String> fields) {

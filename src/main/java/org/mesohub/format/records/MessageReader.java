@@ -147,6 +147,9 @@ public final class MessageReader {
       rules.saw(row.values.keySet());
       rules.warnOfUnmatched(sink);
     }
+    if (profile == null && !SenderTable.mapsVariables(mapping)) {
+      rules.warnOfSharedColumns(row.values.keySet(), sink);
+    }
     readAnswered(
         options.withHints(hints.withMapping(mapping)),
         sink,

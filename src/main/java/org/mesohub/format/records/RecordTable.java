@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.heading.OwnNames;
+import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.observation.Variable;
 
 /**
@@ -103,7 +105,10 @@ final class RecordTable {
   }
 
   private void open() {
-    names = List.copyOf(columns.keySet());
+    names = columns.keySet().stream().filter(name -> !isWithheld(name)).toList();
+    if (names.size() < columns.size()) {
+      sink.note("passwords, keys and tokens are not stored");
+    }
     boolean isOwnTable = units.isEmpty() && OwnNames.isWholeTable(names);
     if (isOwnTable && options.hints().mapping().isEmpty()) {
       units = tableUnits();
@@ -125,6 +130,15 @@ final class RecordTable {
     sample.forEach(row -> write(opened, row));
     sample.clear();
     sampleWeight = 0;
+  }
+
+  /** Whether a key is a credential that no mapping may refer to, by name or position. */
+  private boolean isWithheld(String name) {
+    String mapping = options.hints().mapping().toLowerCase(Locale.ROOT);
+    return SenderNames.isSecret(name)
+        && options.profiles().selectedProfile() == null
+        && !mapping.contains(name.toLowerCase(Locale.ROOT))
+        && !mapping.contains("$");
   }
 
   private boolean isText(String name) {

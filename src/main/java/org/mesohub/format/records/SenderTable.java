@@ -83,6 +83,7 @@ final class SenderTable {
 
   private final Set<String> taken = new HashSet<>(OwnNames.KEYS);
   private final Set<String> texts = new TreeSet<>();
+  private final Set<String> overruled = new HashSet<>();
   private long skipped;
 
   SenderTable(Sender sender, ReaderOptions options, RowSink sink) {
@@ -152,7 +153,9 @@ final class SenderTable {
 
   /** A time just after the epoch for a clock that counts from its start, which needs no zone. */
   static String epochIfUnset(String time) {
-    return time.matches("[0-9]{1,7}|1970-.{11}:(?!00).*") ? "1970-01-01T00:00:01Z" : time;
+    return time.matches("(?!(19|20)..[01].[0-3].)[0-9]{0,8}|1970-.{11}:(?!00).*")
+        ? "1970-01-01T00:00:01Z"
+        : time;
   }
 
   /** Resolves a local time that the end of summer time repeats, if it has only just passed. */
@@ -223,7 +226,9 @@ final class SenderTable {
     }
     found.forEach(
         (name, column) ->
-            row.put(heading(new Source(name, sensors.distinct(column))), reading.value(name)));
+            row.put(
+                heading(new Source(name, FieldRules.distinct(name, column, sensors, sink))),
+                reading.value(name)));
     if (row.values.size() > keys) {
       table.add(row);
     } else {
@@ -240,6 +245,12 @@ final class SenderTable {
 
   /** The column of a cell; null if it is not stored, and without a unit if it must be weighed. */
   private @Nullable Column column(String name, Reading.Cell cell) {
+    if (contradictsSender(name, cell.column())) {
+      overruled.add(name);
+      sink.warn(
+          "the answer for '%s' is not applied, because %s defines that field; to change it for this sender, use a mapping"
+              .formatted(name, sender.format));
+    }
     ColumnMapping stated = stated(name);
     if (cell.value().isNull() || Glob.matchesAny(stated.source().ignored(), name)) {
       return null;
@@ -269,6 +280,25 @@ final class SenderTable {
     return known == null ? UNKNOWN : known;
   }
 
+  /** An answer that scales a defined field, or changes its kind of rain, is for another device. */
+  private boolean contradictsSender(String name, @Nullable Column known) {
+    if (sender == Sender.TTS || known == null || isOpen(known) || !isAnswered(name)) {
+      return false;
+    }
+    ColumnMapping answer = stated(name);
+    return !answer.scales().isEmpty()
+        || (known.variable().contains("precipitation")
+            && answer.values().values().stream()
+                .anyMatch(
+                    target ->
+                        target.variable().contains("precipitation")
+                            && !target.variable().equals(known.variable())));
+  }
+
+  private boolean isAnswered(String name) {
+    return !rules.answer(name).isBlank() && !rules.isMapped(name) && !overruled.contains(name);
+  }
+
   private Column mappedWeewx(String name, Column target, @Nullable Column known) {
     BigDecimal scale = mapping.scales().getOrDefault(name, stated(name).scales().get(name));
     if (!rules.isMapped(name) && scale == null) {
@@ -284,10 +314,9 @@ final class SenderTable {
 
   /** The lines that apply to a field: the mapping's, or else its answer. */
   private ColumnMapping stated(String name) {
-    String answer = rules.answer(name);
-    return answer.isBlank() || rules.isMapped(name)
-        ? mapping
-        : answers.computeIfAbsent(answer, SenderTable::extending);
+    return isAnswered(name)
+        ? answers.computeIfAbsent(rules.answer(name), SenderTable::extending)
+        : mapping;
   }
 
   private Map<String, Column> weighed(

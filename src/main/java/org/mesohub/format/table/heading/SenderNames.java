@@ -18,6 +18,9 @@ public final class SenderNames {
 
   private static final String IGNORED = "-";
   private static final int NAME_CHARS_MAX = 64;
+  private static final Pattern SECRET =
+      Pattern.compile(
+          "(?i)(?:.*[._-])?(?:pass(?:key|word|wd)|secret|token|authorization|(?:api|app|application|access|auth|secret)[_-]?(?:key|token))");
   private static final Pattern LABEL =
       Pattern.compile("([^\\[]+)\\[(~?)(.*)](?:/([0-9]+)s)?(?:#([0-9]?))?");
 
@@ -97,7 +100,13 @@ public final class SenderNames {
 
   /** Whether a name is a sender's bookkeeping rather than a measurement. */
   public static boolean isIgnored(String sender, String name) {
-    return rules(sender).stream()
-        .anyMatch(rule -> rule.label.equals(IGNORED) && rule.name.matcher(name).matches());
+    return isSecret(name)
+        || rules(sender).stream()
+            .anyMatch(rule -> rule.label.equals(IGNORED) && rule.name.matcher(name).matches());
+  }
+
+  /** Whether a name is that of a credential, which readers of the network must not see. */
+  public static boolean isSecret(String name) {
+    return SECRET.matcher(name).matches();
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.format.table.layout.columns;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -24,12 +25,21 @@ public final class WeewxColumns {
   private static final List<String> SYSTEMS = List.of("1", "16", "17");
   private static final double SCALE_TOLERANCE = 0.01;
 
-  private record UnitGroup(Pattern names, List<String> units) {}
+  /** Names with a suffix that the archive stores without a unit. */
+  private static final Pattern UNITLESS =
+      Pattern.compile("(leafWet[0-9]|lightning_[a-z]+_count|luminosity)_(?:count|lux)");
+
+  private record UnitGroup(Pattern names, List<String> units, List<String> suffixes) {}
 
   private static final List<UnitGroup> GROUPS =
       Resources.lines(WeewxColumns.class, "weewx-units.tsv")
           .map(line -> List.of(line.split("\t", -1)))
-          .map(cells -> new UnitGroup(Pattern.compile(cells.get(3)), cells.subList(0, 3)))
+          .map(
+              cells ->
+                  new UnitGroup(
+                      Pattern.compile(cells.get(3)),
+                      cells.subList(0, 3),
+                      List.of(cells.get(4).split(" ", -1))))
           .toList();
 
   private WeewxColumns() {}
@@ -56,7 +66,21 @@ public final class WeewxColumns {
         return column.withUnit(group.units.get(system));
       }
     }
-    return named;
+    return named == null ? suffixed(name) : named;
+  }
+
+  /** The archive's column for one of weewx's own names with a unit suffix; null for others. */
+  private static @Nullable Column suffixed(String name) {
+    for (UnitGroup group : GROUPS) {
+      for (int end = name.indexOf('_'); end > 0; end = name.indexOf('_', end + 1)) {
+        int system = group.suffixes.indexOf(name.substring(end + 1));
+        if (system >= 0 && group.names.matcher(name.substring(0, end)).matches()) {
+          return column(name.substring(0, end), system);
+        }
+      }
+    }
+    Matcher unitless = UNITLESS.matcher(name);
+    return unitless.matches() ? LoneHeading.of(unitless.group(1)).own() : null;
   }
 
   /** An answer serves all stations of a network, so it takes the unit of each record. */
