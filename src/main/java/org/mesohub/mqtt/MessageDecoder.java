@@ -148,7 +148,7 @@ final class MessageDecoder {
     ReaderOptions options =
         new ReaderOptions(batchRows, subscription.network())
             .withProfiles(profiles.select(subscription.format()))
-            .withAnswers(answers)
+            .withAnswers(byStoredId(route))
             .withHints(hints);
     String text = new String(message.payload(), StandardCharsets.ISO_8859_1).strip();
     Map<String, String> console =
@@ -177,6 +177,15 @@ final class MessageDecoder {
     }
   }
 
+  /** Looks for a station's series under the id that the subscription gives it. */
+  private Answers byStoredId(Route route) {
+    return answers.withStored(
+        (sent, column) -> {
+          String id = sent.station().isEmpty() ? null : storedId(route.stations(), sent.station());
+          return answers.isStored(sent.network(), id == null ? sent.station() : id, column);
+        });
+  }
+
   private static Map<String, String> formFields(String form) {
     Map<String, String> fields = new HashMap<>();
     for (String pair : form.replaceAll("%(?!\\p{XDigit}{2})", "%25").split("&", -1)) {
@@ -193,7 +202,7 @@ final class MessageDecoder {
         || station.isEmpty()
         || !subscription.mapping().isEmpty()
         || !subscription.format().isEmpty()
-        || answers.isStored(subscription.network(), Column.text("stationtype"))) {
+        || answers.isStored(subscription.network(), station, Column.text("stationtype"))) {
       return Map.of();
     }
     Map<String, String> fields = new HashMap<>();

@@ -356,4 +356,12 @@ class MessageDecoderTest {
       assertThat(decode("station: S", payload, false).warnings).isEmpty();
     }
   }
+
+  @Test
+  void only_the_stations_own_series_keeps_its_name() {
+    String uplink = plainAndUplink("{'Temparature_degC': 15}").get(1);
+    answers = answers.withStored((of, column) -> List.of("", "OLD").contains(of.station()));
+    assertCells("", uplink, "air_temperature=15");
+    assertThat(rows("stations: {S: OLD}", uplink).get(0)).endsWith("[Temparature_degC=15]");
+  }
 }

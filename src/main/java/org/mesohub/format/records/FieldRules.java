@@ -9,6 +9,7 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.LoneHeading;
+import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
@@ -31,6 +32,13 @@ record FieldRules(ColumnMapping mapping, ReaderOptions options, Set<String> matc
 
   String answer(String field) {
     return options.answers().lines(options.defaultNetwork(), List.of(field));
+  }
+
+  Proposals proposals(Reading reading, String field, RowSink sink) {
+    String station =
+        reading.station().isEmpty() ? options.hints().settings().station() : reading.station();
+    return new Proposals(
+        options.answers(), sink, options.defaultNetwork(), station, List.of(field));
   }
 
   boolean names(String field) {

@@ -55,7 +55,7 @@ final class SenderTable {
   private static final Pattern NO_HEADING = Pattern.compile("[^\\p{L}\\p{N}_.%-]");
   private static final Duration LIVE_WITHIN = Duration.ofMinutes(20);
   private static final int NAMES_SHOWN_MAX = 50;
-  private static final int WEIGHED_MAX = 64;
+  private static final int WEIGHED_MAX = 256;
 
   /** A line whose column no sender has; it makes a mapping without variables valid. */
   private static final String PLACEHOLDER = "mesohub_placeholder[] = $9999";
@@ -325,7 +325,8 @@ final class SenderTable {
       weighed.clear();
     }
     return weighed.computeIfAbsent(
-        List.of(Map.copyOf(found), mayBeCertain), absent -> weigh(reading, found, mayBeCertain));
+        List.of(Map.copyOf(found), mayBeCertain, reading.station()),
+        absent -> weigh(reading, found, mayBeCertain));
   }
 
   /** Decides the open columns of a reading, and reports those that are only likely. */
@@ -353,9 +354,7 @@ final class SenderTable {
                     && meaning.reason().isEmpty()
                     && meaning.column().sensor() == 0
                     && meaning.factor().compareTo(BigDecimal.ONE) == 0;
-            ReaderOptions options = rules.options();
-            var proposals =
-                new Proposals(options.answers(), sink, options.defaultNetwork(), List.of(name));
+            Proposals proposals = rules.proposals(reading, name, sink);
             boolean takes =
                 proposals.takes(
                     name, isStable ? meaning : meaning.atMostLikely(), RowPeriod.INSTANT);

@@ -1,7 +1,6 @@
 package org.mesohub.format.records;
 
 import java.util.List;
-import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.LoneHeading;
@@ -26,9 +25,7 @@ final class WeewxPackets {
             if (column != null
                 && SenderNames.column(SenderNames.WEEWX, name).isEmpty()
                 && !rules.names(name)) {
-              ReaderOptions options = rules.options();
-              var proposals =
-                  new Proposals(options.answers(), sink, options.defaultNetwork(), List.of(name));
+              Proposals proposals = rules.proposals(reading, name, sink);
               column = WeewxColumns.continued(name, column, LoneHeading.of(name).own(), proposals);
             }
             reading.put(name, value, column == null ? null : WeewxColumns.over(column, minutes));

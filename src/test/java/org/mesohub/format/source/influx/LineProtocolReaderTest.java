@@ -375,4 +375,20 @@ public class LineProtocolReaderTest {
     assertThat(read.rows()).containsExactly("wx/A 2023-11-14T22:13:20Z x[]=1");
     assertThat(read.rejects).isEmpty();
   }
+
+  @Test
+  void weewx_names_with_a_suffix_have_the_archives_columns() {
+    assertThat(
+            cells(
+                lines(
+                    "r usUnits=16,ET_cm=1",
+                    "r usUnits=16,snowDepth_cm=2",
+                    "r usUnits=1,rxCheckPercent=9")))
+        .containsExactly("ET[cm]=1", "snowDepth[cm]=2", "rxCheckPercent[%]=9");
+  }
+
+  @Test
+  void credentials_are_not_stored() {
+    assertThat(cells(lines("r PASSKEY=\"AB\",temp_c=4"))).containsExactly("air_temperature[Cel]=4");
+  }
 }

@@ -98,17 +98,31 @@ public final class MappingOverrides {
     List<Target> variables = new ArrayList<>();
     Set<String> settled = new HashSet<>();
     lines.stream().filter(MappingLine::assigns).forEach(line -> settled.addAll(positions(line)));
-    List<String> texts = answered.lines().toList();
-    for (int i = texts.size() - 1; i >= 0; i--) {
-      ColumnMapping answer = ColumnMapping.parse(ColumnUses.DETECTED + "\n" + texts.get(i));
-      MappingLine line = answer.written().get(answer.written().size() - 1);
+    List<ColumnMapping> answers =
+        answered
+            .lines()
+            .map(text -> ColumnMapping.parse(ColumnUses.DETECTED + "\n" + text))
+            .toList();
+    Set<String> targeted = new HashSet<>();
+    for (int i = answers.size() - 1; i >= 0; i--) {
+      ColumnMapping answer = answers.get(i);
+      MappingLine line = lastLine(answer);
       List<String> columns = answer.filters().isEmpty() ? positions(line) : List.of();
-      if (!Collections.disjoint(columns, settled)
+      // A scale belongs to a later variable, unless that replaces an earlier one.
+      boolean precedesVariable =
+          !line.assigns()
+              && !Collections.disjoint(columns, targeted)
+              && answers.subList(0, i).stream()
+                  .map(MappingOverrides::lastLine)
+                  .filter(MappingLine::assigns)
+                  .allMatch(earlier -> Collections.disjoint(positions(earlier), columns));
+      if ((!precedesVariable && !Collections.disjoint(columns, settled))
           || (!answer.targets().isEmpty() && settled.containsAll(line.columns()))) {
         continue;
       }
       if (!answer.targets().isEmpty()) {
         variables.addAll(0, answer.targets());
+        targeted.addAll(columns);
       } else if (line.key().equals("ignore")
           || lines.stream().noneMatch(other -> other.key().equals(line.key()))) {
         lines.add(line);
@@ -132,6 +146,10 @@ public final class MappingOverrides {
             .map(MappingLine::text)
             .collect(Collectors.joining("\n", ColumnUses.DETECTED + "\n", "")),
         variables);
+  }
+
+  private static MappingLine lastLine(ColumnMapping answer) {
+    return answer.written().get(answer.written().size() - 1);
   }
 
   /** The columns of a line by position; a name in a long table stays as it is. */
