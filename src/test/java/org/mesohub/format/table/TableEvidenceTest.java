@@ -78,6 +78,11 @@ class TableEvidenceTest {
   }
 
   @Test
+  void one_day_of_an_hourly_counter_is_found() {
+    assertProposes(every(60, 24, "rain_mm", i -> i < 10 ? 0 : i < 11 ? 1 : i < 13 ? 3 : 4), DAILY);
+  }
+
+  @Test
   void running_and_rolling_totals_are_distinguished() {
     assertProposes(
         every(60, 400, "rain_mm", i -> total(0, i)), "precipitation_gauge_total[mm] = rain_mm");

@@ -181,10 +181,13 @@ final class RainSteps extends Steps {
     // Steady drizzle does not fall either, but it neither climbs nor is high.
     boolean climbs = rises >= 3 && rises >= 2 * falls;
     boolean isHigh = sum / wet > 5 && sum / wetHours > 5 && wet >= 2 * WET_STEPS_MIN && spells == 0;
-    if (fallsLikeCounter && hardlyFalls && sum >= 4 * risen && (climbs || isHigh)) {
+    // One day of a counter: it rises in steps, and holds each level to the end.
+    boolean isStaircase =
+        falls == 0 && rises >= 2 && repeats() >= 3 * rises && sum > 1.5 * wet && stepHours <= 1;
+    if (fallsLikeCounter && hardlyFalls && sum >= 4 * risen && (climbs || isHigh || isStaircase)) {
       return Finding.proposal(
           "its values hardly ever fall, as those of a daily counter or running total, whose sum would be far too high",
-          longestSpell >= 6 * HOUR && wet > 1.5 * WET_STEPS_MIN,
+          longestSpell >= 6 * HOUR && (isStaircase || wet > 1.5 * WET_STEPS_MIN),
           likelier,
           other);
     }
