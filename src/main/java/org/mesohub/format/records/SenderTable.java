@@ -269,6 +269,15 @@ final class SenderTable {
             "%s is taken as the rain since the previous uplink; if it is a running total, add 'precipitation_gauge_total[%s] = %s' to a mapping"
                 .formatted(RejectReporter.quote(name), known.unit(), name));
       }
+      if (known.unit().equals("1")) {
+        // The 1 of humidity1 may number a sensor.
+        var field =
+            new ColumnMeanings.Field(
+                Heading.of(name),
+                () -> List.of(cell.value().text()),
+                new ColumnGuess(known, Basis.NAME));
+        return ColumnMeanings.of(List.of(field), RowPeriod.INSTANT).get(0).column();
+      }
       return known;
     }
     if (!CellKinds.isNumber(cell.value().text())) {

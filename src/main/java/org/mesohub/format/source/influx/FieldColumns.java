@@ -149,6 +149,9 @@ final class FieldColumns {
       Column column = field.guess.column();
       BigDecimal factor = field.factor;
       if (field.guess.basis() == Basis.NAME && !field.guess.lacksUnit()) {
+        if (column.unit().equals("1")) {
+          column = column.withUnit(byValue.get(i).column().unit()); // humidity1=44 is no fraction
+        }
         column =
             hasRadioNames && !context.sensor.isCertain() && isRadioRain(field)
                 ? rain(field, point, context)

@@ -55,8 +55,10 @@ public final class Proposals {
       add(question(reference, meaning, period, "because " + meaning.reason()));
       return false;
     }
-    if (!meaning.column().equals(meaning.former())
-        && answers.isStored(network, station, meaning.former())) {
+    // A variable of the dictionary remains one series in any unit.
+    boolean isSameSeries =
+        meaning.column().withUnit(meaning.former().unit()).equals(meaning.former());
+    if (!isSameSeries && answers.isStored(network, station, meaning.former())) {
       String former = ColumnNames.describe(meaning.former());
       add(question(reference, meaning, period, "but the network already has it as " + former));
       return false;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.format.TextInput;
 
 class PeriodsAndSensorsTest {
@@ -71,6 +73,22 @@ class PeriodsAndSensorsTest {
 
     assertThat(table("Date,temp_c", "01/07/2024 10:00,9").mapping(saved).rows().get(0))
         .contains("2024-07-01T10:00");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "station,time,humidity1\nS,2024-06-01T10:00Z,%s",
+        "weather,station=S humidity1=%s 1700000000000000000",
+        "{'end_device_ids':{'device_id':'S'},'received_at':'2024-06-01T10:00:00Z','uplink_message':{'decoded_payload':{'humidity1':%s}}}"
+      })
+  void a_numbered_humidity_is_a_fraction_only_with_such_values(String form) {
+    String text = form.replace('\'', '"');
+
+    assertThat(TextInput.of(text.formatted("44")).stored("relative_humidity").rows().get(0))
+        .contains("relative_humidity[%]=44");
+    assertThat(TextInput.of(text.formatted("0.44")).rows().get(0))
+        .contains("relative_humidity[1]=0.44");
   }
 
   @Test
