@@ -87,7 +87,7 @@ class PeriodsAndSensorsTest {
 
     assertThat(TextInput.of(text.formatted("44")).stored("relative_humidity").rows().get(0))
         .contains("RELH=44");
-    assertThat(TextInput.of(text.formatted("0.44")).rows().get(0))
+    assertThat(TextInput.of(text.formatted("0.44")).accept().rows().get(0))
         .contains("relative_humidity[1]=0.44");
   }
 
