@@ -1,8 +1,5 @@
 package org.mesohub.cli.write;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -22,8 +19,6 @@ import org.mesohub.proto.v1.PutToken;
 /** Puts a follower's pieces to a node and prints the results. */
 final class FollowDestination implements FeedTarget {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
-  private static final int FILES_MAX = 10_000;
-  private static final String EARLIER = "the earlier lines";
 
   /** Ends a poll because the store has lost earlier puts. */
   static final class PutsLost extends RuntimeException {
@@ -37,8 +32,7 @@ final class FollowDestination implements FeedTarget {
   private final StopSignal stop;
   private final FeedReport report;
   private final String tokenClient = "follow-" + UUID.randomUUID();
-  private final Cache<String, ReadingChanges> readings =
-      Caffeine.newBuilder().maximumSize(FILES_MAX).executor(Runnable::run).build();
+
   private long sequence;
 
   FollowDestination(
@@ -64,15 +58,13 @@ final class FollowDestination implements FeedTarget {
             .setToken(PutToken.newBuilder().setClient(tokenClient).setSequence(++sequence))
             .build();
     try {
-      ReadingChanges changes = readings.get(upload.label(), any -> ofContext(upload));
+
       PutResponse done = withFileLines(send(header, upload), upload.lineShift());
       receipts.add(header.getToken());
       if (PutReport.isUnreadable(done)) {
         return new Outcome(Status.UNREADABLE, FeedReport.unreadable(upload.label(), done));
       }
-      report.print(
-          upload.label(),
-          done.toBuilder().addAllWarnings(changes.add(EARLIER, done, remedy(upload))).build());
+      report.print(upload.label(), done);
       return Outcome.STORED;
     } catch (CallException e) {
       if (e.isCallerRefused()) {
@@ -92,21 +84,6 @@ final class FollowDestination implements FeedTarget {
       }
       return new Outcome(Status.FAILED, String.valueOf(e.getMessage()));
     }
-  }
-
-  /** After a restart, the proposals for the context stand for those that were accepted. */
-  private ReadingChanges ofContext(Upload upload) {
-    var changes = new ReadingChanges();
-    if (options.accept && upload.contextBytes() > 0) {
-      PutHeader header = options.header(upload.source()).setDryRun(true).build();
-      try (InputStream in = upload.content().open()) {
-        var context = new ByteArrayInputStream(in.readNBytes(upload.contextBytes()));
-        changes.add(EARLIER, new PutUpload(client, sent -> {}).send(header, context), "");
-      } catch (CallException | IOException e) {
-        // The context may be unreadable alone; the put reports any other fault.
-      }
-    }
-    return changes;
   }
 
   private static String remedy(Upload upload) {

@@ -172,6 +172,10 @@ public final class WatchCommand extends ClientCommand {
       if (as != As.rows) {
         throw CliException.usage("--follow stores rows; it cannot be combined with --as " + as);
       }
+      if (options.accept) {
+        throw CliException.usage(
+            "--accept with --follow could read each part of a file differently; run mesohub put --accept --remember on the file once instead");
+      }
       if (options.header("").getReplace()) {
         throw CliException.usage(
             "--replace with --follow would delete a file's earlier lines with each new one; use"

@@ -142,11 +142,11 @@ class PutQuestionsIT {
       zip.putNextEntry(new ZipEntry("a.csv"));
       zip.write(LIKELY.getBytes(UTF_8));
       zip.putNextEntry(new ZipEntry("b.csv"));
-      zip.write(LIKELY.replace("A,", "B,").replace("rh_xyz", "hum_xyz").getBytes(UTF_8));
+      zip.write(LIKELY.replace("A,", "B,").replace("rh_xyz", "rh_abc").getBytes(UTF_8));
     }
 
-    assertThat(script("put @a.zip --network zip --accept").err).contains("= rh_xyz", "= hum_xyz");
-    assertThat(rows("zip")).contains("RELH").doesNotContain("xyz").hasLineCount(5);
+    assertThat(script("put @a.zip --network zip --accept").err).contains("= rh_xyz", "= rh_abc");
+    assertThat(rows("zip")).contains("RELH").doesNotContain("xyz", "abc").hasLineCount(5);
   }
 
   @Test
@@ -244,14 +244,18 @@ class PutQuestionsIT {
 
   @Test
   void aFollowedFileKeepsItsAcceptedColumns() throws IOException {
-    String watch = "watch @a.csv --follow --once --state @state --network followed --accept";
+    String watch = "watch @a.csv --follow --once --state @state --network followed";
     write("a.csv", LIKELY);
+    assertThat(script(watch + " --accept").err).contains("put --accept --remember");
+    script("put @a.csv --network followed --accept --remember");
     script(watch);
     write("a.csv", LIKELY + "A,2024-02-01T12:00Z,6,50\n");
     script(watch);
 
     assertThat(rows("followed")).contains("RELH").doesNotContain("xyz").hasLineCount(4);
-    assertThat(script("put @a.csv --network followed").err).contains("stored before", "--replace");
+    write("own.map", "columns : detected\nrh_xyz[] = rh_xyz\n");
+    assertThat(script("put @a.csv --network followed --mapping @own.map").err)
+        .contains("stored before", "--replace");
   }
 
   @Test
@@ -333,11 +337,6 @@ class PutQuestionsIT {
     write("b.csv", heading + warm);
     String changed = "air_temperature[[degF]] here, but stays air_temperature[Cel] in ";
     assertThat(script("put @ --network seasons --accept").err).contains(changed + folder);
-
-    String watch = "watch @a.csv --follow --once --state @state --network thaw --accept";
-    assertThat(script(watch).err).doesNotContain("but stays");
-    write("a.csv", heading + cold + warm);
-    assertThat(script(watch).err).contains(changed + "the earlier lines", "--replace");
   }
 
   @Test

@@ -165,9 +165,11 @@ class PutPreviewIT {
   void aCorrectionThatCannotApplyIsRefused() throws Exception {
     assertThat(preview(ROOF, DETECTED + "air_temperature[Cel] = Tmp").getRefusal())
         .contains("no column 'Tmp'");
-    assertThat(preview(ROOF, DETECTED + "scale Date : 0.1").getRefusal())
-        .contains("do not apply to 'Date'");
-    assertThat(preview(ROOF, DETECTED + "interval : day").getRefusal())
+    assertThat(
+            preview("station,Date,temp_c\nA,2024-02-01T10:00Z,4\n", DETECTED + "scale Date : 0.1")
+                .getRefusal())
+        .contains("for 'Date', but maps no such column to a variable");
+    assertThat(preview(ROOF, DETECTED + "interval : 30m").getRefusal())
         .contains("remove the other lines");
   }
 
