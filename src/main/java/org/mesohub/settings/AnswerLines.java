@@ -14,7 +14,9 @@ import org.mesohub.api.ApiException;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.MappingLine;
+import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.VariableDictionary;
 
 /** Selects and combines the lines of {@code columns : detected} mappings. */
 @Internal(shared = true)
@@ -90,10 +92,12 @@ public final class AnswerLines {
   /** Groups lines by the field that each names. Fails as INVALID for any other line. */
   static Map<String, String> byField(String text) {
     var fields = new LinkedHashMap<String, String>();
-    Set<String> variables = parse(text).values().keySet();
-    for (MappingLine line : of(text)) {
+    // One by one, because the fields of different senders may be the same variable.
+    for (MappingLine line : text.lines().flatMap(one -> of(one).stream()).toList()) {
+      Set<String> variables = parse(line.text()).values().keySet();
       String field = String.join("|", line.columns());
-      if (!(line.key().matches("ignore|scale .*") || (line.assigns() && variables.contains(field)))
+      if (!(line.key().matches("ignore|scale\\s.*")
+              || (line.assigns() && variables.contains(field)))
           || field.matches("\\$.*|.*[*?|].*")) {
         throw ApiException.invalid(
             "'%s' does not describe one field by its name; write 'VARIABLE[UNIT] = FIELD', 'scale FIELD : FACTOR' or 'ignore : FIELD'"
@@ -101,7 +105,26 @@ public final class AnswerLines {
       }
       fields.merge(field, line.text(), (a, b) -> a + "\n" + b);
     }
+    fields.values().forEach(AnswerLines::parse);
     return fields;
+  }
+
+  /** What may be a mistake in the lines for a field. */
+  static List<String> warnings(String field, String lines) {
+    ColumnMapping mapping = parse(lines);
+    List<String> warnings = new ArrayList<>(mapping.warnings());
+    for (Target target : mapping.targets()) {
+      String name = target.column().variable();
+      if (target.style() == Target.Style.USUAL && VariableDictionary.variable(name).isEmpty()) {
+        warnings.add(
+            "'%s' is not a known variable, so field '%s' becomes a column of your own; if that is not intended, set it again with the variable's full name"
+                .formatted(name, field));
+      }
+    }
+    if (field.contains(",")) {
+      warnings.add("'%s' is read as one field; write a line for each field".formatted(field));
+    }
+    return warnings;
   }
 
   private static String heading(String reference, List<String> headings) {

@@ -1,5 +1,6 @@
 package org.mesohub.settings;
 
+import java.math.BigDecimal;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.hash.Sha256;
 import org.mesohub.proto.v1.RememberedAnswer;
 
@@ -144,13 +146,25 @@ public final class RememberedAnswers {
     }
     require(scope, network);
     var text = new StringBuilder();
-    fields.forEach(
-        (field, own) ->
-            text.append(
-                "remembered field '%s' of network '%s' as answer %s\n"
-                    .formatted(field, network, add(network, List.of(field), own, Map.of()))));
-    AnswerLines.parse(lines).warnings().forEach(one -> text.append("warning: " + one + "\n"));
+    fields.forEach((field, own) -> text.append(setField(network, field, own)));
     return text + "later messages are read accordingly; stored values keep their columns";
+  }
+
+  /** A field keeps its scale when only its variable changes. */
+  private synchronized String setField(String network, String field, String own) {
+    List<String> key = List.of(field);
+    List<String> warnings = AnswerLines.warnings(field, own);
+    ColumnMapping stated = AnswerLines.parse(own);
+    String kept = "";
+    if (stated.scales().isEmpty() && !stated.values().isEmpty()) {
+      for (BigDecimal factor : AnswerLines.parse(lines(network, key)).scales().values()) {
+        kept = "scale " + field + " : " + factor.toPlainString();
+        warnings.add("'%s' still applies; set the factor 1 to end it".formatted(kept));
+      }
+    }
+    String id = add(network, key, own + "\n" + kept, Map.of());
+    return "remembered field '%s' of network '%s' as answer %s\n".formatted(field, network, id)
+        + warnings.stream().map(one -> "warning: " + one + "\n").collect(Collectors.joining());
   }
 
   /** Removes an answer, and describes the change. */

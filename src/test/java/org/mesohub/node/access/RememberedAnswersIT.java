@@ -142,6 +142,18 @@ class RememberedAnswersIT {
   }
 
   @Test
+  void fields_keep_their_scales_may_share_a_variable_and_get_warnings() {
+    String set = "answers set --network k ";
+    assertThat(ops.ok(set + "air_temperature[degF]=ta air_temperature[degF]=tb scale\tta:0.1"))
+        .doesNotContain("warning");
+    assertThat(ops.ok(set + "air_temperature[Cel]=ta")).contains("still applies");
+    put("k --format influx", "dust,station=S ta=215 1704067200000000000\n");
+    assertThat(get("k")).contains(",21.5");
+    assertThat(ops.ok(set + "precipitation[mm]=r ignore:a,b"))
+        .contains("'precipitation' is not a known variable", "'a,b' is read as one field");
+  }
+
+  @Test
   void the_answers_of_a_network_are_limited() {
     String fields =
         IntStream.range(0, 3)
