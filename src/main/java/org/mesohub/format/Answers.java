@@ -14,13 +14,15 @@ public record Answers(
     Mode mode,
     BiFunction<String, List<String>, String> given,
     BiPredicate<StationSelector, Column> stored,
-    Function<String, ColumnWriters> writers) {
+    Function<String, ColumnWriters> writers,
+    Function<List<String>, Recall> recall) {
   public static final Answers NONE =
       new Answers(
           Mode.DEFAULT,
           (network, headings) -> "",
           (station, column) -> false,
-          network -> new ColumnWriters());
+          network -> new ColumnWriters(),
+          headings -> Recall.NONE);
 
   /** What happens to a column whose meaning is only likely. */
   @Internal(shared = true)
@@ -52,19 +54,23 @@ public record Answers(
   }
 
   public Answers withMode(Mode other) {
-    return new Answers(other, given, stored, writers);
+    return new Answers(other, given, stored, writers, recall);
   }
 
   public Answers withLines(BiFunction<String, List<String>, String> lines) {
-    return new Answers(mode, lines, stored, writers);
+    return new Answers(mode, lines, stored, writers, recall);
   }
 
   public Answers withStored(BiPredicate<StationSelector, Column> isStored) {
-    return new Answers(mode, given, isStored, writers);
+    return new Answers(mode, given, isStored, writers, recall);
   }
 
   /** Gives, by network, what earlier puts have recorded; by default each put starts empty. */
   public Answers withWriters(Function<String, ColumnWriters> byNetwork) {
-    return new Answers(mode, given, stored, byNetwork);
+    return new Answers(mode, given, stored, byNetwork, recall);
+  }
+
+  public Answers withRecall(Function<List<String>, Recall> byHeadings) {
+    return new Answers(mode, given, stored, writers, byHeadings);
   }
 }

@@ -1,13 +1,16 @@
 package org.mesohub.settings;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
@@ -17,6 +20,7 @@ import org.mesohub.format.table.mapping.MappingLine;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.proto.v1.RememberedAnswer;
 
 /** Selects and combines the lines of {@code columns : detected} mappings. */
 @Internal(shared = true)
@@ -125,6 +129,53 @@ public final class AnswerLines {
       warnings.add("'%s' is read as one field; write a line for each field".formatted(field));
     }
     return warnings;
+  }
+
+  /** Whether lines say what a column is; an empty reference stands for the times. */
+  public static boolean settles(String text, String reference, List<String> headings) {
+    String wanted = heading(reference, headings);
+    return of(text).stream()
+        .anyMatch(
+            line ->
+                reference.isEmpty()
+                    ? line.key().matches("time|interval")
+                    : line.assigns()
+                        && line.columns().stream()
+                            .anyMatch(name -> heading(name, headings).equals(wanted)));
+  }
+
+  /** An answer's variable and scale for a heading of another table, if their units agree. */
+  public static String transferred(
+      RememberedAnswer answer, String heading, String reference, List<String> headings) {
+    List<String> theirs = answer.getHeadingsList();
+    String name = folded(heading);
+    List<String> same = withUnit(name, theirs);
+    if (name.isEmpty()
+        || Collections.frequency(same, name) != 1
+        || !same.equals(withUnit(name, headings))) {
+      return "";
+    }
+    Predicate<String> isSame = other -> folded(heading(other, theirs)).equals(name);
+    ColumnMapping mapping = parse(String.join("\n", answer.getLinesList()));
+    return Stream.concat(
+            mapping.targets().stream()
+                .filter(one -> isSame.test(one.reference()))
+                .map(one -> new Target(reference, one.column(), one.style()).line()),
+            mapping.scales().entrySet().stream()
+                .filter(one -> isSame.test(one.getKey()))
+                .map(one -> "scale " + reference + " : " + one.getValue().toPlainString()))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static List<String> withUnit(String name, List<String> headings) {
+    return headings.stream()
+        .map(AnswerLines::folded)
+        .filter(one -> one.equals(name) || one.startsWith(name + "["))
+        .toList();
+  }
+
+  private static String folded(String heading) {
+    return heading.toLowerCase(Locale.ROOT).replace("°", "").replace(" ", "");
   }
 
   private static String heading(String reference, List<String> headings) {

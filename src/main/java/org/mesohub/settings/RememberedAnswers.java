@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -102,7 +103,11 @@ public final class RememberedAnswers {
 
   /** Adds lines and zones to an answer, in place of those that they contradict. Returns its id. */
   public synchronized String add(
-      String network, List<String> headings, String lines, Map<String, String> zones) {
+      String network,
+      List<String> headings,
+      String lines,
+      Map<String, String> zones,
+      Set<String> confirmed) {
     String name = canonical.apply(network);
     Optional<RememberedAnswer> known = find(name, headings);
     RememberedAnswer.Builder next = known.orElse(RememberedAnswer.getDefaultInstance()).toBuilder();
@@ -115,6 +120,7 @@ public final class RememberedAnswers {
     }
     List<String> merged = AnswerLines.merged(next.getLinesList(), lines, headings);
     AnswerLines.parse(String.join("\n", merged));
+    next.clearConfirmed().addAllConfirmed(confirmed);
     RememberedAnswer answer = next.clearLines().addAllLines(merged).putAllZones(zones).build();
     requireRoom(answer, all.get(), BYTES_MAX, "the cluster");
     requireRoom(
@@ -162,7 +168,7 @@ public final class RememberedAnswers {
         warnings.add("'%s' still applies; set the factor 1 to end it".formatted(kept));
       }
     }
-    String id = add(network, key, own + "\n" + kept, Map.of());
+    String id = add(network, key, own + "\n" + kept, Map.of(), Set.of());
     return "remembered field '%s' of network '%s' as answer %s\n".formatted(field, network, id)
         + warnings.stream().map(one -> "warning: " + one + "\n").collect(Collectors.joining());
   }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
+import org.mesohub.format.Recall;
 import org.mesohub.format.table.evidence.ClockSteps;
 import org.mesohub.format.table.evidence.ColumnReading;
 import org.mesohub.format.table.evidence.Finding;
@@ -211,7 +212,14 @@ public final class TableEvidence {
   }
 
   private void report(Finding finding, Question question, boolean isStated) {
-    if (isStated) {
+    Recall recall = table.context().options().answers().recall().apply(table.signature());
+    if (isStated && finding.isDecisive() && recall.reopens(question)) {
+      String reason = "a remembered answer does not fit: " + question.reason();
+      report(
+          finding,
+          Question.ofColumn(question.column(), reason, question.proposal(), question.choices()),
+          false);
+    } else if (isStated) {
       table.context().sink().contradicted(question);
       String remedy = finding.proposes() ? " with " + question.describe(question.proposal()) : "";
       table.warn(

@@ -93,7 +93,14 @@ public final class TimeField {
     this.indexes = indexes;
     this.zone = new TableZone(context, givenZone, known.zone);
     String given = context.settings().timeFormat();
-    String format = given.isEmpty() ? known.format : given;
+    boolean isRemembered =
+        !given.isEmpty()
+            && context.options().hints().settings().timeFormat().isEmpty()
+            && context.options().answers().recall().apply(table.signature()).hasTimeFormat();
+    String format =
+        given.isEmpty() || (isRemembered && !readsAny(table, indexes, given))
+            ? known.format
+            : given;
     this.joiner = new TimeJoiner(table, indexes, format);
     List<String> texts = table.rows().stream().map(joiner::text).toList();
     context.sink().applied(ReadOption.TIME_FORMAT);
@@ -115,9 +122,36 @@ public final class TimeField {
     } else {
       syntax = DigitTimeSyntax.of(format, PatternTimeSyntax.of(format, context.yearMax()));
       hasLocalTimes = texts.stream().limit(1).anyMatch(this::isLocal);
+      if (isRemembered) {
+        checkOrder(texts, format);
+      }
     }
     List<String> readable = texts.stream().filter(this::parse).limit(DATE_SAMPLE).toList();
     hasBareDates = !readable.isEmpty() && readable.stream().allMatch(this::isBareDate);
+  }
+
+  private static boolean readsAny(Table table, int[] indexes, String format) {
+    TimeSyntax tried =
+        DigitTimeSyntax.of(format, PatternTimeSyntax.of(format, table.context().yearMax()));
+    return table.rows().stream()
+        .map(new TimeJoiner(table, indexes, format)::text)
+        .map(text -> text.getBytes(StandardCharsets.UTF_8))
+        .anyMatch(b -> b.length > 0 && tried.parse(b, 0, b.length, new ClockTime()));
+  }
+
+  /** Asks if the dates point to another order of day and month than a remembered format has. */
+  private void checkOrder(List<String> texts, String format) {
+    var sample = new TimeSample(texts, context.yearMax(), false);
+    if (sample.needsOrder() && !sample.orders().isEmpty()) {
+      var formats = new TimeFormats(texts, context.yearMax());
+      Question asked = formats.withProposal(orderQuestion(sample, sample.orders()));
+      if (!asked.proposal().isEmpty() && !formats.agree(format, asked.proposal())) {
+        String reason = "the dates do not fit the remembered time format '%s'".formatted(format);
+        formatQuestion =
+            Question.of(ReadOption.TIME_FORMAT, reason, asked.choices())
+                .withProposal(asked.proposal());
+      }
+    }
   }
 
   private boolean offerFormats(List<String> texts) {

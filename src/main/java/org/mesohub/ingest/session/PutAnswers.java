@@ -2,10 +2,12 @@ package org.mesohub.ingest.session;
 
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutFindings;
@@ -13,6 +15,7 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.format.Answers;
 import org.mesohub.format.ColumnWriters;
 import org.mesohub.format.ReadSettings;
+import org.mesohub.format.Recall;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.MappingLine;
 import org.mesohub.ingest.buffer.PutCollector;
@@ -33,7 +36,11 @@ public final class PutAnswers {
   private final RememberedAnswers store;
   private final PutOptions options;
   private final PutCollector collector;
-  private final Set<Table> tables = new LinkedHashSet<>();
+
+  /** With the contradictions that are confirmed for each. */
+  private final Map<Table, Set<String>> tables = new LinkedHashMap<>();
+
+  private @Nullable TableRecall current;
 
   public PutAnswers(RememberedAnswers store, PutOptions options, PutCollector collector) {
     this.store = store;
@@ -48,6 +55,9 @@ public final class PutAnswers {
             (network, headings) -> store.permits(scope, network) ? lines(network, headings) : "")
         .withStored(
             (of, column) -> store.permits(scope, of.network()) && all.stored().test(of, column))
+        .withRecall(
+            headings ->
+                current != null && current.headings().equals(headings) ? current : Recall.NONE)
         .withWriters(
             network ->
                 store.permits(scope, network) && !options.dryRun()
@@ -56,13 +66,28 @@ public final class PutAnswers {
   }
 
   private String lines(String network, List<String> headings) {
-    if (options.answering().remember() && headings.size() > 1 && tables.size() <= TABLES_MAX) {
-      tables.add(new Table(network, List.copyOf(headings)));
-    }
     RememberedAnswer answer = store.find(network, headings).orElse(null);
-    if (answer == null) {
-      return headings.isEmpty() ? store.lines(network, headings) : "";
+    if (answer == null && headings.isEmpty()) {
+      return store.lines(network, headings);
     }
+    String used = answer == null ? "" : applicable(answer, headings);
+    if (headings.size() > 1) {
+      Set<String> confirmed =
+          new LinkedHashSet<>(answer == null ? List.of() : answer.getConfirmedList());
+      if (options.answering().remember() && tables.size() <= TABLES_MAX) {
+        tables.put(new Table(network, List.copyOf(headings)), confirmed);
+      }
+      List<RememberedAnswer> others =
+          store.list(NetworkScope.ALL, network).stream()
+              .filter(one -> !network.isEmpty() && one.getHeadingsCount() > 1)
+              .filter(one -> answer == null || !one.getId().equals(answer.getId()))
+              .toList();
+      current = new TableRecall(headings, used, stated(headings), confirmed, others);
+    }
+    return used;
+  }
+
+  private String applicable(RememberedAnswer answer, List<String> headings) {
     List<String> lines = new ArrayList<>(answer.getLinesList());
     String zone = answer.getZonesMap().get(options.hints().settings().station());
     if (zone != null) {
@@ -104,13 +129,15 @@ public final class PutAnswers {
           "nothing was remembered: the input has over %d kinds of table; put it in parts"
               .formatted(TABLES_MAX));
     }
-    tables.removeIf(
-        one -> networks.isEmpty() || !store.permits(NetworkScope.of(networks), one.network));
+    tables
+        .keySet()
+        .removeIf(
+            one -> networks.isEmpty() || !store.permits(NetworkScope.of(networks), one.network));
     if (tables.isEmpty()) {
       return findings.withWarning(
           "nothing was remembered: --remember needs rows from a table that is read by its headings; save a complete mapping as a profile, and use 'mesohub answers set' for senders");
     }
-    for (Table table : tables) {
+    for (Table table : tables.keySet()) {
       try {
         findings = remember(table, findings);
       } catch (RuntimeException e) {
@@ -148,7 +175,21 @@ public final class PutAnswers {
     if (kept.isEmpty() && zones.isEmpty()) {
       return findings.withNote("the put had no new answers to remember");
     }
-    String id = store.add(table.network, table.headings, String.join("\n", kept), zones);
+    var replaced = new ArrayList<>(store.lines(table.network, table.headings).lines().toList());
+    String id =
+        store.add(
+            table.network,
+            table.headings,
+            String.join("\n", kept),
+            zones,
+            tables.getOrDefault(table, Set.of()));
+    replaced.removeAll(store.lines(table.network, table.headings).lines().toList());
+    if (!replaced.isEmpty()) {
+      findings =
+          findings.withWarning(
+              "answer %s no longer has '%s', for any station; files that were stored with it keep that reading: if it was wrong for them, put them again"
+                  .formatted(id, String.join("' and '", replaced)));
+    }
     return findings.withNote(
         "remembered as answer %s for these headings in network '%s'%s"
             .formatted(

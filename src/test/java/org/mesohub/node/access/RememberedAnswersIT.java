@@ -73,12 +73,12 @@ class RememberedAnswersIT {
     assertThat(put("a", "station,time,RELH,x1\nB,2024-01-01T00:00Z,40,125\n")).contains(USED);
     assertThat(get("a --var air_temperature")).contains(",12.5");
     assertThat(put("a2 --dry-run", TABLE)).doesNotContain("air_temperature");
-    assertThat(put("a --dry-run", TABLE.replace("RELH", "DRCT"))).doesNotContain("air_temperature");
+    assertThat(put("a --dry-run", TABLE.replace("RELH", "DRCT"))).contains("own names: x1[]");
 
     assertThat(put("a --remember" + mapping("wind_speed[m/s] = $3"), TABLE)).doesNotContain(USED);
     assertThat(list("a")).contains("wind_speed").doesNotContain("scale", "air_temperature");
     assertThat(put("a --dry-run", TABLE.replace("x1,RELH", "RELH,x1")))
-        .doesNotContain("wind_speed");
+        .contains("own names: x1[]", "not applied: 'wind_speed[m/s] = x1'");
     assertThat(put("a --dry-run", TABLE)).contains("wind_speed");
     ops.ok("answers forget " + id("a"));
     assertThat(put("a --dry-run", TABLE)).doesNotContain("wind_speed");
@@ -151,6 +151,64 @@ class RememberedAnswersIT {
     assertThat(get("k")).contains(",21.5");
     assertThat(ops.ok(set + "precipitation[mm]=r ignore:a,b"))
         .contains("'precipitation' is not a known variable", "'a,b' is read as one field");
+  }
+
+  /** Ten days of a daily counter that rises by a step in four hours of every other day. */
+  private static String counter(int step) {
+    return IntStream.range(0, 240)
+        .mapToObj(
+            i ->
+                "A,2024-07-%02dT%02d:00Z,%d\n"
+                    .formatted(
+                        1 + i / 24,
+                        i % 24,
+                        i / 24 % 2 * step * Math.max(0, Math.min(4, i % 24 - 8))))
+        .collect(Collectors.joining("", "station,time,Rain (mm)\n", ""));
+  }
+
+  @Test
+  void a_contradicted_answer_is_asked_again_unless_it_was_confirmed() throws IOException {
+    String amounts = mapping("lwe_thickness_of_precipitation_amount[mm] = Rain (mm)");
+    put("dry --remember" + amounts, counter(0));
+    assertThat(ops.refused("put - --network dry", counter(1))).contains("answer does not fit");
+    assertThat(put("dry --accept --remember", counter(1))).contains("keep that reading");
+    assertThat(get("dry")).contains("since_local_midnight");
+
+    put("sure --remember" + amounts, counter(1));
+    assertThat(put("sure --accept", counter(2))).contains("stored as stated");
+    assertThat(get("sure")).doesNotContain("since_local_midnight");
+  }
+
+  @Test
+  void an_answer_is_proposed_for_its_column_among_other_headings() throws IOException {
+    put(
+        "near --remember"
+            + mapping(
+                "soil_temperature[Cel] = Temp (C)",
+                "scale Rain (mm) : 0.2",
+                "dew_point_temperature[degF] = Dew"),
+        "station,time,Temp (C),Rain (mm),Dew\nA,2023-01-01T00:00Z,3,1,30\n");
+    String wider = "station,time,Temp (°C),Rain (mm),Dew,Batt\nA,2024-01-01T00:00Z,3,21,2,12\n";
+    assertThat(put("near --dry-run", wider)).contains("other headings", "scale Rain (mm) : 0.2");
+    put("near --accept", wider);
+    assertThat(get("near")).contains("soil_temperature", ",4.2", "DWPF").doesNotContain("air_temp");
+  }
+
+  @Test
+  void a_remembered_time_format_yields_to_the_dates() {
+    String options = "dates --station A --zone UTC";
+    String head = "Date,Rain (mm)\n";
+    put(options + " --remember --time-format d/M/yyyy", head + "01/06/2024,1\n");
+    put(options, head + "02/06/2024,1\n03/06/2024,1\n");
+    String july = head + "07/01/2024,1\n07/02/2024,1\n07/03/2024,1\n";
+    for (String table : new String[] {july, july + "07/13/2024,1\n"}) {
+      assertThat(ops.refused("put - --network " + options, table)).contains("remembered time");
+      put(options + " --accept", table);
+    }
+    put(options, head + "2024-08-01,1\n2024-08-02,1\n");
+    assertThat(get("dates"))
+        .contains("2024-06-03", "2024-07-03", "2024-08-02")
+        .doesNotContain("2024-02-");
   }
 
   @Test

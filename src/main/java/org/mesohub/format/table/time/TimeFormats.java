@@ -44,6 +44,11 @@ public record TimeFormats(List<String> texts, int yearMax) {
     return isClear ? question.withProposal(formats.get(0)) : question;
   }
 
+  /** Whether two formats give the same times. */
+  public boolean agree(String format, String other) {
+    return Arrays.equals(read(format), read(other));
+  }
+
   /** The months of one year look like the first days of January. */
   private boolean mayBeMonths(String format) {
     long[] times = Arrays.stream(read(format)).distinct().toArray();

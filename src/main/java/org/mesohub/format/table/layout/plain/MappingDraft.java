@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
+import org.mesohub.format.Recall;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.TableEvidence;
@@ -257,6 +258,7 @@ public final class MappingDraft {
 
   /** Has the complete mapping planned, or throws the {@link #refusal}. */
   public TableSection execute() {
+    proposeRelated();
     if (!corrections.hasTargets() && !found.export.hasKeys() && !keepsOwnNames) {
       askAboutUnknown();
     }
@@ -274,6 +276,48 @@ public final class MappingDraft {
     found.table.context().sink().table(() -> uses.build(printed()));
     corrections.proposals.report();
     return section;
+  }
+
+  /** Reported before the questions of detection, so that these proposals are the ones accepted. */
+  private void proposeRelated() {
+    List<String> headings = found.table.signature();
+    Recall recall = found.table.context().options().answers().recall().apply(headings);
+    for (int i = 0; i < found.table.width() && !found.export.isCertain(); i++) {
+      String reference = reference(i);
+      List<String> related = recall.related(found.table.name(i), reference);
+      if (related.isEmpty()
+          || corrections.target(i) != null
+          || corrections.hasScale(i)
+          || corrections.isIgnored(i)) {
+        continue;
+      }
+      String scale =
+          complete.stream()
+              .filter(line -> line.startsWith("scale " + reference + " :"))
+              .map(line -> "\n" + line)
+              .collect(Collectors.joining());
+      String kept =
+          targets.stream()
+              .filter(one -> one.reference().equals(reference))
+              .map(one -> Target.line(one.column(), reference) + scale)
+              .findFirst()
+              .orElse("ignore : " + reference);
+      if (!related.equals(List.of(kept))) {
+        List<Question.Choice> choices = new ArrayList<>();
+        related.forEach(
+            lines -> choices.add(new Question.Choice(lines, lines.replace("\n", "; "))));
+        choices.add(new Question.Choice(kept, "keep it as it was read"));
+        String reason =
+            "'%s' has a remembered answer in a table with other headings"
+                .formatted(found.table.name(i));
+        String proposal = related.size() == 1 ? related.get(0) : "";
+        found
+            .table
+            .context()
+            .sink()
+            .proposed(headings, Question.ofColumn(reference, reason, proposal, choices));
+      }
+    }
   }
 
   private void askAboutUnknown() {
