@@ -118,7 +118,12 @@ record QuestionPrompt(Console console, Question question) {
     List<String> doubts =
         MappedVariables.of(mapping).stream().flatMap(MappingWarnings::of).toList();
     if (!doubts.isEmpty()) {
-      throw new IllegalArgumentException(doubts.get(0).replaceFirst(", (so|which) [^;]*", ""));
+      String doubt = doubts.get(0).replaceFirst(", (so|which) [^;]*", "");
+      throw new IllegalArgumentException(
+          doubt.contains("dictionary has no") && !doubt.contains("nearest name")
+              ? doubt
+                  + "; common variables: air_temperature, relative_humidity, wind_speed, lwe_thickness_of_precipitation_amount (rain per row), precipitation_since_local_midnight"
+              : doubt);
     }
     return line;
   }

@@ -97,6 +97,15 @@ public final class PutAnswers {
     for (String own : headings.size() == 1 ? List.<String>of() : stated(headings)) {
       lines = AnswerLines.unaffected(lines, own, headings);
     }
+    for (String line : answer.getLinesList()) {
+      if (line.matches("(?i)scale\\s.*")
+          && !lines.contains(line)
+          && stated(headings).stream().flatMap(String::lines).noneMatch(line::equals)) {
+        collector.warn(
+            "the remembered '%s' was not applied, because the put has its own line for that column; add it if it still holds"
+                .formatted(line));
+      }
+    }
     if (!lines.isEmpty()) {
       collector.note(
           "used the remembered answer %s; 'mesohub answers list' shows it"

@@ -80,8 +80,11 @@ class PutQuestionsIT {
     write("a.csv", "2024-02-01 10:00,9.4\n2024-02-01 11:00,8.7\n2024-02-01 12:00,8.1\n");
 
     Run put =
-        terminal("air_temperature[Cel]\nn\n", "put @a.csv --network bare --station A --zone UTC");
+        terminal(
+            "rain[mm]\nair_temperature[Cel]\nn\n",
+            "put @a.csv --network bare --station A --zone UTC");
 
+    assertThat(put.err).contains("precipitation_amount (rain per row)");
     assertThat(rows("bare")).as(put.err).contains("air_temperature[Cel]", "T11:00:00Z,8.7");
   }
 

@@ -75,7 +75,9 @@ class RememberedAnswersIT {
     assertThat(put("a2 --dry-run", TABLE)).doesNotContain("air_temperature");
     assertThat(put("a --dry-run", TABLE.replace("RELH", "DRCT"))).contains("own names: x1[]");
 
-    assertThat(put("a --remember" + mapping("wind_speed[m/s] = $3"), TABLE)).doesNotContain(USED);
+    assertThat(put("a --remember" + mapping("wind_speed[m/s] = $3"), TABLE))
+        .doesNotContain(USED)
+        .contains("'scale x1 : 0.1' was not applied");
     assertThat(list("a")).contains("wind_speed").doesNotContain("scale", "air_temperature");
     assertThat(put("a --dry-run", TABLE.replace("x1,RELH", "RELH,x1")))
         .contains("own names: x1[]", "not applied: 'wind_speed[m/s] = x1'");
