@@ -152,7 +152,7 @@ class NetworkDayIT {
     browser.fill("#upload-network", "manual");
     browser.fill("#upload-zone", ZONE.getId());
     browser.press("Enter");
-    browser.select("#question-1", "Cel");
+    browser.awaitText("#upload-proposals", "is probably air_temperature[Cel]");
     browser.awaitText("#upload-preview", "New 2", "manual/SCREEN 2025-07-15 05:00");
     look("7-preview");
 

@@ -379,6 +379,9 @@ final class FieldColumns {
     SensorTags sensor = context.sensor;
     SensorTags outdoors = sensor.at("", sensor.level());
     String name = field.heading.text();
+    if (sensor.level().startsWith("-") && field.heading.words().contains("air")) {
+      return sensor.at(sensor.place(), ""); // the depth is that of other fields
+    }
     boolean isStated =
         SensorTags.OUTDOORS.matcher(name).find()
             || (name.startsWith(named.variable() + "[") && !SensorTags.isEnclosed(sensor.place()));

@@ -74,7 +74,9 @@ record SensorTags(
     words.addAll(tags.values());
     boolean isRadio = isRadio(point);
     String medium =
-        isRadio ? RadioDevices.medium(model(point), point.fields().keySet()) : RadioDevices.AIR;
+        namesDevice(point)
+            ? RadioDevices.medium(model(point), point.fields().keySet())
+            : RadioDevices.AIR;
     String place = medium.equals(RadioDevices.AIR) ? "" : medium;
     place = RadioDevices.isPool(model(point), point.text("sensor_type")) ? "water" : place;
     String prefix = place.isEmpty() ? "" : model(point) + ".";
@@ -117,8 +119,13 @@ record SensorTags(
   static boolean isAppliance(LinePoint point) {
     // A named station's depth_cm may be that of snow.
     Set<String> keys = point.tags().containsKey("station") ? Set.of() : point.fields().keySet();
-    return isRadio(point)
+    return namesDevice(point)
         && RadioDevices.isAppliance(model(point), point.tags().getOrDefault("type", ""), keys);
+  }
+
+  /** Whether the model says what is measured. A named station may be called Meat-Farm. */
+  private static boolean namesDevice(LinePoint point) {
+    return point.tags().containsKey("station") ? isCertainlyRadio(point) : isRadio(point);
   }
 
   private static boolean isRadio(LinePoint point) {

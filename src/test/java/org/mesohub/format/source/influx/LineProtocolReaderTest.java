@@ -320,6 +320,20 @@ public class LineProtocolReaderTest {
   }
 
   @Test
+  void a_named_station_keeps_its_air_temperature() {
+    for (String line :
+        List.of(
+            "Meat-Farm,station=A,id=1 temperature_C=9",
+            "Farm-Node,station=A,id=3 temperature_C=9,moisture=30",
+            "w,station=A,depth=10cm air_temp_c=9,soil_temp_c=5")) {
+      assertThat(read(line + TIME).rows())
+          .singleElement()
+          .asString()
+          .contains("air_temperature[Cel]=9");
+    }
+  }
+
+  @Test
   void a_string_may_span_lines_and_a_station_have_blanks() {
     Collected read = read("m,station=A s=\"open\nm,station=A\\ B s=\"a\n\n# b\",x=1" + TIME);
     assertThat(read.reasons()).singleElement().asString().contains("closing quote");
