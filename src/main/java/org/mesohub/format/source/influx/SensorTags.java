@@ -73,10 +73,8 @@ record SensorTags(
     List<String> words = new ArrayList<>(List.of(point.measurement()));
     words.addAll(tags.values());
     boolean isRadio = isRadio(point);
-    String medium =
-        namesDevice(point)
-            ? RadioDevices.medium(model(point), point.fields().keySet())
-            : RadioDevices.AIR;
+    Set<String> keys = namesDevice(point) ? point.fields().keySet() : Set.of();
+    String medium = isRadio ? RadioDevices.medium(model(point), keys) : RadioDevices.AIR;
     String place = medium.equals(RadioDevices.AIR) ? "" : medium;
     place = RadioDevices.isPool(model(point), point.text("sensor_type")) ? "water" : place;
     String prefix = place.isEmpty() ? "" : model(point) + ".";
@@ -123,7 +121,7 @@ record SensorTags(
         && RadioDevices.isAppliance(model(point), point.tags().getOrDefault("type", ""), keys);
   }
 
-  /** Whether the model says what is measured. A named station may be called Meat-Farm. */
+  /** Whether the line is from a radio device. A named station may be called Meat-Farm. */
   private static boolean namesDevice(LinePoint point) {
     return point.tags().containsKey("station") ? isCertainlyRadio(point) : isRadio(point);
   }
