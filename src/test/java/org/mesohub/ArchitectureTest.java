@@ -84,7 +84,7 @@ class ArchitectureTest {
           ingest upkeep disk config;
       feed: disk proto segment config;
       alerts: settings proto routing hash concurrent observation station catalog query statistics overview cluster api analysis config;
-      mqtt: heap hash concurrent observation format api config;
+      mqtt: heap hash concurrent observation format store api config;
       http: heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
       grpc: heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;
       senders: hash observation format api admission access config grpc;

@@ -141,6 +141,7 @@ public final class TableEvidence {
       isTimeStated |= isIntervalStated;
       judgeTimes(clocks.asDaily());
     } else if (!isIntervalStated
+        && !plan.format.equals("toa5") // a logger states what it samples at midnight
         && watches.stream().anyMatch(watch -> isReading(watch.reading.column()))) {
       judgeTimes(clocks.asReadings(plan.time.hasBareDates(), isTimeStated));
     }

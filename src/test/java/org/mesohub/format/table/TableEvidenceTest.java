@@ -83,6 +83,17 @@ class TableEvidenceTest {
   }
 
   @Test
+  void the_midnight_samples_of_a_logger_remain_readings() {
+    TextInput input =
+        lines(
+            "TOA5,A,CR1000,1,Std,CPU:a.CR1,1,Daily\nTIMESTAMP,RECORD,AirTC\nTS,RN,Deg C\n,,Smp",
+            40,
+            i -> START.toLocalDate().plusDays(i) + " 00:00:00," + i + ",8.5");
+    assertThat(input.rows()).hasSize(40).allMatch(row -> row.contains("T00:00:00Z air_temp"));
+    assertThat(input.questions()).isEmpty();
+  }
+
+  @Test
   void running_and_rolling_totals_are_distinguished() {
     assertProposes(
         every(60, 400, "rain_mm", i -> total(0, i)), "precipitation_gauge_total[mm] = rain_mm");

@@ -11,6 +11,7 @@ import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.VariableDictionary;
 
 /** Decides which {@link Meaning}s of one table or message are read, and asks about the others. */
 public final class Proposals {
@@ -57,7 +58,8 @@ public final class Proposals {
     }
     // A variable of the dictionary remains one series in any unit.
     boolean isSameSeries =
-        meaning.column().withUnit(meaning.former().unit()).equals(meaning.former());
+        VariableDictionary.variable(meaning.former().variable()).isPresent()
+            && meaning.column().withUnit(meaning.former().unit()).equals(meaning.former());
     if (!isSameSeries && answers.isStored(network, station, meaning.former())) {
       String former = ColumnNames.describe(meaning.former());
       add(question(reference, meaning, period, "but the network already has it as " + former));

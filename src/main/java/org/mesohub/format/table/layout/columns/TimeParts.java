@@ -145,6 +145,9 @@ record TimeParts(Table table) {
   /** HR is also the relative humidity, and a daily row may state its time of observation. */
   private boolean isOtherThanHour(int index, List<Integer> date) {
     String key = table.heading(index).key();
+    if (key.equals("hrmin")) {
+      return index != date.get(date.size() - 1) + 1;
+    }
     return key.equals("hr") ? !isClock(index) : key.contains("obs") && !repeats(date);
   }
 

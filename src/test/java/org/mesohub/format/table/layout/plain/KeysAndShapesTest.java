@@ -222,6 +222,12 @@ class KeysAndShapesTest {
   }
 
   @Test
+  void the_lowest_humidity_of_a_day_is_not_its_hour() {
+    assertThat(table("fecha,temp_c,hrMax,hrMin", "2024-05-01,8.5,90,50").rows().get(0))
+        .contains("2024-05-01T23:59");
+  }
+
+  @Test
   void daily_rows_of_which_some_have_a_time_of_day_are_asked_about() {
     var input =
         table(
