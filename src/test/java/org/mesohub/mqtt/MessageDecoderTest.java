@@ -296,6 +296,17 @@ class MessageDecoderTest {
   }
 
   @Test
+  void a_room_warns_and_a_pool_is_water() {
+    assertThat(decode("station: S", "{'temp_c': 21, 'location': 'Bedroom'}", false).warnings)
+        .anyMatch(text -> text.contains("not in the open air"));
+    assertThat(decode("station: S", "{'temp_c': 21, 'location': 'roof'}", false).warnings)
+        .isEmpty();
+    String pool =
+        "{'time': '1729992600', 'model': 'Bresser-6in1', 'id': 2, 'sensor_type': 3, 'temperature_C': 28, 'mic': 'CRC'}";
+    assertThat(rows("", pool).get(0)).contains("water_temperature=28");
+  }
+
+  @Test
   void credentials_are_not_stored() {
     for (String payload :
         plainAndUplink("{'PASSKEY': 'AB', 'apiKey': 12, 'wifi': {'password': 'x'}, 'temp_c': 3}")) {

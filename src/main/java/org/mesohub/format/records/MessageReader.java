@@ -25,6 +25,7 @@ import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.heading.SensorPlaces;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.text.LineDecoder;
 
@@ -107,6 +108,16 @@ public final class MessageReader {
     reader.finish();
   }
 
+  private static void warnOfPlace(JsonRecord row, RowSink sink) {
+    for (String key : List.of("location", "room", "place", "sensor")) {
+      if (SensorPlaces.isNamedBy(row.cell(key))) {
+        sink.warn(
+            "the message's '%s' suggests a sensor that is not in the open air, but only the names of fields decide their variables; give its topic a subscription with a mapping"
+                .formatted(key));
+      }
+    }
+  }
+
   private static boolean readPlain(
       JsonRecord row, Instant arrival, ReaderOptions options, Set<String> matched, RowSink sink) {
     SourceHints hints = options.hints();
@@ -149,6 +160,7 @@ public final class MessageReader {
     }
     if (profile == null && !SenderTable.mapsVariables(mapping)) {
       rules.warnOfSharedColumns(row.values.keySet(), sink);
+      warnOfPlace(row, sink);
     }
     readAnswered(
         options.withHints(hints.withMapping(mapping)),

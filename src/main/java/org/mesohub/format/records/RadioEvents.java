@@ -47,7 +47,8 @@ final class RadioEvents {
             .replace(' ', '_');
     String time = event.cell(Sender.TIME);
     var reading = new Reading(station, time);
-    String thermometer = RadioDevices.medium(model, names) + "_temperature";
+    boolean isPool = RadioDevices.isPool(model, event.cell("sensor_type"));
+    String thermometer = (isPool ? "water" : RadioDevices.medium(model, names)) + "_temperature";
     event.values.forEach(
         (name, value) -> {
           if (!IDENTITY.contains(name)

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.format.table.heading.RadioDevices;
+import org.mesohub.format.table.heading.SensorPlaces;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 
@@ -31,14 +32,6 @@ record SensorTags(
           "(?i)(?:acurite|alectov1|ambientweather|auriol|bresser|cotech|ecowitt|emos|fineoffset|hideki|lacrosse|oregon|tfa|vevor)-.+|BurnhardBBQ");
 
   private static final Pattern RTL_433_MODEL = Pattern.compile("[A-Z][A-Za-z0-9]*+-.+");
-
-  /** By precedence. The last count only as whole values: a kitchen garden is outdoors. */
-  private static final List<Pattern> PLACES =
-      List.of(
-          Pattern.compile("(?<![a-z])(indoor|inside|room|greenhouse|enclosure|cpu)s?(?![a-z])"),
-          Pattern.compile("(?<![a-z])((?:bed|bath|living)room|fridge|freezer)s?(?![a-z])"),
-          Pattern.compile(
-              "^(soil|water|pool|kitchen|office|basement|cellar|attic|keller|[a-z]{0,9}zimmer)[-_ ]?[0-9]*$"));
 
   /** Places that may instead be the site of an outdoor station, or of its console. */
   private static final Pattern SITE =
@@ -78,7 +71,7 @@ record SensorTags(
     String place = medium.equals(RadioDevices.AIR) ? "" : medium;
     place = RadioDevices.isPool(model(point), point.text("sensor_type")) ? "water" : place;
     String prefix = place.isEmpty() ? "" : model(point) + ".";
-    for (Pattern places : PLACES) {
+    for (Pattern places : SensorPlaces.PATTERNS) {
       for (String word : words) {
         Matcher found = places.matcher(word.toLowerCase(Locale.ROOT));
         if (place.isEmpty() && found.find() && !OUTDOORS.matcher(word).find()) {
@@ -110,7 +103,7 @@ record SensorTags(
 
   /** Whether a word names a place that prevails even over the name of a variable. */
   static boolean isEnclosed(String word) {
-    return PLACES.get(0).matcher(word.toLowerCase(Locale.ROOT)).find();
+    return SensorPlaces.PATTERNS.get(0).matcher(word.toLowerCase(Locale.ROOT)).find();
   }
 
   /** Whether rtl_433 received the point from a tyre, a grill or the like. */

@@ -2,6 +2,7 @@ package org.mesohub.format.table.layout.columns;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.observation.Column;
 
@@ -23,6 +24,10 @@ public record Meaning(
     String reason,
     List<Column> alternatives,
     Column former) {
+  private static final Pattern MAIN =
+      Pattern.compile(
+          "air_temperature.*|dew_point_temperature|relative_humidity|wind_(speed(_of_gust)?|from_direction)|.*(precipitation|air_pressure).*");
+
   public enum Certainty {
     /** Read as the target. */
     CERTAIN,
@@ -54,5 +59,10 @@ public record Meaning(
 
   public Meaning withFormer(Column stored) {
     return new Meaning(certainty, column, factor, reason, alternatives, stored);
+  }
+
+  /** Whether a column is a temperature, humidity, wind, precipitation or pressure. */
+  public static boolean isMain(Column column) {
+    return MAIN.matcher(column.variable()).matches();
   }
 }

@@ -41,7 +41,9 @@ final class MissingUnits {
 
   private static void register(Candidate one, Map<String, Candidate> examples) {
     for (UnitScale scale : UnitScale.of(Candidate.like(one.column))) {
+      // ALTI in inHg says nothing about the others if its values are altitudes.
       if (scale.is(one.column.unit())
+          && (!scale.like().equals("Pa") || one.sample().fits(scale))
           && (one.reading.isNamed() || one.reading.unexplained().isEmpty())) {
         examples.putIfAbsent(scale.like(), one);
         // Miles per hour are also used with °C and mm, and beside tenths any column may be scaled.

@@ -54,6 +54,9 @@ record TimeParts(Table table) {
         boolean hasMonth = isWithin(year + 1, 1, 12) && isWithin(year + 2, 1, 31);
         boolean isYearLast = !hasMonth && isWithin(year - 2, 1, 31) && isWithin(year - 1, 1, 31);
         hasMonth |= isYearLast;
+        if (!hasMonth && find("month") == year + 1 && isWithin(year + 1, 1, 12)) {
+          return new TimeColumns(List.of(year, year + 1), "yyyy M");
+        }
         if (hasMonth || isWithin(year + 1, 1, 366)) {
           int first = isYearLast ? year - 2 : year;
           int dateParts = hasMonth ? 3 : 2;

@@ -7,7 +7,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.ColumnNames;
@@ -25,9 +24,6 @@ import org.mesohub.observation.Column;
 
 /** Looks among the columns that a profile does not name for variables that it has not found. */
 record OtherColumns(FoundTable found, ColumnMapping profile, Proposals proposals) {
-  private static final Pattern MAIN =
-      Pattern.compile(
-          "air_temperature.*|dew_point_temperature|relative_humidity|wind_(speed(_of_gust)?|from_direction)|.*(precipitation|air_pressure).*");
 
   /**
    * Proposes the likely variables, and returns the certain ones by position.
@@ -53,7 +49,7 @@ record OtherColumns(FoundTable found, ColumnMapping profile, Proposals proposals
       Meaning meaning = meanings.next();
       if (meaning.certainty() == Certainty.OWN
           || present.contains(quantity(meaning.column()))
-          || !MAIN.matcher(meaning.column().variable()).matches()) {
+          || !Meaning.isMain(meaning.column())) {
         continue;
       }
       String reference = found.report.uses.reference(index);

@@ -22,6 +22,7 @@ import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.OwnNames;
+import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
@@ -376,7 +377,8 @@ final class PlainColumns {
 
   /**
    * Stores the variables without a unit under their own names, if they are fewer than those with
-   * one. Empty columns and synonyms do not count against the table.
+   * one. Empty columns, synonyms and, beside a clear column, minor variables do not count against
+   * the table.
    */
   private void keepUnitlessApart(Map<Integer, ColumnGuess> guesses) {
     List<Integer> open =
@@ -393,7 +395,12 @@ final class PlainColumns {
             .filter(column -> !Set.of("", "%", "deg").contains(column.unit()))
             .filter(column -> !column.variable().equals("surface_altitude"))
             .count();
-    long unclear = open.stream().filter(i -> !names.synonyms.contains(i) && !isEmpty(i)).count();
+    long unclear =
+        open.stream()
+            .filter(i -> !names.synonyms.contains(i) && !isEmpty(i))
+            .filter(
+                i -> clear == 0 || Meaning.isMain(Objects.requireNonNull(guesses.get(i)).column()))
+            .count();
     boolean isAllOpen =
         !export.hasKeys()
             && guesses.values().stream().allMatch(guess -> guess.lacksUnit() || !hasMeaning(guess));
@@ -429,6 +436,7 @@ final class PlainColumns {
         || name.isEmpty()
         || name.equals("#")
         || name.startsWith("Unnamed: ")
+        || SenderNames.isSecret(name)
         || (draft.found.export.hasKeys()
             && OwnNames.NOT_STORED.contains(name.replace("[]!text", "")))
         || (name.startsWith(VariableDictionary.CLOUD_BASE_ALIAS)

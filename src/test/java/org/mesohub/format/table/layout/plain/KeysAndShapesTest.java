@@ -228,6 +228,26 @@ class KeysAndShapesTest {
   }
 
   @Test
+  void a_console_export_is_stored_without_its_key_despite_open_minor_units() {
+    var input =
+        table("time,temp_c,solarradiation,feelsLike,passkey", "2024-05-01 10:00,8.5,310,7,c0ffee");
+    assertThat(input.rows().get(0)).contains("air_temperature[Cel]=8.5").doesNotContain("c0ffee");
+    assertThat(input.questions().toString()).contains("solarradiation", "feelsLike");
+  }
+
+  @Test
+  void an_altitude_does_not_suggest_english_units() {
+    assertThat(table("time,ALTI,T", "2024-05-01 10:00,220,7.7").accept().rows().get(0))
+        .contains("air_temperature[Cel]=7.7");
+  }
+
+  @Test
+  void a_month_is_not_proposed_as_a_day_of_the_year() {
+    assertThat(table("YR,MO,temp_c,DATE", "2024,01,8.5,18", "2024,02,9.5,3").accept().rows().get(1))
+        .contains("2024-02-29T23:59", "/2592000s");
+  }
+
+  @Test
   void daily_rows_of_which_some_have_a_time_of_day_are_asked_about() {
     var input =
         table(
