@@ -143,7 +143,8 @@ public final class TableEvidence {
     } else if (!isIntervalStated
         && !plan.format.equals("toa5") // a logger states what it samples at midnight
         && watches.stream().anyMatch(watch -> isReading(watch.reading.column()))) {
-      judgeTimes(clocks.asReadings(plan.time.hasBareDates(), isTimeStated));
+      judgeTimes(
+          clocks.asReadings(plan.time.hasBareDates(), plan.time.hasLocalTimes, isTimeStated));
     }
     judgeColumns();
     if (isContradicted) {

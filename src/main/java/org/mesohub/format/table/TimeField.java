@@ -42,7 +42,7 @@ public final class TimeField {
   private final TimeJoiner joiner;
   private final ClockTime parsed = new ClockTime();
   private final TimeSyntax syntax;
-  private final boolean hasLocalTimes;
+  final boolean hasLocalTimes;
   private final boolean hasBareDates;
   private final byte[] joined;
   private long shiftMicros;

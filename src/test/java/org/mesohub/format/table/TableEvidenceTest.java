@@ -94,6 +94,13 @@ class TableEvidenceTest {
   }
 
   @Test
+  void reports_of_00_utc_are_stored_with_a_question() {
+    TextInput input = lines("station,time,temp_c", 40, i -> "A," + START.plusDays(i) + "Z,8.5");
+    assertThat(input.rows()).hasSize(40).allMatch(row -> row.contains("T00:00:00Z"));
+    assertThat(input.questions()).extracting(Question::proposal).containsExactly("interval : day");
+  }
+
+  @Test
   void running_and_rolling_totals_are_distinguished() {
     assertProposes(
         every(60, 400, "rain_mm", i -> total(0, i)), "precipitation_gauge_total[mm] = rain_mm");

@@ -93,15 +93,18 @@ public final class ClockSteps extends Steps {
         : null;
   }
 
-  /** Whether rows that are stored as readings are daily summaries. */
-  public @Nullable Finding asReadings(boolean hasBareDates, boolean isStated) {
+  /**
+   * Whether rows that are stored as readings are daily summaries. Midnights with an offset are not
+   * refused, because they may be the reports of 00 UTC.
+   */
+  public @Nullable Finding asReadings(boolean hasBareDates, boolean areLocal, boolean isStated) {
     Choice daily = new Choice("interval : day", "each row summarizes its date");
     boolean areDaily = nextDays >= (hasBareDates ? 2 : 6) && 2 * nextDays > steps;
     if ((areDaily && 20 * midnights >= 19 * steps)
         || (hasBareDates && isStated && 2 * midnights >= steps)) {
       return Finding.proposal(
           "the rows have only dates or midnights, like daily summaries, but were read as readings, which replace those of midnight",
-          hasBareDates || nextDays >= 27,
+          hasBareDates || (areLocal && nextDays >= 27),
           daily);
     }
     Choice byDate = new Choice(daily.value() + "\nstamp : date", daily.label());
