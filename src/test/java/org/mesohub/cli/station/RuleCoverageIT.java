@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -36,6 +38,8 @@ import org.mesohub.node.HttpProbe;
 @Tag("long")
 @TestInstance(Lifecycle.PER_CLASS)
 class RuleCoverageIT {
+  @TempDir static Path mappings;
+
   private static final String TENTH = " --from 2024-06-10 --to 2024-06-11";
   private static final String TABLE = "?network,station,time,air_temperature&station=%22$%22";
   private static final String SERIES =
@@ -118,10 +122,23 @@ class RuleCoverageIT {
         "station,date,tmax_c,tmin_c,precip_mm\n$,2024-06-09,20,9,1\n$,2024-06-10,45,9,2\n$,2024-06-11,22,9,4\n");
   }
 
+  /** The option that keeps extremes under their own names, as series begun by 0.3.0 have them. */
+  private static String ownNames(String... names) {
+    var lines = new StringBuilder("columns : detected\n");
+    for (String name : names) {
+      lines.append(name + "[Cel] = " + name + "\n");
+    }
+    try {
+      return " --mapping " + Files.writeString(mappings.resolve("own.map"), lines);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private void dailyLogger(String zone) {
     put(
         "a",
-        " --zone " + zone,
+        " --zone " + zone + ownNames("AirTC_Max", "AirTC_Min"),
         """
         "TOA5","$","CR1000","1","OS","p","1","Daily"
         "TIMESTAMP","RECORD","AirTC_Avg","AirTC_Max","AirTC_Min","AirTC_Std","PTemp_C_Max","Rain_mm_Tot"
@@ -448,7 +465,7 @@ class RuleCoverageIT {
   void a_rule_covers_both_copies_of_a_loggers_column(String at, String temperature, String rain) {
     put(
         "a",
-        " --zone UTC",
+        " --zone UTC" + ownNames("T2m_Max"),
         """
         TOA5,$,CR1000,1,OS,p,1,Hourly
         TIMESTAMP,T2m,T2m_Max,Probe,PrcpTot,WSpeed,WindGust,Dir

@@ -165,7 +165,8 @@ final class Toa5Columns {
     for (int i = 0; i < indexes.size(); i++) {
       int index = indexes.get(i);
       ColumnGuess guess = Objects.requireNonNull(guesses.get(index));
-      if (fields.get(i).former().basis() == Basis.EXACT || !takes(index, meanings.get(i))) {
+      if (fields.get(i).former().basis() == Basis.EXACT
+          || !takes(index, meanings.get(i), guesses)) {
         store(index, guess.column(), guess.basis() == Basis.NONE ? Style.OWN : Style.USUAL);
       }
     }
@@ -183,14 +184,16 @@ final class Toa5Columns {
   }
 
   /** Stores a column by its meaning if that is certain. */
-  private boolean takes(int index, Meaning meaning) {
+  private boolean takes(int index, Meaning meaning, Map<Integer, ColumnGuess> guesses) {
     if (meaning.certainty() == Certainty.OWN) {
       return false;
     }
     // Only aggregates cover the interval, also in a daily table.
     UnaryOperator<Column> untimed =
         column -> column.intervalSeconds() == intervalSeconds ? column.withInterval(0) : column;
-    Column column = distinct(index, untimed.apply(meaning.column()).withSensor(0));
+    Column column =
+        distinct(
+            index, atLevelOfMean(index, untimed.apply(meaning.column()), guesses).withSensor(0));
     var asked =
         new Meaning(
             meaning.certainty(),
@@ -215,6 +218,21 @@ final class Toa5Columns {
     }
     store(index, column, Style.USUAL);
     return true;
+  }
+
+  /**
+   * An extreme has the level of the mean at its height, which is none at a logger's only height.
+   */
+  private Column atLevelOfMean(int index, Column extreme, Map<Integer, ColumnGuess> guesses) {
+    Optional<String> height = LoggerColumns.height(table.name(index));
+    return guesses.entrySet().stream()
+        .filter(one -> extreme.variable().startsWith(one.getValue().column().variable() + "_"))
+        .filter(
+            one ->
+                height.isPresent() && height.equals(LoggerColumns.height(table.name(one.getKey()))))
+        .findFirst()
+        .map(one -> extreme.withLevel(one.getValue().column().level()))
+        .orElse(extreme);
   }
 
   private Column distinct(int index, Column meant) {
