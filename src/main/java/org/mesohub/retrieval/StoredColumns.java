@@ -32,7 +32,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.store.StoreException;
 
 /**
- * Tells whether a network or station has current values in a column. Manifests rule out most days,
+ * Finds whether a network or station has current values in a column. Manifests rule out most days,
  * and a repeated question searches only the days that have changed. Thread-safe.
  */
 @Internal(shared = true)

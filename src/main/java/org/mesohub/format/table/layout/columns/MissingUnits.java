@@ -28,7 +28,7 @@ final class MissingUnits {
     // The first column with a unit, by quantity and by system of units.
     Map<String, Candidate> examples = new HashMap<>();
     known.forEach(one -> register(one, examples));
-    // The air's temperature and pressure tell most about the system.
+    // The air's temperature and pressure best indicate the system.
     Comparator<Candidate> order =
         Comparator.comparing((Candidate one) -> !one.quantity().equals("pressure"))
             .thenComparing(one -> !one.is("air_temperature_maximum"))

@@ -240,7 +240,7 @@ final class TableKeys {
     return named >= 0 || used.size() > times.indexes().size() ? named : distinguishing();
   }
 
-  /** A column with few labels that tells apart the rows of one time; -1 for none. */
+  /** A column with few labels that distinguishes the rows of one time; -1 for none. */
   private int distinguishing() {
     long series = times.indexes().isEmpty() ? table.rows().size() : distinctRows(-1);
     return 3 * series > 2L * table.rows().size()
